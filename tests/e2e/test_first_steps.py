@@ -32,9 +32,8 @@ def test_whoever_copies_the_first_commands_gets_an_approved_restart() -> None:
             command = f"kubectl apply --server-side -k {for_old.partition(': ')[2]}"
         shell = {"cwd": ROOT, "env": cluster.env, "text": True, "shell": True, "timeout": 120}
         subprocess.run(command, check=True, capture_output=True, **shell)
-        operator = cluster.process(
-            "operator", [sys.executable, "-m", *run.split()], env=cluster.env
-        )
+        any_port = {**cluster.env, "COUNTERSIGN_PROBE_PORT": "0"}
+        operator = cluster.process("operator", [sys.executable, "-m", *run.split()], env=any_port)
         operator.start()
         try:
             done = subprocess.run(
@@ -46,5 +45,5 @@ def test_whoever_copies_the_first_commands_gets_an_approved_restart() -> None:
             )
         finally:
             operator.terminate()
-    assert done.returncode == 0, done.stdout + done.stderr + operator.log_path.read_text()[-2000:]
+        assert done.returncode == 0, done.stdout + done.stderr + operator.tail()
     assert "try/restart is Succeeded. Restart Deployment try/web" in done.stdout
