@@ -75,7 +75,7 @@ def from_api_error(error: ApiError, server: str) -> ClientError:
             code == HTTPStatus.TOO_MANY_REQUESTS
         ):
             return UnreachableError(
-                f"The API server could not do that just now: {text}. Try again."
+                f"The API server could not do that just now: {text.rstrip('.')}. Try again."
             )
         case _:
             return ClientError(_sentence(text))

@@ -28,7 +28,9 @@ _MAX_CONCURRENT = 48
 """Limit of concurrent requests, because each TLS connection takes about 300 KB. Watches and
 commands are not counted: they stay open, and their callers limit them."""
 _MIN_PAUSE = 1.0
-"""Seconds between a request that the API server was too busy for and its repetition."""
+"""Seconds between a request that the API server could not take yet and its repetition."""
+_NEW_CRD = "There can be a delay between when CustomResourceDefinitions are created"
+"""What mutating admission policies answer until they know a CRD. They look every five seconds."""
 _SILENCE = 90.0
 """Seconds without an event after which a watch is broken: load balancers forget connections.
 The API server sends a bookmark about once a minute."""
@@ -100,8 +102,8 @@ class Connection(ABC):
     ) -> None:
         """Requests may take ``timeout`` seconds; watches may stay open.
 
-        ``patience`` is how many seconds a request waits in all while the API server is too busy for
-        it; none for callers that repeat requests themselves.
+        ``patience`` is how many seconds a request waits in all while the API server cannot take it
+        yet; none for callers that repeat requests themselves.
 
         ``name`` is the user agent, which the audit log and ``managedFields`` show. ``clock`` is
         synchronized with the responses. ``user`` and ``groups`` are impersonated.
@@ -168,15 +170,15 @@ class Connection(ABC):
             return await self._send_patiently(call)
 
     async def _send_patiently(self, call: Call) -> bytes:
-        """Send a request; repeat it when the API server says, if it was too busy to look at it."""
+        """Send a request; repeat it while the API server cannot take it yet."""
         patience = self._patience
         while True:
             try:
                 return await self._send_once(call)
             except ApiError as error:
-                if error.code != HTTPStatus.TOO_MANY_REQUESTS or error.retry_after is None:
+                if not _is_too_early(error):
                     raise
-                pause = max(error.retry_after, _MIN_PAUSE)
+                pause = max(error.retry_after or 0, _MIN_PAUSE)
                 patience -= pause
                 if patience < 0:
                     raise
@@ -219,6 +221,13 @@ class Connection(ABC):
             if call.account.request:
                 headers.append((_REQUEST_HEADER, call.account.request))
         return headers
+
+
+def _is_too_early(error: ApiError) -> bool:
+    """Whether a request was certainly not carried out, and will soon be accepted."""
+    if error.code == HTTPStatus.TOO_MANY_REQUESTS:
+        return error.retry_after is not None
+    return error.code == HTTPStatus.SERVICE_UNAVAILABLE and _NEW_CRD in str(error)
 
 
 def _impersonation(user: str | None, groups: Sequence[str]) -> Headers:

@@ -142,35 +142,52 @@ async def test_a_request_is_sent_once_whatever_the_answer(
 
 
 class _Busy(Connection):
-    """An API server that is too busy for the first requests."""
+    """An API server that refuses the first requests with a ``Status``."""
 
-    def __init__(self, headers: dict[str, str], busy: int) -> None:
+    def __init__(self, status: dict[str, Any], times: int) -> None:
         super().__init__(timeout=5, patience=10)
-        self.answers = [*[(429, headers)] * busy, (200, {})]
+        self.answers = [*[status] * times, {}]
 
     @asynccontextmanager
     async def _open(self, call: Call, headers: Any, seconds: float | None) -> Any:
         async def read() -> bytes:
-            return b"{}"
+            return json.dumps(answer).encode()
 
-        yield Response(*self.answers.pop(0), read, read)
+        answer = self.answers.pop(0)
+        yield Response(answer.get("code", 200), {}, read, read)
 
     async def close(self) -> None:
         pass
 
 
-@for_each(
-    ("busy", "after", "seconds", "code"),
-    [(3, "0", 3, 200), (2, "5", 10, 200), (3, "5", 10, 429), (1, "11", 0, 429), (1, None, 0, 429)],
+NEW_CRD = (
+    "Resource kind countersign.dev/v1alpha1, Kind=ApprovalRequest not found. There can be a delay "
+    "between when CustomResourceDefinitions are created and when they are available."
 )
-def test_whoever_does_not_repeat_requests_waits_a_while_for_a_busy_server(
-    busy: int, after: str | None, seconds: int, code: int
+
+
+@for_each(
+    ("status", "times", "seconds", "code"),
+    [
+        ({"code": 429, "details": {"retryAfterSeconds": 0}}, 3, 3, 200),
+        ({"code": 429, "details": {"retryAfterSeconds": 5}}, 2, 10, 200),
+        ({"code": 429, "details": {"retryAfterSeconds": 5}}, 3, 10, 429),
+        ({"code": 429, "details": {"retryAfterSeconds": 11}}, 1, 0, 429),
+        ({"code": 429}, 1, 0, 429),
+        ({"code": 503, "message": NEW_CRD}, 5, 5, 200),
+        ({"code": 503, "message": NEW_CRD}, 11, 10, 503),
+        ({"code": 422, "message": NEW_CRD}, 1, 0, 422),
+        ({"code": 503, "message": "upstream reset"}, 1, 0, 503),  # It may have been carried out.
+    ],
+)
+def test_whoever_does_not_repeat_requests_waits_a_while_until_the_server_takes_them(
+    status: dict[str, Any], times: int, seconds: int, code: int
 ) -> None:
     @in_virtual_time
     async def ask() -> None:
         loop = asyncio.get_running_loop()
         begun = loop.time()
-        connection = _Busy({"Retry-After": after} if after else {}, busy)
+        connection = _Busy(status, times)
         if code == 200:
             assert await connection.request(GET) == {}
         else:
