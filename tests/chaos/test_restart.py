@@ -83,15 +83,14 @@ def test_a_new_operator_reads_no_request_that_was_complete_long_before(
     }
     assert answers == {"waits", "marker"}
     others = [a for a in audit.by_operator(since=moment) if "marker" not in a.uri]
-    # Once a start: its types, what is open, the policies there are, and what was approved lately.
+    # Once a start: what is open, the policies there are, and what was approved lately.
     started = [a for a in others if "/events" not in a.uri]
     assert sorted({(a.verb, a.resource) for a in started}) == [
-        ("get", "customresourcedefinitions"),
         ("list", "approvalpolicies"),
         ("list", "approvalrequests"),
         ("list", "incidents"),
     ]
-    assert len(others) <= 10  # Those, and the marker's own Event.
+    assert len(others) <= 6  # Those, and the marker's own Event.
 
 
 def test_executions_before_a_restart_count_for_flapping_cooldowns_and_rates(

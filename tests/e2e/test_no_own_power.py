@@ -21,14 +21,10 @@ OWN = (
     "/apis/events.k8s.io/v1/",
     "/api/v1/namespaces/countersign-system/configmaps",
     "/apis/coordination.k8s.io/v1/namespaces/countersign-system/leases",
-    "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/approvalrequests.countersign.dev",
-    "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/approvalpolicies.countersign.dev",
-    "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/incidents.countersign.dev",
-    "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/playbooks.countersign.dev",
     "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews",
     "/apis/authorization.k8s.io/v1/subjectaccessreviews",
 )
-"""Its own kinds, Events, knowledge, Lease, type, what it may, and who may approve."""
+"""Its own kinds, Events, knowledge, Lease, what it may, and who may approve."""
 FORBIDDEN = 403
 DISCOVERY = {"/readyz", "/version", "/api", "/apis", "/api/v1", "/api/v1/namespaces"}
 """What every authenticated account may read, and the names and labels of namespaces, which policies
@@ -56,7 +52,6 @@ def is_own(asked: Asked) -> bool:
         # Which accounts it may read is RBAC's business: tests that run beside this one allow others.
         or (asked.verb == "get" and asked.resource == "serviceaccounts")
         or any(f"{path}/".startswith(own) for own in OWN)
-        or (any(path.startswith(own) for own in OWN))
     )
 
 

@@ -63,7 +63,7 @@ rules:
 - apiGroups: [authentication.k8s.io]
   resources: [userextras/countersign.dev/request]
   verbs: [impersonate]
-# To report at the start if our CRDs are missing or outdated.
+# For going back to version 0.1.0, which reads them at its start.
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
   resourceNames:

@@ -12,7 +12,7 @@ import structlog
 from aiohttp import web
 
 from countersign.cluster.connection import Call, Connection
-from countersign.cluster.interface import ObjectPath
+from countersign.cluster.objects import listed
 from countersign.config import Settings
 from countersign.errors import ApiError
 from countersign.logs import set_up_logs
@@ -21,7 +21,7 @@ from countersign.policy.approval_policy import POLICY_PLURAL
 from countersign.reconciler.bootstrap import Parts, assemble
 from countersign.reconciler.kopf_runtime import start_kopf
 from countersign.reconciler.policy_cache import PolicyCache
-from countersign.resources import GROUP, INCIDENT_PLURAL, PLAYBOOK_PLURAL, PLURAL
+from countersign.resources import API_VERSION, GROUP, INCIDENT_PLURAL, PLAYBOOK_PLURAL, PLURAL
 from countersign.stopping import StoppedError, unless_stopped
 
 log = structlog.get_logger()
@@ -143,28 +143,27 @@ class Readiness:
 
 
 async def await_crds(connection: Connection, readiness: Readiness) -> None:
-    """Wait until all CRDs are installed. Without them Kopf would exit, or watch nothing."""
-    for plural in (PLURAL, POLICY_PLURAL, INCIDENT_PLURAL, PLAYBOOK_PLURAL):
-        name = f"{plural}.{GROUP}"
-        try:
-            while not await _is_installed(connection, name):
-                readiness.problem = f"the CRD {name} is not installed: kubectl apply -k crds/"
-                log.error(readiness.problem)
-                await asyncio.sleep(_CRD_POLL_SECONDS)
-        except ApiError as error:
-            log.warning("a CRD could not be read; is the RBAC applied?", crd=name, error=str(error))
+    """Wait until all CRDs are served. Kopf looks for them once, and never watches the others."""
+    while problem := await _crd_problem(connection):
+        readiness.problem = problem
+        log.error(problem)
+        await asyncio.sleep(_CRD_POLL_SECONDS)
     readiness.problem = None
 
 
-async def _is_installed(connection: Connection, crd: str) -> bool:
-    path = ObjectPath("apiextensions.k8s.io/v1", "customresourcedefinitions", None, crd)
+async def _crd_problem(connection: Connection) -> str | None:
+    """Ask discovery, as Kopf does: a CRD exists some time before it is listed there."""
     try:
-        await connection.request(Call("GET", path.url))
+        found = await connection.request(Call("GET", f"/apis/{API_VERSION}"))
     except ApiError as error:
-        if error.not_found:
-            return False
-        raise
-    return True
+        if not error.not_found:
+            return f"the API server does not say which CRDs it serves: {error}"
+        found = {}
+    served = {each["name"] for each in listed(found, "resources")}
+    for plural in (PLURAL, POLICY_PLURAL, INCIDENT_PLURAL, PLAYBOOK_PLURAL):
+        if plural not in served:
+            return f"the CRD {plural}.{GROUP} is not installed: kubectl apply -k crds/"
+    return None
 
 
 async def serve_probes(

@@ -12,10 +12,10 @@ import aiohttp
 import pytest
 from structlog.testing import capture_logs
 
-from countersign.cluster.connection import Call
 from countersign.cluster.https import HttpsConnection
 from countersign.cluster.leader_election import LEASE
 from countersign.config import Settings
+from countersign.errors import ApiError
 from countersign.metrics import PrometheusMeter
 from countersign.reconciler import bootstrap, operator
 from countersign.reconciler.bootstrap import Parts, assemble, opened_store
@@ -29,43 +29,34 @@ from countersign.reconciler.operator import (
 from countersign.reconciler.policy_cache import PolicyCache
 from countersign.stores.store import Store, StoreOptions
 from devcluster.ports import free_port
-from tests.support.api_over_http import StoringApi, served
+from tests.support.api_over_http import GROUP, StoringApi, served
 from tests.support.builders import policy_body
 from tests.support.eventually import answers, answers_until_sigterm
-from tests.support.fake_api_server import forbidden, not_found
+from tests.support.fake_api_server import not_found
 from tests.support.memory_store import MemoryStore
 from tests.support.virtual_time import FakeClock, in_virtual_time
 
 WAITS = "the watch has not started yet"
+PLURALS = ("approvalrequests", "approvalpolicies", "incidents", "playbooks")
+DISCOVERY = {"resources": [{"name": each} for each in PLURALS]}
 
 
 @in_virtual_time
-async def test_the_operator_waits_for_all_crds_and_names_a_missing_one() -> None:
-    missing = {"approvalrequests"}
-
-    class Server:
-        async def request(self, call: Call) -> dict[str, str]:
-            if any(each in call.path for each in missing):
-                raise not_found()
-            if "incidents" in call.path:
-                raise forbidden()
-            return {}
-
-    readiness = Readiness()
-    waiting = asyncio.create_task(
-        await_crds(Server(), readiness)  # type: ignore[arg-type]
-    )
+async def test_the_operator_waits_until_all_crds_are_served_and_names_a_missing_one() -> None:
+    server, readiness = Mock(spec=HttpsConnection), Readiness()
+    some = {"resources": DISCOVERY["resources"][:-1]}
+    server.request.side_effect = [ApiError("connection refused"), not_found(), some, DISCOVERY]
+    waiting = asyncio.create_task(await_crds(server, readiness))
     with capture_logs() as logs:
-        await asyncio.sleep(9)
-        assert not waiting.done()
-        crd = "the CRD approvalrequests.countersign.dev"
-        why = f"{crd} is not installed: kubectl apply -k crds/"
-        assert readiness.missing() == why
-        missing.clear()
+        await asyncio.sleep(5)
+        assert readiness.missing() == logs[-1]["event"]
         await waiting
     assert readiness.missing() is None
-    unread = "a CRD could not be read; is the RBAC applied?"
-    assert [line["event"] for line in logs] == [*[why] * 5, unread]
+    assert [line["event"] for line in logs] == [
+        "the API server does not say which CRDs it serves: connection refused",
+        "the CRD approvalrequests.countersign.dev is not installed: kubectl apply -k crds/",
+        "the CRD playbooks.countersign.dev is not installed: kubectl apply -k crds/",
+    ]
 
 
 def test_a_leader_is_ready_once_its_watch_has_started_and_the_policies_are_known() -> None:
@@ -103,6 +94,7 @@ def parts(monkeypatch: pytest.MonkeyPatch) -> Mock:
     for name, kind in get_type_hints(Parts).items():
         setattr(made, name, Mock(spec=next(iter(get_args(kind)), kind)))
     made.settings = Settings(probe_host="127.0.0.1", probe_port=free_port())
+    made.connection.request.return_value = DISCOVERY
     made.leadership.renew.side_effect = made.policies.run.side_effect = wait_for_ever
     monkeypatch.setattr(operator, "assemble", assembled)
     monkeypatch.setattr(operator, "start_kopf", start_kopf)
@@ -153,6 +145,7 @@ async def test_sigterm_ends_a_replica_that_waits_for_the_lease_without_an_error(
 ) -> None:
     api, settings = StoringApi(), Settings(probe_host="127.0.0.1", probe_port=free_port())
     lease = f"/apis/coordination.k8s.io/v1/namespaces/{settings.namespace}/leases/{LEASE}"
+    api.objects[GROUP] = DISCOVERY
     api.objects[lease] = {
         "metadata": {"resourceVersion": "1"},
         "spec": {"holderIdentity": "another", "leaseDurationSeconds": 3600},
