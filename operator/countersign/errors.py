@@ -88,7 +88,7 @@ class StaleError(CountersignError):
 class ConfigError(CountersignError):
     """Invalid settings, or a file that cannot be read.
 
-    The message never quotes their values, which may be secret.
+    The message never quotes values that may be secret.
     """
 
 

@@ -22,6 +22,7 @@ from countersign.reconciler.bootstrap import Parts, assemble
 from countersign.reconciler.kopf_runtime import start_kopf
 from countersign.reconciler.policy_cache import PolicyCache
 from countersign.resources import API_VERSION, GROUP, INCIDENT_PLURAL, PLAYBOOK_PLURAL, PLURAL
+from countersign.serving import serving
 from countersign.stopping import StoppedError, unless_stopped
 
 log = structlog.get_logger()
@@ -45,21 +46,17 @@ async def _run(settings: Settings) -> int:
     _stop_on_signals(stop)
     parts = await assemble(settings)
     readiness = Readiness()
-    probes = await serve_probes(
-        host=settings.probe_host,
-        port=settings.probe_port,
-        meter=parts.meter,
-        ready=readiness.missing,
-    )
+    probes = probes_app(parts.meter, readiness.missing)
+    advice = "Change COUNTERSIGN_PROBE_PORT or COUNTERSIGN_PROBE_HOST."
     try:
-        await unless_stopped(await_crds(parts.connection, readiness), stop)
-        await unless_stopped(parts.leadership.acquire(), stop)
-        parts.meter.leads(True)
-        await _serve(parts, stop, readiness)
+        async with serving(probes, settings.probe_host, settings.probe_port, advice=advice):
+            await unless_stopped(await_crds(parts.connection, readiness), stop)
+            await unless_stopped(parts.leadership.acquire(), stop)
+            parts.meter.leads(True)
+            await _serve(parts, stop, readiness)
     except StoppedError:
         log.info("stopped before it has led")
     finally:
-        await probes.cleanup()
         await parts.store.close()
         await parts.connection.close()
         await parts.lease_connection.close()
@@ -166,13 +163,8 @@ async def _crd_problem(connection: Connection) -> str | None:
     return None
 
 
-async def serve_probes(
-    *, host: str, port: int, meter: PrometheusMeter, ready: Callable[[], str | None]
-) -> web.AppRunner:
-    """Serve /healthz, /readyz and /metrics. The caller has to clean up the server.
-
-    ``ready`` returns why the operator is not ready, or None.
-    """
+def probes_app(meter: PrometheusMeter, ready: Callable[[], str | None]) -> web.Application:
+    """/healthz, /readyz and /metrics. ``ready`` returns why the operator is not ready, or None."""
 
     async def healthz(_: web.Request) -> web.Response:
         return web.Response(text="ok\n")
@@ -188,7 +180,4 @@ async def serve_probes(
     app.add_routes(
         [web.get("/healthz", healthz), web.get("/readyz", readyz), web.get("/metrics", metrics)]
     )
-    runner = web.AppRunner(app, access_log=None, handle_signals=False)
-    await runner.setup()
-    await web.TCPSite(runner, host, port).start()
-    return runner
+    return app

@@ -22,6 +22,7 @@ from countersign.server.login import OidcLogin
 from countersign.server.oidc import Provider
 from countersign.server.sessions import Cookies
 from countersign.server.settings import ServerSettings
+from countersign.serving import serving
 
 log = structlog.get_logger()
 _TIMEOUT = 30.0
@@ -55,14 +56,12 @@ async def _run(settings: ServerSettings) -> None:
         add_api(app, {ALERTS}, receiver.receive)
     if settings.mcp:
         _serve_agents(app, connection, settings.url)
-    runner = web.AppRunner(app, access_log=None, handle_signals=False, handler_cancellation=True)
-    await runner.setup()
+    advice = "Change COUNTERSIGN_SERVER_PORT or COUNTERSIGN_SERVER_HOST."
     try:
-        await web.TCPSite(runner, settings.host, settings.port).start()
-        log.info("serving the page", url=settings.url)
-        await stop.wait()
+        async with serving(app, settings.host, settings.port, advice=advice):
+            log.info("serving the page", url=settings.url)
+            await stop.wait()
     finally:
-        await runner.cleanup()
         await client.close()
         await connection.close()
 

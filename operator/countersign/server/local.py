@@ -11,6 +11,7 @@ from aiohttp import web
 from countersign.client.api import Client
 from countersign.server.app import create_app
 from countersign.server.pages import User
+from countersign.serving import serving
 
 HOST = "127.0.0.1"
 
@@ -79,12 +80,6 @@ async def serve(client: Client, port: int = 0, context: str = "") -> AsyncIterat
     login = LocalLogin(User(client, await client.who(), context=context))
     app = create_app(login)
     app.router.add_get("/login", login.log_in)
-    runner = web.AppRunner(app, access_log=None, handle_signals=False, handler_cancellation=True)
-    await runner.setup()
-    try:
-        site = web.TCPSite(runner, HOST, port)
-        await site.start()
-        login.port = runner.addresses[0][1]
+    async with serving(app, HOST, port, advice="Choose another --port, or leave it out.") as chosen:
+        login.port = chosen
         yield login.url
-    finally:
-        await runner.cleanup()

@@ -7,6 +7,7 @@ import io
 import json
 import os
 import signal
+import socket
 import webbrowser
 from collections.abc import Iterator
 
@@ -44,6 +45,17 @@ def test_the_page_is_opened_in_a_browser_and_served_until_sigterm(
     assert opened == ["/"]
     assert said.out.startswith("The page for approvals: http://127.0.0.1:")
     assert said.err == "It works until you press Ctrl-C.\n"
+
+
+@pytest.mark.usefixtures("api")
+def test_a_port_that_is_taken_is_refused_in_one_line(capsys: pytest.CaptureFixture[str]) -> None:
+    with socket.create_server(("127.0.0.1", 0)) as other:
+        port = other.getsockname()[1]
+        assert invoke(["ui", f"--port={port}"]) == Exit.REFUSED
+    assert capsys.readouterr().err == (
+        f"error: Cannot listen on 127.0.0.1:{port}: address already in use. Choose another --port, "
+        "or leave it out.\n"
+    )
 
 
 class Interrupted(io.StringIO):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import socket
 from collections.abc import AsyncIterator, Collection
 from pathlib import Path
 from typing import Any, get_args, get_type_hints
@@ -15,7 +16,7 @@ from structlog.testing import capture_logs
 from countersign.cluster.https import HttpsConnection
 from countersign.cluster.leader_election import LEASE
 from countersign.config import Settings
-from countersign.errors import ApiError
+from countersign.errors import ApiError, ConfigError
 from countersign.metrics import PrometheusMeter
 from countersign.reconciler import bootstrap, operator
 from countersign.reconciler.bootstrap import Parts, assemble, opened_store
@@ -24,9 +25,10 @@ from countersign.reconciler.operator import (
     FLUSH_SECONDS,
     Readiness,
     await_crds,
-    serve_probes,
+    probes_app,
 )
 from countersign.reconciler.policy_cache import PolicyCache
+from countersign.serving import serving
 from countersign.stores.store import Store, StoreOptions
 from devcluster.ports import free_port
 from tests.support.api_over_http import GROUP, StoringApi, served
@@ -140,6 +142,14 @@ async def test_a_leader_that_loses_the_lease_exits_at_once(
     assert calls[lost + 1 : lost + 3] == [("meter.leads", False), ("exit", 3)]
 
 
+async def test_an_operator_whose_port_is_taken_names_the_setting(parts: Mock) -> None:
+    with (
+        socket.create_server(("127.0.0.1", parts.settings.probe_port)),
+        pytest.raises(ConfigError, match=r"address already in use\. Change COUNTERSIGN_PROBE_PORT"),
+    ):
+        await operator._run(parts.settings)
+
+
 async def test_sigterm_ends_a_replica_that_waits_for_the_lease_without_an_error(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -222,13 +232,10 @@ class Probes:
 @pytest.fixture
 async def probes() -> AsyncIterator[Probes]:
     probes = Probes()
-    runner = await serve_probes(
-        host="127.0.0.1", port=0, meter=probes.meter, ready=lambda: probes.missing
-    )
-    host, port = runner.addresses[0][:2]
-    probes.url = f"http://{host}:{port}"
-    yield probes
-    await runner.cleanup()
+    app = probes_app(probes.meter, lambda: probes.missing)
+    async with serving(app, "127.0.0.1", 0, advice="") as port:
+        probes.url = f"http://127.0.0.1:{port}"
+        yield probes
 
 
 async def test_healthz_is_ok(probes: Probes) -> None:

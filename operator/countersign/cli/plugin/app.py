@@ -20,6 +20,7 @@ from countersign.cli.pflag import Command, Group
 from countersign.cli.plugin.exits import MEANINGS, Exit, exit_status
 from countersign.cli.plugin.screen import Screen
 from countersign.client.errors import ClientError
+from countersign.errors import ConfigError
 
 PROGRAM = "kubectl-countersign"
 VARIABLE = "_KUBECTL_COUNTERSIGN_COMPLETE"
@@ -100,7 +101,7 @@ def invoke(arguments: list[str]) -> int:
     chosen = arguments[:1] if arguments and arguments[0] in COMMANDS else COMMANDS
     try:
         create_app(chosen)(arguments, prog_name=program)
-    except ClientError as error:
+    except (ClientError, ConfigError) as error:
         Screen().error(str(error))
         return exit_status(error)
     except SystemExit as end:

@@ -5,12 +5,12 @@ from __future__ import annotations
 from enum import IntEnum
 
 from countersign.client.errors import (
-    ClientError,
     NotFoundError,
     UnreachableError,
     UnsuccessfulError,
     WaitTimeoutError,
 )
+from countersign.errors import CountersignError
 
 
 class Exit(IntEnum):
@@ -36,7 +36,7 @@ MEANINGS: dict[Exit, str] = {
     Exit.UNREACHABLE: "no API server or database: kubeconfig, credentials, network",
     Exit.INTERRUPTED: "interrupted",
 }
-_ERRORS: dict[type[ClientError], Exit] = {
+_ERRORS: dict[type[CountersignError], Exit] = {
     NotFoundError: Exit.MISSING,
     UnreachableError: Exit.UNREACHABLE,
     UnsuccessfulError: Exit.UNSUCCESSFUL,
@@ -44,5 +44,5 @@ _ERRORS: dict[type[ClientError], Exit] = {
 }
 
 
-def exit_status(error: ClientError) -> Exit:
+def exit_status(error: CountersignError) -> Exit:
     return _ERRORS.get(type(error), Exit.REFUSED)
