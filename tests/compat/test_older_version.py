@@ -35,6 +35,7 @@ def do_the_main_job(team: Team) -> None:
         return said.out
 
     run("agent", "propose", SCALE, "--name", "scale-web", "-d", "Sale at 20:00.")
+    team.planned("scale-web")
     assert "scale-web" in run("alice", "list", "--to-sign")
     run("alice", "approve", "scale-web", "-y", "-m", "Go ahead.")
     assert run("agent", "wait", "scale-web", "-o", "name").strip() == f"{team.namespace}/scale-web"

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import os
-import time
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -127,12 +126,11 @@ def test_the_api_server_finds_nothing_to_warn_about_in_a_policy(
         found: dict[str, Any] = json.loads(cluster.kubectl(*get).stdout)
         return found
 
-    deadline = time.monotonic() + 30
-    while (
-        policy().get("status", {}).get("observedGeneration") != policy()["metadata"]["generation"]
-    ):
-        assert time.monotonic() < deadline, "kube-controller-manager did not check the expressions"
-        time.sleep(0.1)
+    generation = policy()["metadata"]["generation"]
+    eventually(
+        lambda: policy().get("status", {}).get("observedGeneration") == generation,
+        what="kube-controller-manager to check the expressions",
+    )
     assert not policy()["status"].get("typeChecking")
 
 

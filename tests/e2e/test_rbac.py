@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import time
 import uuid
-from collections.abc import Callable
 from pathlib import Path
 
 import pytest
@@ -12,6 +10,7 @@ import yaml
 
 from devcluster import Cluster
 from tests.support.caller import Caller
+from tests.support.eventually import eventually
 from tests.support.workloads import workload
 
 SAMPLES = Path(__file__).parents[2] / "manifests" / "samples"
@@ -38,14 +37,6 @@ def may(
     return caller.may(verb, type_, sub=sub, name=name, namespace=namespace)
 
 
-def until(condition: Callable[[], object], what: str) -> None:
-    """Look until it holds, for at most 30 seconds."""
-    deadline = time.monotonic() + 30
-    while not condition():
-        assert time.monotonic() < deadline, f"gave up waiting: {what}"
-        time.sleep(0.1)
-
-
 @pytest.fixture
 def namespace(cluster: Cluster) -> str:
     """A namespace of the test's own."""
@@ -62,9 +53,9 @@ def team(cluster: Cluster, namespace: str) -> str:
         Caller(cluster).create(body, namespace).accepted()
     Caller(cluster).create(workload("Deployment"), namespace).accepted()
     executor = f"system:serviceaccount:{namespace}:countersign-executor"
-    until(
+    eventually(
         lambda: may(cluster, executor, "patch", "deployments.apps", namespace=namespace),
-        "the executor's Role to be in force",
+        what="the executor's Role to be in force",
     )
     return namespace
 
@@ -157,9 +148,9 @@ class TestBuiltInRoles:
         user = f"{role}er"
         binding = ("create", "rolebinding", user, f"--clusterrole={role}", f"--user={user}")
         cluster.kubectl(*binding, "--namespace", namespace)
-        until(
+        eventually(
             lambda: may(cluster, user, "get", "approvalrequests", namespace=namespace),
-            f"{role} to include countersign-viewer",
+            what=f"{role} to include countersign-viewer",
         )
         assert may(cluster, user, "create", "approvalrequests", namespace=namespace) == proposes
         for sub in (*RISKS, "status"):
@@ -179,7 +170,7 @@ class TestBuiltInRoles:
     ) -> None:
         bind = ("create", "rolebinding", "--user=ambitious", "--namespace", namespace)
         cluster.kubectl(*bind, "ambitious", "--clusterrole=admin")
-        until(
+        eventually(
             lambda: may(
                 cluster,
                 "ambitious",
@@ -187,7 +178,7 @@ class TestBuiltInRoles:
                 "rolebindings.rbac.authorization.k8s.io",
                 namespace=namespace,
             ),
-            "the binding to admin to be in force",
+            what="the binding to admin to be in force",
         )
         for role in ("approver-low", "gitops-signer", "operator"):
             own = (*bind, role, f"--clusterrole=countersign-{role}", "--as=ambitious")
@@ -208,7 +199,7 @@ class TestNamespaces:
                 cluster, "dave", "approve", "approvalrequests", sub="high", namespace=namespace
             )
 
-        until(there, "dave's binding to be in force")
+        eventually(there, what="dave's binding to be in force")
         assert not may(cluster, "dave", "approve", "approvalrequests", sub="high")
 
 
@@ -336,9 +327,9 @@ class TestOperator:
         assert not may(cluster, OPERATOR, "impersonate", account, namespace=namespace)
         other = SAMPLES / "other-executor.yaml"
         cluster.kubectl("apply", "--filename", other, "--namespace", namespace)
-        until(
+        eventually(
             lambda: may(cluster, OPERATOR, "impersonate", account, namespace=namespace),
-            "the team's Role to be in force",
+            what="the team's Role to be in force",
         )
         assert may(cluster, OPERATOR, "get", account, namespace=namespace)
         assert not may(cluster, OPERATOR, "impersonate", account)

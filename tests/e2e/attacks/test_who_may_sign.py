@@ -15,7 +15,6 @@ from tests.support.team import Team
 pytestmark = pytest.mark.oldest
 
 RISKS = ("low", "medium", "high", "critical")
-ROLE = "countersign-approver-high"
 
 
 @pytest.fixture(scope="module")

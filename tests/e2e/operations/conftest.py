@@ -1,4 +1,4 @@
-"""A site for each test, cleaned up behind it; one operator a worker, as everywhere in e2e."""
+"""A namespace for each test, cleaned up behind it; one operator a worker, as everywhere in e2e."""
 
 from __future__ import annotations
 
@@ -15,15 +15,8 @@ from tests.support.workloads import WIDGET_CRD
 @pytest.fixture(scope="session")
 def widgets(cluster: Cluster) -> None:
     """Somebody else's kind, served."""
-    team = Team(cluster, "default")
-    team.create(WIDGET_CRD)
-
-    def served(crd: dict[str, dict[str, list[dict[str, str]]]]) -> bool:
-        conditions = (crd.get("status") or {}).get("conditions") or []
-        return any(c["type"] == "Established" and c["status"] == "True" for c in conditions)
-
-    name = WIDGET_CRD["metadata"]["name"]
-    team.becomes("CustomResourceDefinition", name, served, "to be served")
+    Team(cluster, "default").create(WIDGET_CRD)
+    cluster.wait_until_in_force([f"customresourcedefinition/{WIDGET_CRD['metadata']['name']}"])
 
 
 @pytest.fixture

@@ -78,16 +78,10 @@ def reconcile(team: Team, kind: str, name: str, **status: Any) -> None:
 @pytest.fixture(scope="module")
 def flux(cluster: Cluster) -> None:
     """Flux's kinds, served."""
-    team = Team(cluster, "default")
-    for crd in CRDS:
-        team.create(crd)
-        name = crd["metadata"]["name"]
-        team.becomes("CustomResourceDefinition", name, _is_established, "to be served")
-
-
-def _is_established(crd: dict[str, dict[str, list[dict[str, str]]]]) -> bool:
-    conditions = (crd.get("status") or {}).get("conditions") or []
-    return any(c["type"] == "Established" and c["status"] == "True" for c in conditions)
+    Team(cluster, "default").create(*CRDS)
+    cluster.wait_until_in_force(
+        f"customresourcedefinition/{crd['metadata']['name']}" for crd in CRDS
+    )
 
 
 @pytest.fixture

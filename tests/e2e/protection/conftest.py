@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-
 import pytest
 
 from countersign.resources import PROTECTION_LABEL
@@ -12,8 +10,6 @@ from devcluster.operator_process import OperatorProcess
 from tests.support.eventually import eventually
 from tests.support.people import RBAC
 from tests.support.team import Team
-
-Protect = Callable[..., None]
 
 
 @pytest.fixture(scope="module")

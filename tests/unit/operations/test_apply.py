@@ -13,13 +13,12 @@ from countersign.operations.apply import Apply, ApplyParameters
 from countersign.operations.model.first_format import MAX_CHANGES
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.model.outcome import Stamp
-from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import Target
 from countersign.operations.once.stamp import STAMP
 from tests.support.builders import UID
 from tests.support.fake_api_server import LostResponse, conflict, not_found
 from tests.support.for_each import for_each
-from tests.support.operation_harness import OperationHarness
+from tests.support.operation_harness import OperationHarness, changes_of
 from tests.support.virtual_time import START
 
 STAMPED = Stamp(UID, START)
@@ -57,10 +56,6 @@ class Harness(OperationHarness):
 
     def __init__(self, live: JsonObject | None = None) -> None:
         super().__init__(apply(config()), *([] if live is None else [live]))
-
-
-def changes_of(step: PlanStep) -> list[tuple[str, str | None, str | None]]:
-    return [(each.field, each.before, each.after) for each in step.changes]
 
 
 # --- A new object ---------------------------------------------------------------------------------
