@@ -114,9 +114,9 @@ def _fields(tree: Tree[Token]) -> dict[str, str]:
 def _check_direction(fields: Mapping[str, str]) -> None:
     """Refuse to scale up from 5 to 3."""
     if "direction" in fields and "current" in fields:
-        way = "up" if int(fields["current"]) < int(fields["replicas"]) else "down"
-        if fields["direction"] != way:
-            raise ProseError(f"From {fields['current']} to {fields['replicas']} is {way}.")
+        before, after, way = int(fields["current"]), int(fields["replicas"]), fields["direction"]
+        if not (before < after if way == "up" else before >= after):
+            raise ProseError(f"From {before} to {after} is not {way}.")
 
 
 def _may_be_adjective(object_: Tree[Token], name: str) -> bool:

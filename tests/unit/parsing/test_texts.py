@@ -237,6 +237,8 @@ MISSING = {
     "在 payments 重啟 api 部署": '"在 payments 命名空間重啟 api 部署"',
     "重启 shop 命名空间的 web": "of which kind",
     "scale deployment web": "not complete",
+    "scale down deployment web from 3 to 5 replicas": "From 3 to 5 is not down.",
+    "scale up deployment web from 3 to 3 replicas": "From 3 to 3 is not up.",
     "restart deployment api\nin payments": "not complete",
     "restart deployment web because it leaks": '"because" is not understood',
     "restart deployment web since it leaks": 'Write for example "restart deployment web".',
@@ -330,8 +332,6 @@ scale deployment web to 3 replicas ...
 scale deployment web to 3 --replicas=4
 scale deployment web to 99999 replicas
 scale deployment web to 3 replicas for 10 minutes
-scale down deployment web from 3 to 5 replicas
-scale up deployment web from 3 to 3 replicas
 scale daemonset agent to 3
 roll back api to 1.2.3
 roll back deployment web to version 2

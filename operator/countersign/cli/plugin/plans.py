@@ -58,7 +58,7 @@ def _changed_lines(change: Change) -> Iterator[str]:
 
 
 def _blast_radius(radius: MeasuredRadius) -> Iterator[Span]:
-    pods = "no pods" if not radius.pods else f"{radius.pods} pod{'s' * (radius.pods != 1)}"
+    pods = f"{radius.pods} pod{'s' * (radius.pods != 1)}" if radius.pods else "none on running pods"
     colour = "red" if radius.all_replicas else ""
     if not radius.pods or len(radius.workloads) != 1:  # A single workload has the same number.
         yield f"{pods}{', all ready replicas of a workload at once' if colour else ''}", colour
