@@ -1,4 +1,4 @@
-"""Records what a release stores: ``.venv/bin/python -m tests.compat.record 0.2.0``.
+"""Records what a release stores: ``.venv/bin/python -m tests.compat.record 0.3.0``.
 
 The release's own operator and plugin run ``scenario.py`` on a new control plane. What they leave
 there goes to ``tests/compat/stored``, with the answers that the plugin gives about it.
@@ -31,7 +31,18 @@ from tests.support.fault_proxy import Answer, Exchange, Fault, FaultProxy
 from tests.support.stored import FOLDER
 from tests.support.team import TERMINAL, JsonObject, Team
 
-_NAMESPACES = ("done", "open", "protected", "warned", "programs", "moving", "configmap")
+_NAMESPACES = (
+    "done",
+    "open",
+    "protected",
+    "warned",
+    "programs",
+    "moving",
+    "configmap",
+    "steps",
+    "held",
+    "chat",
+)
 _KINDS = ("ServiceAccount", "RoleBinding", "Deployment", "Incident", "Playbook", "ApprovalRequest")
 _QUESTIONS = (
     "search memroy grows -n {namespace} -o json",
@@ -40,8 +51,9 @@ _QUESTIONS = (
     "search --show {namespace}/repair -o json",
     "history -n {namespace} -o json",
 )
-_SETTINGS = {"COUNTERSIGN_REQUEST_TIMEOUT": "300"}
-"""The operator waits for the answers that the scenario holds back."""
+_SETTINGS = {"COUNTERSIGN_REQUEST_TIMEOUT": "300", "COUNTERSIGN_CHECK_HELPED": "false"}
+"""The operator waits for the responses that the scenario holds back, and the scenario does not
+wait minutes for the later check."""
 
 
 def record(release: str, folder: Path, scratch: Path) -> None:
@@ -50,6 +62,7 @@ def record(release: str, folder: Path, scratch: Path) -> None:
     with start(Options(install=False)) as cluster, FaultProxy(cluster) as proxy:
         cluster.kubectl("apply", "--filename", USERS_MANIFEST)
         cluster.install(source / "manifests" / "cluster")
+        scenario.install_relay(cluster, source)
         users = Users(cluster, release, proxy)
         kubeconfig = proxy.kubeconfig(
             cluster.service_account_kubeconfig(NAMESPACE, SERVICE_ACCOUNT)
@@ -64,6 +77,9 @@ def record(release: str, folder: Path, scratch: Path) -> None:
             scenario.finished_requests(users)
             scenario.open_requests(users)
             scenario.protected_namespaces(users)
+            scenario.held_object(users)
+            scenario.chat_links(users, scratch)
+            scenario.interrupted_steps(users)
             scenario.interrupted_executions(users)
             operator.kill()
         _write(folder / "objects.yaml", _objects(cluster))
@@ -141,7 +157,7 @@ def _objects(cluster: Cluster) -> list[JsonObject]:
     names = [f"namespace/{each}" for each in _NAMESPACES]
     queries = [
         names,
-        ["approvalpolicies"],
+        ["approvalpolicies,chatlinks"],
         ["configmaps", "-n", NAMESPACE, "-l", "countersign.dev/store"],
         *([",".join(_KINDS), "-n", each] for each in _NAMESPACES),
     ]

@@ -3,15 +3,22 @@
 from __future__ import annotations
 
 import asyncio
+import json
+import os
 from dataclasses import dataclass
+from pathlib import Path
 from typing import Any
 
 from devcluster import Cluster
 from devcluster.controllers import NODE_NAME
+from devcluster.operator_process import NAMESPACE
+from devcluster.ports import free_port
 from tests.support import released
 from tests.support.caller import OWN
-from tests.support.eventually import eventually
+from tests.support.chat_services import TOKENS, FakeSlack, FakeTelegram, bots
+from tests.support.eventually import answers, eventually
 from tests.support.fault_proxy import Answer, Exchange, Fault, FaultProxy, Happening, refused
+from tests.support.holds import in_git
 from tests.support.pod_accounts import let_edit
 from tests.support.policies import apply_policy
 from tests.support.team import JsonObject, Team
@@ -53,8 +60,10 @@ class Users:
         if approver:
             self.run(team, approver, "approve", name, "-y", "-m", "Go ahead.")
 
-    def disturb(self, team: Team, deployment: str, happens: Happening) -> Fault:
-        """Let something happen to each change that the operator makes to a Deployment."""
+    def disturb(
+        self, team: Team, deployment: str, happens: Happening, times: int = _ALWAYS
+    ) -> Fault:
+        """Let something happen to the next changes that the operator makes to a Deployment."""
         path = f"/namespaces/{team.namespace}/deployments/{deployment}"
         fault = Fault(
             lambda asked: (
@@ -63,7 +72,7 @@ class Users:
                 and "dryRun" not in asked.query
             ),
             happens,
-            _ALWAYS,
+            times,
         )
         return self.proxy.inject(fault)
 
@@ -153,6 +162,57 @@ def protected_namespaces(users: Users) -> None:
     users.propose(team, "unsigned", _scale("web"))
 
 
+def held_object(users: Users) -> None:
+    """A Deployment that Flux manages, with a hold on its replicas."""
+    team = users.namespace("held")
+    team.by("admin").apply(in_git(), "held", manager="kustomize-controller").accepted()
+    team.settled()
+    users.propose(team, "hold", _scale("web"), "--hold=24h", approver="alice")
+    team.when("hold", lambda status: "hold" in status, "to report its hold")
+
+
+def install_relay(cluster: Cluster, source: Path) -> None:
+    """Install the CRD and the roles of the chat relay from a source tree."""
+    files = [f"--filename={source}/manifests/relay/{name}.yaml" for name in ("links", "roles")]
+    cluster.wait_until_in_force(cluster.kubectl("apply", *files, "-o", "name").stdout.split())
+
+
+def chat_links(users: Users, scratch: Path) -> None:
+    """Alice's link to a Slack account, Bob's with an unused code, and a request for Alice."""
+    cluster, team = users.cluster, users.namespace("chat", "web")
+    role = ("--clusterrole=countersign-chat-user", "--group=system:authenticated")
+    cluster.kubectl("create", "clusterrolebinding", "countersign-chat-user", *role)
+    for risk in ("low", "medium"):
+        name, account = f"countersign-relay-{risk}", f"{NAMESPACE}:countersign-relay"
+        team.kubectl(
+            "create", "rolebinding", name, f"--clusterrole={name}", f"--serviceaccount={account}"
+        )
+    users.propose(team, "unsigned", _scale("web"))
+    with FakeSlack().running() as slack, FakeTelegram().running() as telegram:
+        config, port = scratch / "bots.json", free_port()
+        routes = [{"channels": ["slack", "telegram"]}]
+        config.write_text(
+            json.dumps({"bots": bots(slack, telegram, approvals=True), "routes": routes})
+        )
+        settings = TOKENS | {
+            "COUNTERSIGN_NOTIFICATIONS": str(config),
+            "COUNTERSIGN_PROBE_PORT": str(port),
+            "KUBECONFIG": str(cluster.service_account_kubeconfig(NAMESPACE, "countersign-relay")),
+        }
+        command = [released.install(users.release) / "countersign", "relay"]
+        relay = cluster.process("relay", command, env=os.environ | settings)
+        relay.start()
+        eventually(
+            lambda: relay.check() or answers(f"http://127.0.0.1:{port}/readyz"), what="the relay"
+        )
+        code = released.plugin(cluster, "alice", "link", "slack", version=users.release).out
+        assert "linked to alice" in slack.write("UALICE", code.strip())
+        assert (
+            released.plugin(cluster, "bob", "link", "telegram", version=users.release).status == 0
+        )
+        relay.terminate()
+
+
 async def _never_sent(_exchange: Exchange) -> Answer:
     await asyncio.Event().wait()
     raise AssertionError("no one sets this event")
@@ -161,6 +221,43 @@ async def _never_sent(_exchange: Exchange) -> Answer:
 async def _never_answered(exchange: Exchange) -> Answer:
     await exchange.passed_on()
     return await _never_sent(exchange)
+
+
+def interrupted_steps(users: Users) -> None:
+    """Plans of format 3: pending, and stopped at each point of the steps and of the rollback.
+
+    Each request scales its own Deployments NAME-1, NAME-2 and NAME-3, in this order.
+    """
+    names = ("pending", "before-2", "after-2", "observing", "before-back", "after-back", "back")
+    team = users.namespace("steps", *(f"{name}-{step}" for name in names for step in (1, 2, 3)))
+    apply_policy(team, "steps", signatures=2, match=_only("pending-1"))
+
+    def run(name: str, period: str = "1s") -> None:
+        actions = " && ".join(_scale(f"{name}-{step}") for step in (1, 2, 3))
+        safeguards = ("--rollback-on-failure", f"--observe-for={period}")
+        users.propose(team, name, actions, *safeguards, approver="alice")
+
+    def run_until(name: str, step: int, happens: Happening, replicas: int) -> None:
+        target = f"{name}-{step}"
+        fault = users.disturb(team, target, happens)
+        run(name)
+        eventually(lambda: fault.met, what=f"the change of {target}")
+        team.becomes(
+            "Deployment", target, lambda live: live["spec"]["replicas"] == replicas, "to change"
+        )
+
+    run("pending")
+    for name in ("back", "before-back", "after-back"):
+        users.disturb(team, f"{name}-3", refused(403))
+        users.disturb(team, f"{name}-1", Exchange.passed_on, times=1)
+    run("back")
+    team.when("back", lambda status: status.get("completedOn"), "to be complete")
+    run_until("before-2", 2, _never_sent, 1)
+    run_until("after-2", 2, _never_answered, 2)
+    run_until("before-back", 1, _never_sent, 2)
+    run_until("after-back", 1, _never_answered, 1)
+    run("observing", "10m")
+    team.when("observing", lambda status: status.get("progress", {}).get("observedSince"))
 
 
 def interrupted_executions(users: Users) -> None:

@@ -3,23 +3,30 @@
 from __future__ import annotations
 
 import asyncio
+import json
 import os
+import re
 import sqlite3
 from collections.abc import Iterator
 from contextlib import closing
 from dataclasses import dataclass
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
 
 from devcluster import Cluster, Options, start
+from tests.compat.scenario import install_relay
 from tests.conftest import OPERATOR_ENV
 from tests.support import databases
-from tests.support.caller import OWN, Answer, Caller
+from tests.support.caller import OWN, Answer, Caller, request_object
 from tests.support.eventually import eventually
 from tests.support.for_each import for_each
+from tests.support.holds import in_git, lines, outcome
 from tests.support.pod_accounts import run_as_pod, with_token
 from tests.support.promises import missing
+from tests.support.released import BEFORE_STEPS, ROOT
+from tests.support.steps import states
 from tests.support.stored import FOLDER, RECORDED, key_of, restore, stored
 from tests.support.team import STAMP, TERMINAL, JsonObject, Team, condition
 from tests.support.terminal_people import People
@@ -49,8 +56,9 @@ class Upgrade:
 @pytest.fixture(scope="module", params=RECORDED)
 def upgrade(request: pytest.FixtureRequest) -> Iterator[Upgrade]:
     """A cluster of its own, because all releases have used the same names."""
-    written = {key_of(each): each for each in stored("objects", request.param)}
+    written = {key_of(each): each for each in made_recent(stored("objects", request.param))}
     with start(Options()) as cluster:
+        install_relay(cluster, ROOT)
         restore(cluster, written.values())
         served = {key: when_served(cluster, each) for key, each in written.items()}
         for each in written.values():
@@ -58,6 +66,29 @@ def upgrade(request: pytest.FixtureRequest) -> Iterator[Upgrade]:
                 when_its_pods_are_back(Team(cluster, each["metadata"]["namespace"]), each)
         cluster.start_operator(env=OPERATOR_ENV)
         yield Upgrade(cluster, request.param, written, served)
+
+
+def made_recent(objects: tuple[JsonObject, ...]) -> Iterator[JsonObject]:
+    """Holds and chat links expire, so their times are moved to an hour before the test."""
+    recorded = max(
+        datetime.fromisoformat(item["metadata"]["creationTimestamp"]) for item in objects
+    )
+    shift = timedelta(seconds=int((datetime.now(UTC) - recorded).total_seconds()) - 3600)
+
+    def shifted(time: re.Match[str]) -> str:
+        return (datetime.fromisoformat(time[0]) + shift).isoformat()
+
+    for item in objects:
+        expires = item["kind"] == "ChatLink" or item["metadata"].get("namespace") == "held"
+        text = json.dumps(item)
+        yield json.loads(
+            re.sub(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d", shifted, text) if expires else text
+        )
+
+
+with_steps = pytest.mark.parametrize(
+    "upgrade", [release for release in RECORDED if release not in BEFORE_STEPS], indirect=True
+)
 
 
 def when_served(cluster: Cluster, item: JsonObject) -> JsonObject:
@@ -132,6 +163,84 @@ def test_an_interrupted_execution_is_finished_and_changes_each_target_once(
         assert target["spec"]["replicas"] == 2
         assert target["metadata"]["annotations"][STAMP].count(status["uid"]) == 1
     assert eventually(lambda: team.knowledge(status["uid"]), what="its entry")["request"] == name
+
+
+@with_steps
+def test_the_last_approval_executes_the_steps_that_the_release_has_planned(
+    upgrade: Upgrade,
+) -> None:
+    team = upgrade.team("steps")
+    digest = upgrade.written["ApprovalRequest steps/pending"]["status"]["plan"]["digest"]
+    team.sign("pending", user="carol", plan=digest)
+    status = team.ended("pending")
+    assert (status["phase"], status["plan"]["digest"]) == ("Succeeded", digest), status["message"]
+    assert [upgrade.changes("steps", f"pending-{step}") for step in (1, 2, 3)] == [1, 1, 1]
+
+
+@with_steps
+@for_each(
+    ("name", "changes", "phase", "replicas"),
+    [
+        ("before-2", [0, 1, 1], "Succeeded", 2),
+        ("after-2", [0, 0, 1], "Succeeded", 2),
+        ("before-back", [1, 0, 0], "Failed", 1),
+        ("after-back", [0, 0, 0], "Failed", 1),
+        ("back", [0, 0, 0], "Failed", 1),
+    ],
+)
+def test_interrupted_steps_and_rollbacks_are_finished_exactly_once(
+    name: str, changes: list[int], phase: str, replicas: int, upgrade: Upgrade
+) -> None:
+    team, targets = upgrade.team("steps"), [f"{name}-{step}" for step in (1, 2, 3)]
+    status = team.ended(name)
+    assert status["phase"] == phase, status["message"]
+    assert [upgrade.changes("steps", target) for target in targets] == changes
+    assert {team.get("Deployment", target)["spec"]["replicas"] for target in targets} == {replicas}
+    rollback = [(1, "Succeeded"), (0, "Succeeded")] if phase == "Failed" else []
+    assert states(status, "rollback") == rollback
+    assert People(team).run("alice", "show", name).status == 0
+
+
+@with_steps
+def test_an_interrupted_observation_ends_without_another_change(upgrade: Upgrade) -> None:
+    status = upgrade.team("steps").ended("observing")
+    assert status["phase"] == "Succeeded", status["message"]
+    assert status["progress"]["observation"]
+    assert [upgrade.changes("steps", f"observing-{step}") for step in (1, 2, 3)] == [0, 0, 0]
+
+
+# --- Holds and chat links -------------------------------------------------------------------------
+
+
+@with_steps
+def test_a_hold_keeps_its_value_until_git_has_it(upgrade: Upgrade) -> None:
+    team = upgrade.team("held")
+
+    def sync(replicas: int) -> JsonObject:
+        options = {"manager": "kustomize-controller", "force": "true"}
+        return team.by("admin").apply(in_git(replicas), "held", **options).accepted()
+
+    live = sync(1)
+    assert (live["spec"]["replicas"], lines(live)) == (2, [["spec/replicas", "1", "2"]])
+    assert lines(sync(2)) == []
+    assert outcome(team, "hold") == "Persisted"
+
+
+@with_steps
+def test_an_approval_through_a_chat_link_counts(upgrade: Upgrade) -> None:
+    team, relay = upgrade.team("chat"), "system:serviceaccount:countersign-system:countersign-relay"
+    [link] = [item for item in team.every("ChatLink") if item["spec"]["user"] == "alice"]
+    entry = {
+        "signer": "alice",
+        "groups": link["spec"]["groups"],
+        "plan": team.request("unsigned")["status"]["plan"]["digest"],
+        "recordedBy": relay,
+        "chatLink": link["metadata"]["name"],
+    }
+    body = request_object("unsigned", signatures=[entry])
+    team.by("admin").acting_as(relay).apply(body, "chat", manager="alice").accepted()
+    status = team.ended("unsigned")
+    assert (status["phase"], status["approval"]["signers"]) == ("Succeeded", ["alice"])
 
 
 # --- New requests ---------------------------------------------------------------------------------

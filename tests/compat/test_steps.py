@@ -1,4 +1,4 @@
-"""Older operators execute no part of a plan of format 3, and older plugins can show it."""
+"""Operators before 0.3.0 execute no part of a plan of format 3, and their plugins can show it."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def assert_shown(team: Team, release: str) -> None:
     assert all(each in shown for each in ("spec.replicas", "QUEUE", "rolls back on failure")), shown
 
 
-@pytest.mark.parametrize("release", released.RELEASES)
+@pytest.mark.parametrize("release", released.BEFORE_STEPS)
 def test_its_operator_executes_no_part_of_a_sequence(upgraded: Cluster, release: str) -> None:
     team = Team.new(upgraded, "all")
     team.add(workload("Deployment"))

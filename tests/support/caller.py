@@ -36,6 +36,7 @@ _OTHERS = (
     Resource("CronTab", "stable.example.com/v1", "crontabs"),
     Resource("ApprovalRequest", OWN, "approvalrequests", names=("approval",)),
     Resource("ApprovalPolicy", OWN, "approvalpolicies", namespaced=False, names=("apol",)),
+    Resource("ChatLink", OWN, "chatlinks", namespaced=False),
     Resource("Incident", OWN, "incidents"),
     Resource("Playbook", OWN, "playbooks"),
     Resource("Application", "argoproj.io/v1alpha1", "applications"),

@@ -7,6 +7,7 @@ from typing import Any
 from pydantic import ValidationError
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.chat_link import ChatLink
 from countersign.api.incident import Incident
 from countersign.api.playbook import Playbook
 from countersign.incidents.anomalies import anomaly_key
@@ -19,7 +20,8 @@ from tests.support.released import FIRST, RELEASES
 from tests.support.stored import FOLDER, RECORDED, key_of, stored
 
 MODELS: dict[str, type[Model]] = {
-    model.__name__: model for model in (ApprovalRequest, ApprovalPolicy, Incident, Playbook)
+    model.__name__: model
+    for model in (ApprovalRequest, ApprovalPolicy, ChatLink, Incident, Playbook)
 }
 INVALID = "countersign-no-such-zone"
 FILES = [
