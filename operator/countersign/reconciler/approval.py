@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Awaitable, Callable
 from datetime import datetime, timedelta
 
 from countersign.api.approval_request import ApprovalRequest
@@ -30,7 +31,6 @@ from countersign.policy.decision import (
 from countersign.reconciler import transitions
 from countersign.reconciler.decider import Decider
 from countersign.reconciler.planning import Planner, Wanted, parse_operations
-from countersign.reconciler.run import Run
 from countersign.reconciler.transitions import Transition, event_draft
 from countersign.telemetry.metrics import PrometheusMeter
 from countersign.timing.clock import Clock
@@ -185,20 +185,22 @@ class ApprovalStage:
 
     # --- Right before the execution ------------------------------------------------------------
 
-    async def check(self, run: Run) -> None:
+    async def check(
+        self, request: ApprovalRequest, plan: Plan, has_begun: Callable[[], Awaitable[bool]]
+    ) -> None:
         """Check an approved request that has not begun.
 
         Raises ``HeldBackError`` if the policies have become stricter, and ``StaleError`` if the
-        risk has increased, because that may require other approvers.
+        risk has increased, because that may require other approvers. ``has_begun`` is called only
+        then, to find out whether an earlier process has made a change without recording it.
         """
-        request = run.request
         if request.phase is not Phase.APPROVED:
             return
         decision = await self._decider.reconsider(request)
-        if decision is not None and not await run.was_begun():
+        if decision is not None and not await has_begun():
             raise HeldBackError(decision)
-        higher = await self._higher_risk(request, run.plan)
-        if higher is not None and not await run.was_begun():
+        higher = await self._higher_risk(request, plan)
+        if higher is not None and not await has_begun():
             raise StaleError(higher)
 
     async def _higher_risk(self, request: ApprovalRequest, plan: Plan) -> str | None:

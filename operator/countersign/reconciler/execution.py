@@ -93,10 +93,10 @@ class ExecutionStage:
         try:
             if run.plan.is_sequence:
                 if not run.stop.is_set():
-                    await self._approval.check(run)
+                    await self._approval.check(run.request, run.plan, run.was_begun)
                 return await self._continue_sequence(run, started)
             if not run.plan.repeatable:
-                await self._approval.check(run)
+                await self._approval.check(run.request, run.plan, run.was_begun)
                 if (begun := await self._record_start(run.request, started)) is None:
                     return Transition(requeue_at=started + _REQUEUE_AFTER_CONFLICT)
                 run.request = begun

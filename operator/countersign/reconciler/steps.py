@@ -75,7 +75,7 @@ class StepRunner:
                     )
                     raise RefusedError(STOPPED, message)
                 if not run.has_begun:
-                    await self._approval.check(run)
+                    await self._approval.check(run.request, run.plan, run.was_begun)
                 stamp = replace(run.stamp, age=self._clock.now() - run.stamp.approved_at)
                 outcome = await _execute(run, run.api, step, stamp)
             is_verified = run.request.spec.verify.enabled
