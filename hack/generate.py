@@ -19,7 +19,7 @@ import yaml
 from countersign.cli.plugin import setup
 from countersign.manifests import crds
 from countersign.operations.model.operation import OPERATIONS
-from countersign.operations.model.rights import all_roles, manifest
+from countersign.operations.model.permissions import all_roles, manifest
 from countersign.operations.model.roles import Role
 from countersign.schema.resources import GROUP
 from countersign.server.settings import ServerSettings

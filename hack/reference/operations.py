@@ -7,11 +7,11 @@ from collections.abc import Iterator
 import yaml
 
 from countersign.manifests import crds
+from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.model.parameters import Flag
-from countersign.operations.model.rights import COMMON_KINDS
+from countersign.operations.model.permissions import COMMON_KINDS
 from countersign.operations.model.target import Target
-from countersign.operations.once.patch_operation import PatchOperation
 from countersign.parsing.render import render
 from hack.reference.fields import SchemaField
 from hack.reference.markdown import code, document, fenced, paragraph, table

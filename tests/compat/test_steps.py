@@ -8,7 +8,7 @@ import pytest
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.changes import status_changes
-from countersign.reconciler import transitions
+from countersign.lifecycle.approval import transitions
 from devcluster import Cluster
 from tests.support import released
 from tests.support.audit_trail import OPERATOR

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 import pytest
 
 from countersign.operations.model.operation import OPERATIONS
-from countersign.operations.model.rights import all_roles, manifest
+from countersign.operations.model.permissions import all_roles, manifest
 from countersign.operations.model.roles import OBJECTS, Role
 from devcluster import Cluster, OperatorProcess
 from tests.support.audit_trail import AuditTrail

@@ -10,6 +10,9 @@ from countersign.api.incident import Incident
 from countersign.api.playbook import Playbook
 from countersign.api.signature import Signature
 from countersign.api.status import Approval, ApprovalMode, Attempt
+from countersign.lifecycle.approval import transitions
+from countersign.lifecycle.execution import status as execution_status
+from countersign.lifecycle.execution.status import Ending
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import OPERATIONS, Draft, Operation
 from countersign.operations.model.plan import ObjectReference, Plan, PlanStep, plan_digest
@@ -21,8 +24,6 @@ from countersign.policy.assessment import PolicyContext, assess
 from countersign.policy.decision import Approve
 from countersign.policy.facts import PastApproval, RequestFacts, TargetRef
 from countersign.policy.match import NamespaceLabels
-from countersign.reconciler import execution_status, transitions
-from countersign.reconciler.execution_status import Ending
 from tests.support.virtual_time import START
 
 JsonObject = dict[str, Any]

@@ -7,9 +7,9 @@ import json
 from typing import Any
 
 from countersign.cluster.interface import JsonObject
+from countersign.operations.bases.patch_operation import PatchOperation
+from countersign.operations.bases.pod_template import template_path
 from countersign.operations.model.operation import Operation
-from countersign.operations.once.patch_operation import PatchOperation
-from countersign.operations.once.pod_template import template_path
 from tests.support.builders import workload
 from tests.support.fake_api_server.patches import patched
 from tests.support.virtual_time import START

@@ -12,24 +12,24 @@ from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase
 from countersign.cluster.interface import ObjectPath, ServiceAccount
-from countersign.followups.outbox import Outbox
 from countersign.i18n.language import ENGLISH, Language
 from countersign.incidents.backends import Backends
+from countersign.lifecycle.approval.approvers import ApproverFinder
+from countersign.lifecycle.approval.decider import Decider, TrustProvider
+from countersign.lifecycle.approval.policy_cache import PolicyCache
+from countersign.lifecycle.approval.undone_requests import UndoneRequests
+from countersign.lifecycle.followups.outbox import Outbox
+from countersign.lifecycle.reconciler import Reconciler
 from countersign.notifications.events import EventDraft
 from countersign.notifications.notifier import Notifier
+from countersign.operations.bases.stamp import reference
 from countersign.operations.exec import ExecParameters
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import OPERATIONS, Draft, Operation
 from countersign.operations.model.outcome import Outcome, Progress, Stamp, Trace
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.target import Target
-from countersign.operations.once.stamp import reference
-from countersign.reconciler.approvers import ApproverFinder
 from countersign.reconciler.controller import RequestController
-from countersign.reconciler.decider import Decider, TrustProvider
-from countersign.reconciler.policy_cache import PolicyCache
-from countersign.reconciler.reconciler import Reconciler
-from countersign.reconciler.undoing import UndoneRequests
 from countersign.stores.records import KnowledgeEntry
 from countersign.timing.stopping import Stop
 from tests.support.builders import UID, request, signature, signed, workload

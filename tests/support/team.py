@@ -12,7 +12,7 @@ from typing import Any, Literal
 
 import yaml
 
-from countersign.operations.model.rights import all_roles, manifest
+from countersign.operations.model.permissions import all_roles, manifest
 from devcluster import Cluster
 from tests.support.caller import FORMS, Caller, place, request_object
 from tests.support.eventually import eventually, settled

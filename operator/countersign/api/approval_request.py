@@ -10,10 +10,10 @@ from pydantic import ConfigDict, Field
 from countersign.api.approval_request_spec import ApprovalRequestSpec
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.conditions import DRY_RUN, ConditionType
-from countersign.api.effects import REVERT_CHECK, pending
 from countersign.api.metadata import Metadata
 from countersign.api.phase import OPEN, Phase
 from countersign.api.rollback_outcome import rollback_outcome
+from countersign.api.tasks import REVERT_CHECK, pending
 from countersign.cluster.interface import ServiceAccount
 from countersign.errors import OUTCOME_UNKNOWN
 from countersign.operations.model.plan import Plan, PlanStep

@@ -7,7 +7,6 @@ from datetime import date
 from pydantic import ConfigDict, Field
 
 from countersign.api.conditions import Condition, ConditionType, condition
-from countersign.api.effects import MAX_EFFECTS, EffectStatus
 from countersign.api.helped import Helped
 from countersign.api.hold import HoldStatus
 from countersign.api.phase import TRANSITIONS, Phase
@@ -24,6 +23,7 @@ from countersign.api.status import (
     TimelineEvent,
     UndoneStep,
 )
+from countersign.api.tasks import MAX_EFFECTS, EffectStatus
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import MAX_STEPS, Plan
 from countersign.operations.model.risk import Risk

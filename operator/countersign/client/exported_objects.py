@@ -13,7 +13,7 @@ from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import built_in
 from countersign.cluster.objects import part
 from countersign.errors import ApiError, RefusedError
-from countersign.operations.once.stamp import object_path
+from countersign.operations.bases.stamp import object_path
 
 
 async def check_current(client: Client, files: Sequence[ManifestFile], namespace: str) -> list[str]:

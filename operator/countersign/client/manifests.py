@@ -12,13 +12,13 @@ import yaml
 
 from countersign.client.errors import ClientError
 from countersign.cluster.objects import listed, part
+from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.change import compact
 from countersign.operations.model.parameters import MANIFEST_LIMIT
 from countersign.operations.model.plan import MAX_STEPS
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.documents import DocumentError, documents
 from countersign.operations.objects.secrets import secret_field
-from countersign.operations.once.stamp import STAMP
 from countersign.schema.models import is_plainly_several_lines
 from countersign.text.files import FILE_LIMIT
 

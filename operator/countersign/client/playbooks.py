@@ -9,9 +9,9 @@ from http import HTTPStatus
 from typing import Any, TypeVar
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.effects import PLAYBOOK, EffectState
 from countersign.api.incident import Incident, IncidentPhase
 from countersign.api.playbook import Playbook, PlaybookState, PlaybookStep
+from countersign.api.tasks import PLAYBOOK, EffectState
 from countersign.client.api import Client, connection_options, gather
 from countersign.client.errors import ClientError, NotFoundError
 from countersign.client.steps import ProposedStep, steps_body

@@ -10,8 +10,8 @@ from http import HTTPStatus
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import Condition, ConditionType
-from countersign.api.effects import pending
 from countersign.api.phase import MOVING, Phase
+from countersign.api.tasks import pending
 from countersign.client.api import Client, command_name, read
 from countersign.client.errors import NotFoundError, WaitTimeoutError
 from countersign.client.goal import Goal

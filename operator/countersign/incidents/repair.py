@@ -12,9 +12,9 @@ from collections.abc import Awaitable, Callable
 import structlog
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.effects import PLAYBOOK, EffectState, TaskResult, pending
 from countersign.api.incident import Incident, IncidentStatus
 from countersign.api.playbook import Playbook, PlaybookSpec
+from countersign.api.tasks import PLAYBOOK, EffectState, TaskResult, pending
 from countersign.api.timeline import translated
 from countersign.errors import ApiError
 from countersign.incidents.backends import Backends

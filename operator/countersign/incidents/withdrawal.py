@@ -7,7 +7,9 @@ from datetime import datetime
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.conditions import ConditionType
-from countersign.api.effects import (
+from countersign.api.helped import Helped
+from countersign.api.status_draft import StatusDraft
+from countersign.api.tasks import (
     KNOWLEDGE,
     LEARNING,
     REVERT_CHECK,
@@ -15,8 +17,6 @@ from countersign.api.effects import (
     EffectState,
     EffectStatus,
 )
-from countersign.api.helped import Helped
-from countersign.api.status_draft import StatusDraft
 
 _ROUTINE = ("CordonNode", "DrainNode", "PauseRollout", "SuspendFlux")
 

@@ -19,9 +19,9 @@ from pydantic import Field, GetPydanticSchema, computed_field
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import BlastRadius, Link
 from countersign.api.conditions import ConditionType
-from countersign.api.effects import WITHDRAWAL
 from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode
+from countersign.api.tasks import WITHDRAWAL
 from countersign.i18n.language import ENGLISH, Language
 from countersign.incidents.status import incident_name, is_automatic
 from countersign.notifications.summary import RequestSummary

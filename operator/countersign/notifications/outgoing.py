@@ -15,8 +15,8 @@ from functools import partial
 import structlog
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.effects import MESSAGE, EffectState, TaskResult, pending
 from countersign.api.phase import Phase
+from countersign.api.tasks import MESSAGE, EffectState, TaskResult, pending
 from countersign.notifications.message import message_due, message_of, reminder
 from countersign.notifications.notifier import Notifier
 from countersign.parsing.request_secrets import public_action

@@ -9,8 +9,9 @@ To add an operation, add a file with a class that is marked ``@register`` and in
 - ``StatusCommand``, if a controller takes it as a command in the object's status;
 - ``Operation`` in all other cases (run a Job, run a command).
 
-Shared code is in subpackages: ``model`` defines operations and plans, ``once`` has the base classes
-above, ``impact`` assesses risk and blast radius, and ``objects`` reads and compares manifests.
+Shared code is in subpackages: ``model`` defines operations and plans, ``bases`` has the base
+classes above, ``impact`` assesses risk and blast radius, and ``objects`` reads and compares
+manifests.
 """
 
 from importlib import import_module

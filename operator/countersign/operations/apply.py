@@ -15,6 +15,10 @@ from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import part, strings
 from countersign.errors import ApiError, RefusedError
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.dry_run_operation import DryRunOperation, name_fields
+from countersign.operations.bases.hold_marks import write
+from countersign.operations.bases.manifest import read_manifest, target_of
+from countersign.operations.bases.stamp import STAMP, reference, stamp_after
 from countersign.operations.model.change import Change, compact
 from countersign.operations.model.first_format import NEW_OBJECT
 from countersign.operations.model.operation import OPERATIONS, Operation, register
@@ -25,10 +29,6 @@ from countersign.operations.model.target import Target
 from countersign.operations.objects.differences import LAST_APPLIED, differences
 from countersign.operations.objects.managed_fields import MANAGER, taken_fields
 from countersign.operations.objects.three_way_merge import apply_patch
-from countersign.operations.once.dry_run_operation import DryRunOperation, name_fields
-from countersign.operations.once.holding import write
-from countersign.operations.once.manifest import read_manifest, target_of
-from countersign.operations.once.stamp import STAMP, reference, stamp_after
 from countersign.schema.models import SEVERAL_LINES
 from countersign.text.untrusted import clip
 

@@ -13,6 +13,10 @@ from countersign.cluster.interface import Api, JsonObject
 from countersign.cluster.objects import part
 from countersign.errors import RefusedError
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.patch_operation import DRY_RUN
+from countersign.operations.bases.simulation import unplannable
+from countersign.operations.bases.stamp import path_of, reference
+from countersign.operations.bases.sync_operation import REVISION, SyncOperation, user_of
 from countersign.operations.model.affected_pods import AffectedPods, of_unknown_kind
 from countersign.operations.model.change import Change
 from countersign.operations.model.command import Command
@@ -25,10 +29,6 @@ from countersign.operations.model.target import Target
 from countersign.operations.objects import application
 from countersign.operations.objects.application import COMMIT, Release, history, tracked
 from countersign.operations.objects.secrets import without_secrets
-from countersign.operations.once.patch_operation import DRY_RUN
-from countersign.operations.once.rehearsal import unplannable
-from countersign.operations.once.stamp import path_of, reference
-from countersign.operations.once.sync_operation import REVISION, SyncOperation, user_of
 from countersign.text.untrusted import clip
 
 KIND = "Application.v1alpha1.argoproj.io"

@@ -17,6 +17,8 @@ from countersign.cluster.interface import Api, JsonObject, PatchType
 from countersign.cluster.objects import number, part
 from countersign.errors import RefusedError, StaleError
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.patch_operation import PatchOperation
+from countersign.operations.bases.status_command import StatusCommand
 from countersign.operations.impact.argo_rollout_pods import replaced, restarted
 from countersign.operations.model.affected_pods import NO_PODS, AffectedPods
 from countersign.operations.model.change import Change
@@ -29,8 +31,6 @@ from countersign.operations.model.risk import Reason, Risk
 from countersign.operations.model.roles import Role
 from countersign.operations.model.target import Target
 from countersign.operations.objects.argo_rollout import ArgoRollout
-from countersign.operations.once.patch_operation import PatchOperation
-from countersign.operations.once.status_command import StatusCommand
 
 _HASH, _STEP, _PAUSES = "status.currentPodHash", "status.currentStepIndex", "status.pauseConditions"
 _RESTART_AT = "spec.restartAt"

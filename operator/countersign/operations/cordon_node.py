@@ -6,13 +6,13 @@ from typing import ClassVar
 
 from countersign.cluster.interface import JsonObject, PatchType
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.patch_operation import SwitchOperation
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import register
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason, Risk
 from countersign.operations.model.roles import NODES
-from countersign.operations.once.patch_operation import SwitchOperation
 
 
 class _Unschedulable(SwitchOperation):

@@ -8,17 +8,17 @@ from pydantic import Field
 
 from countersign.cluster.interface import JsonObject
 from countersign.i18n.phrase import Phrase
-from countersign.operations.model import risk
-from countersign.operations.model.command import Command
-from countersign.operations.model.operation import register
-from countersign.operations.model.parameters import Flag, GracePeriod, Parameters
-from countersign.operations.model.planned_change import PlannedChange
-from countersign.operations.once.delete_operation import (
+from countersign.operations.bases.delete_operation import (
     PodOperation,
     check_grace,
     grace_options,
     not_replaced,
 )
+from countersign.operations.model import risk
+from countersign.operations.model.command import Command
+from countersign.operations.model.operation import register
+from countersign.operations.model.parameters import Flag, GracePeriod, Parameters
+from countersign.operations.model.planned_change import PlannedChange
 
 
 class DeletePodParameters(Parameters):

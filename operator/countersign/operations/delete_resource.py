@@ -13,6 +13,12 @@ from countersign.cluster.kinds import built_in
 from countersign.cluster.objects import number, part
 from countersign.errors import RefusedError
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.delete_operation import (
+    DeleteOperation,
+    check_grace,
+    grace_options,
+    pod_change,
+)
 from countersign.operations.model import affected_pods, phrases, risk
 from countersign.operations.model.affected_pods import (
     NO_PODS,
@@ -30,12 +36,6 @@ from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
 from countersign.operations.model.roles import OBJECTS
 from countersign.operations.objects.differences import NO_UNDO
-from countersign.operations.once.delete_operation import (
-    DeleteOperation,
-    check_grace,
-    grace_options,
-    pod_change,
-)
 from countersign.schema.models import is_our_group
 from countersign.text.untrusted import clip
 

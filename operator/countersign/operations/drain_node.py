@@ -20,6 +20,9 @@ from countersign.cluster.objects import escape_field_value, part
 from countersign.cluster.pods import controller_of, has_empty_dir, has_ended, is_static, name_of
 from countersign.errors import ApiError, RefusedError, StaleError
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.eviction import dry_run_evictions, evict_all
+from countersign.operations.bases.patch_operation import PatchOperation
+from countersign.operations.bases.stamp import check_not_reverted, is_stamped, path_of, reference
 from countersign.operations.cordon_node import UncordonNode
 from countersign.operations.model import phrases, risk
 from countersign.operations.model.affected_pods import AffectedPods, on_node, runs
@@ -31,9 +34,6 @@ from countersign.operations.model.parameters import Flag, GracePeriod, Parameter
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason, Risk
 from countersign.operations.model.roles import NODES
-from countersign.operations.once.eviction import dry_run_evictions, evict_all
-from countersign.operations.once.patch_operation import PatchOperation
-from countersign.operations.once.stamp import check_not_reverted, is_stamped, path_of, reference
 from countersign.text.untrusted import clip
 
 _MOST_PODS = 1000

@@ -10,12 +10,12 @@ from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.pods import is_static
 from countersign.errors import ApiError, RefusedError
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.delete_operation import PodOperation, not_replaced
+from countersign.operations.bases.eviction import evict, with_budgets
 from countersign.operations.model import risk
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import register
 from countersign.operations.model.parameters import GracePeriod, Parameters
-from countersign.operations.once.delete_operation import PodOperation, not_replaced
-from countersign.operations.once.eviction import evict, with_budgets
 
 
 class EvictPodParameters(Parameters):

@@ -18,6 +18,7 @@ from countersign.cluster.kinds import resource_name
 from countersign.cluster.objects import listed, part, strings
 from countersign.errors import ApiError, RefusedError, StaleError
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.stamp import path_of, reference
 from countersign.operations.model.affected_pods import AffectedPods
 from countersign.operations.model.change import Change
 from countersign.operations.model.command import Command
@@ -35,7 +36,6 @@ from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason, Risk
 from countersign.operations.model.roles import Role
 from countersign.operations.objects.output import labelled, last_line
-from countersign.operations.once.stamp import path_of, reference
 from countersign.text.untrusted import clip
 
 _MAX_WORDS = 64

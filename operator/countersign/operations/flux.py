@@ -17,6 +17,8 @@ from countersign.cluster.interface import Api, JsonObject, PatchType
 from countersign.cluster.objects import listed, number, part, strings
 from countersign.errors import RefusedError
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.patch_operation import DRY_RUN, PatchOperation, SwitchOperation
+from countersign.operations.bases.stamp import path_of
 from countersign.operations.model.affected_pods import NO_PODS, AffectedPods, of_unknown_kind
 from countersign.operations.model.change import APPROVAL_TIME, Change
 from countersign.operations.model.command import Command
@@ -27,8 +29,6 @@ from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason, Risk
 from countersign.operations.model.roles import Role
 from countersign.operations.model.target import Target
-from countersign.operations.once.patch_operation import DRY_RUN, PatchOperation, SwitchOperation
-from countersign.operations.once.stamp import path_of
 from countersign.schema.models import format_time
 from countersign.text.untrusted import clip
 

@@ -17,6 +17,9 @@ from countersign.cluster.interface import JsonObject, PatchType
 from countersign.cluster.objects import part
 from countersign.errors import ApiError, RefusedError
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.dry_run_changes import PATCH_LIMIT
+from countersign.operations.bases.dry_run_operation import DryRunOperation, name_fields
+from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.change import Change
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import register
@@ -24,9 +27,6 @@ from countersign.operations.model.parameters import Flag, Parameters
 from countersign.operations.model.roles import OBJECTS
 from countersign.operations.objects.differences import LAST_APPLIED, differences, is_data
 from countersign.operations.objects.documents import DocumentError, document
-from countersign.operations.once.dry_run_changes import PATCH_LIMIT
-from countersign.operations.once.dry_run_operation import DryRunOperation, name_fields
-from countersign.operations.once.stamp import STAMP
 from countersign.schema.models import SEVERAL_LINES, is_our_key
 from countersign.text.untrusted import clip
 

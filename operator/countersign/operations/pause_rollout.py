@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from countersign.cluster.interface import JsonObject
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.patch_operation import SwitchOperation
 from countersign.operations.model import affected_pods
 from countersign.operations.model.affected_pods import NO_PODS, AffectedPods
 from countersign.operations.model.change import Change
@@ -13,7 +14,6 @@ from countersign.operations.model.command import Command
 from countersign.operations.model.operation import register
 from countersign.operations.model.risk import Reason, Risk
 from countersign.operations.model.roles import ROLLOUTS
-from countersign.operations.once.patch_operation import SwitchOperation
 
 
 class _Paused(SwitchOperation):

@@ -8,11 +8,11 @@ from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part, strings
 from countersign.errors import RefusedError
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.model.change import APPROVAL_TIME, Change
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import register
 from countersign.operations.model.roles import RESTART_AND_SCALE
-from countersign.operations.once.patch_operation import PatchOperation
 from countersign.schema.models import format_time
 
 RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"

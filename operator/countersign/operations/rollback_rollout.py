@@ -16,6 +16,8 @@ from countersign.cluster.interface import Api, JsonObject
 from countersign.cluster.objects import number, part, strings
 from countersign.errors import ApiError, RefusedError
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.patch_operation import PatchOperation
+from countersign.operations.bases.stamp import STAMP, is_stamped, path_of
 from countersign.operations.model import phrases
 from countersign.operations.model.change import Change
 from countersign.operations.model.command import Command
@@ -28,8 +30,6 @@ from countersign.operations.model.roles import ROLLOUTS
 from countersign.operations.objects.differences import LAST_APPLIED, differences
 from countersign.operations.objects.held_fields import HOLD, HOLD_ENDED
 from countersign.operations.objects.revisions import NUMBER, Revision, revisions, template_of
-from countersign.operations.once.patch_operation import PatchOperation
-from countersign.operations.once.stamp import STAMP, is_stamped, path_of
 
 _KEPT = frozenset(
     {

@@ -12,6 +12,9 @@ from pydantic import Field
 from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
 from countersign.errors import OUTCOME_UNKNOWN, ApiError, RefusedError, StaleError
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.manual_job import LATE, job_changes, job_from, job_warnings
+from countersign.operations.bases.patch_operation import DRY_RUN
+from countersign.operations.bases.stamp import is_stamped, path_of, reference
 from countersign.operations.model.affected_pods import NO_PODS, AffectedPods
 from countersign.operations.model.change import Change
 from countersign.operations.model.command import Command
@@ -21,11 +24,8 @@ from countersign.operations.model.parameters import NAME_PATTERN, Parameters
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason, Risk
 from countersign.operations.model.roles import Role
+from countersign.operations.objects.conventions import job_progress
 from countersign.operations.objects.job_output import with_job_output
-from countersign.operations.once.conventions import job_progress
-from countersign.operations.once.manual_job import LATE, job_changes, job_from, job_warnings
-from countersign.operations.once.patch_operation import DRY_RUN
-from countersign.operations.once.stamp import is_stamped, path_of, reference
 from countersign.text.untrusted import clip
 
 LONGEST_NAME = 63

@@ -20,6 +20,9 @@ from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import number, part
 from countersign.errors import ApiError, RefusedError
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.patch_operation import TRIES, PatchOperation
+from countersign.operations.bases.pod_template import refuse_owned_replica_set
+from countersign.operations.bases.stamp import check_not_reverted, object_path, path_of, reference
 from countersign.operations.model import affected_pods, phrases
 from countersign.operations.model.affected_pods import AffectedPods
 from countersign.operations.model.change import Change
@@ -30,10 +33,7 @@ from countersign.operations.model.parameters import Flag, Parameters
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason, Risk
 from countersign.operations.model.roles import RESTART_AND_SCALE
-from countersign.operations.once.patch_operation import TRIES, PatchOperation
-from countersign.operations.once.pod_template import refuse_owned_replica_set
-from countersign.operations.once.rollout_status import rollout_progress
-from countersign.operations.once.stamp import check_not_reverted, object_path, path_of, reference
+from countersign.operations.objects.rollout_status import rollout_progress
 
 MAX_REPLICAS = 10_000
 _REPLICAS, _GENERATION = "replicas", "metadata.generation"

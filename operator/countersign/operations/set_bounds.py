@@ -17,6 +17,7 @@ from countersign.cluster.objects import number, part
 from countersign.cluster.pods import name_of
 from countersign.errors import RefusedError
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.model.affected_pods import NO_PODS, AffectedPods, Disruption
 from countersign.operations.model.change import Change
 from countersign.operations.model.command import Command
@@ -24,7 +25,6 @@ from countersign.operations.model.operation import Operation, register
 from countersign.operations.model.parameters import Flag, Parameters
 from countersign.operations.model.risk import Reason, Risk
 from countersign.operations.model.roles import OBJECTS
-from countersign.operations.once.patch_operation import PatchOperation
 from countersign.operations.scale import MAX_REPLICAS
 
 

@@ -14,6 +14,17 @@ from pydantic import Field, ValidationError, field_validator
 from countersign.cluster.interface import JsonObject
 from countersign.errors import RefusedError
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.pod_template import (
+    WORKLOADS,
+    Container,
+    OnlyContainer,
+    TemplateOperation,
+    common_part,
+    containers_patch,
+    find_containers,
+    patch_containers,
+    scope_described,
+)
 from countersign.operations.model import phrases
 from countersign.operations.model.change import Change, compact
 from countersign.operations.model.command import Command
@@ -30,17 +41,6 @@ from countersign.operations.model.parameters import (
 )
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.objects.secrets import HIDDEN, contains_secret
-from countersign.operations.once.pod_template import (
-    WORKLOADS,
-    Container,
-    OnlyContainer,
-    TemplateOperation,
-    common_part,
-    containers_patch,
-    find_containers,
-    patch_containers,
-    scope_described,
-)
 from countersign.text.untrusted import clip
 
 _NAME_PATTERN = r"^[-._a-zA-Z][-._a-zA-Z0-9]*$"

@@ -12,6 +12,15 @@ from pydantic import Field, ValidationError, field_validator
 from countersign.cluster.interface import JsonObject
 from countersign.errors import RefusedError
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.pod_template import (
+    ALL,
+    WORKLOADS,
+    Container,
+    TemplateOperation,
+    containers_of,
+    containers_patch,
+    find_containers,
+)
 from countersign.operations.model.change import Change
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Operation, register
@@ -24,15 +33,6 @@ from countersign.operations.model.parameters import (
 )
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.objects.images import split_image
-from countersign.operations.once.pod_template import (
-    ALL,
-    WORKLOADS,
-    Container,
-    TemplateOperation,
-    containers_of,
-    containers_patch,
-    find_containers,
-)
 from countersign.schema.models import LeanModel
 from countersign.text.untrusted import clip
 

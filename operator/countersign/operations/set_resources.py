@@ -16,13 +16,7 @@ from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.errors import RefusedError
 from countersign.i18n.phrase import Phrase
-from countersign.operations.model.change import Change
-from countersign.operations.model.command import Command
-from countersign.operations.model.operation import Operation, register
-from countersign.operations.model.parameters import MAX_ITEMS, Flag, Parameters, strings
-from countersign.operations.model.planned_change import PlannedChange
-from countersign.operations.objects.differences import field_path
-from countersign.operations.once.pod_template import (
+from countersign.operations.bases.pod_template import (
     WORKLOADS,
     Container,
     OnlyContainer,
@@ -33,6 +27,12 @@ from countersign.operations.once.pod_template import (
     patch_containers,
     scope_described,
 )
+from countersign.operations.model.change import Change
+from countersign.operations.model.command import Command
+from countersign.operations.model.operation import Operation, register
+from countersign.operations.model.parameters import MAX_ITEMS, Flag, Parameters, strings
+from countersign.operations.model.planned_change import PlannedChange
+from countersign.operations.objects.differences import field_path
 from countersign.text.untrusted import clip
 
 _NAME = re.compile(r"[a-zA-Z0-9]([-._/a-zA-Z0-9]{0,315}[a-zA-Z0-9])?")

@@ -15,6 +15,7 @@ from countersign.cluster.interface import JsonObject, PatchType
 from countersign.cluster.objects import listed, part
 from countersign.errors import RefusedError
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.model.affected_pods import NO_PODS, AffectedPods, on_node, runs
 from countersign.operations.model.change import Change
 from countersign.operations.model.command import Command
@@ -31,7 +32,6 @@ from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason, Risk
 from countersign.operations.model.roles import NODES
 from countersign.operations.model.target import Target
-from countersign.operations.once.patch_operation import PatchOperation
 from countersign.schema.models import LeanModel
 from countersign.text.untrusted import clip
 

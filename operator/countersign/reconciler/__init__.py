@@ -1,4 +1,4 @@
-"""The life of a request, from the watch event to the final status.
+"""The operator's process: Kopf, the work queue and the watches.
 
-``docs/concepts/architecture.md`` says in which order to read the files.
+They decide when a request is processed. ``lifecycle`` decides what happens to it.
 """

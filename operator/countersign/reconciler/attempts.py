@@ -11,7 +11,7 @@ import structlog
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import MOVING
-from countersign.reconciler.reconciler import Reconciler
+from countersign.lifecycle.reconciler import Reconciler
 from countersign.reconciler.tracked import TrackedRequest
 from countersign.reconciler.workqueue import WorkQueue, cancel_all
 from countersign.timing.clock import Clock

@@ -14,23 +14,23 @@ from countersign.cluster.credentials import load_configuration, load_context
 from countersign.cluster.https import HttpsConnection
 from countersign.cluster.impersonation import KubernetesCluster
 from countersign.cluster.leader_election import LEASE, KubernetesLease, LeaderElector
-from countersign.followups.outbox import Outbox
 from countersign.i18n.language import Language
 from countersign.incidents.backends import Backends
 from countersign.incidents.repository import IncidentRepository
 from countersign.incidents.service import IncidentService
+from countersign.lifecycle.approval.approvers import ApproverFinder
+from countersign.lifecycle.approval.decider import Decider, TrustProvider
+from countersign.lifecycle.approval.policy_cache import PolicyCache
+from countersign.lifecycle.approval.relayed import RelayedEntries
+from countersign.lifecycle.approval.undone_requests import UndoneRequests
+from countersign.lifecycle.followups.outbox import Outbox
+from countersign.lifecycle.reconciler import Reconciler
+from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.notifications.notifier import Notifier, notifier_from
-from countersign.reconciler.approvers import ApproverFinder
 from countersign.reconciler.controller import RequestController
-from countersign.reconciler.decider import Decider, TrustProvider
 from countersign.reconciler.incident_controller import IncidentController
-from countersign.reconciler.policy_cache import PolicyCache
 from countersign.reconciler.policy_watch import PolicyWatch
 from countersign.reconciler.protection_watch import ProtectionWatch
-from countersign.reconciler.reconciler import Reconciler
-from countersign.reconciler.relayed import RelayedEntries
-from countersign.reconciler.status_writer import KubernetesStatusWriter
-from countersign.reconciler.undoing import UndoneRequests
 from countersign.settings import Settings
 from countersign.stores.opening import open_store
 from countersign.stores.store import Store, StoreOptions

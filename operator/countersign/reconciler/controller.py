@@ -20,13 +20,13 @@ from countersign.api.conditions import ConditionType
 from countersign.api.metadata import Metadata
 from countersign.api.phase import MOVING, Phase
 from countersign.errors import ApiError, is_transient
-from countersign.followups.outbox import Outbox
+from countersign.lifecycle.approval.policy_cache import PolicyCache
+from countersign.lifecycle.execution.stage import interruption
+from countersign.lifecycle.followups.outbox import Outbox
+from countersign.lifecycle.reconciler import Reconciler
+from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.notifications.events import EventDraft
 from countersign.reconciler.attempts import Attempts, FailedAttempt
-from countersign.reconciler.execution import interruption
-from countersign.reconciler.policy_cache import PolicyCache
-from countersign.reconciler.reconciler import Reconciler
-from countersign.reconciler.status_writer import KubernetesStatusWriter
 from countersign.reconciler.tracked import TrackedRequest
 from countersign.reconciler.workqueue import WorkQueue
 from countersign.schema.models import first_problem

@@ -15,12 +15,12 @@ from aiohttp import web
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.objects import listed
 from countersign.errors import ApiError
+from countersign.lifecycle.approval.policy_cache import PolicyCache
 from countersign.network.serving import serving
 from countersign.policy.approval_policy import POLICY_PLURAL
 from countersign.reconciler.bootstrap import Parts, assemble
 from countersign.reconciler.handlers import handlers
 from countersign.reconciler.kopf_runtime import start_kopf
-from countersign.reconciler.policy_cache import PolicyCache
 from countersign.schema.resources import (
     API_VERSION,
     GROUP,

@@ -14,9 +14,9 @@ from countersign.cluster.connection import Connection
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.reflector import Reflector
 from countersign.errors import ApiError
+from countersign.lifecycle.approval.policy_cache import PolicyCache
 from countersign.policy.approval_policy import POLICY_PLURAL
 from countersign.policy.facts import history_selectors
-from countersign.reconciler.policy_cache import PolicyCache
 from countersign.reconciler.policy_status import PolicyStatuses, WriteStatus
 from countersign.schema.resources import API_VERSION, INSTALL_COMMAND, PLURAL
 from countersign.timing.clock import Clock

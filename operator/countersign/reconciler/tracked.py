@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.reconciler.reconciler import Reconciled, Unwritten
+from countersign.lifecycle.reconciler import Reconciled, Unwritten
 from countersign.timing.stopping import Stop
 
 

@@ -7,9 +7,9 @@ from collections.abc import Iterator
 from countersign.api.approval_request import ApprovalRequest
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.delete_operation import PodOperation
 from countersign.operations.model.phrases import unless_zero
 from countersign.operations.model.plan import MAX_NAMES, MeasuredRadius, Plan, PlanStep
-from countersign.operations.once.delete_operation import PodOperation
 from countersign.parsing.render import action_text
 
 _NAMED = 3

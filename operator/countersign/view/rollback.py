@@ -9,10 +9,10 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.duration import format_duration
 from countersign.api.progress import Failure, SequenceProgress
 from countersign.api.rollback_outcome import RollbackOutcome, rollback_outcome
+from countersign.evidence.changed_workloads import workloads_of
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.plan import Plan
-from countersign.operations.once.changed_workloads import workloads_of
 from countersign.view.headline import step_title
 from countersign.view.model import Section
 

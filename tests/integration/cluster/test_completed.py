@@ -8,9 +8,9 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import COMPLETED_ON
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
+from countersign.lifecycle.approval import transitions
+from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.policy.decision import Cancel
-from countersign.reconciler import transitions
-from countersign.reconciler.status_writer import KubernetesStatusWriter
 from countersign.schema.resources import API_VERSION, PLURAL
 from tests.support.caller import request_object
 from tests.support.contract import OpenNamespace

@@ -11,11 +11,11 @@ import pytest
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
-from countersign.api.effects import EffectState, EffectStatus
 from countersign.api.phase import Phase
+from countersign.api.tasks import EffectState, EffectStatus
+from countersign.lifecycle.execution import status as execution_status
+from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.notifications.events import EventDraft
-from countersign.reconciler import execution_status
-from countersign.reconciler.status_writer import KubernetesStatusWriter
 from tests.support.builders import after, approved, plan, planned
 from tests.support.builders import request as request_of
 from tests.support.caller import request_object

@@ -12,10 +12,10 @@ from urllib.parse import urlsplit
 import pytest
 from sqlalchemy import event, inspect, text
 
-from countersign.api.effects import EffectState
+from countersign.api.tasks import EffectState
 from countersign.errors import StoreError
-from countersign.followups.outbox import Outbox
 from countersign.incidents.backends import Backends
+from countersign.lifecycle.followups.outbox import Outbox
 from countersign.stores.records import ExecutionFilter
 from countersign.stores.search import Query
 from countersign.stores.sql.store import SqlStore

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import re
 
-from countersign.api.effects import EffectState
 from countersign.api.phase import ENDED, may_follow
+from countersign.api.tasks import EffectState
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.errors import ApiError
 from tests.support.fake_api_server.errors import invalid, resource_of

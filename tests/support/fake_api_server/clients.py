@@ -11,8 +11,8 @@ from countersign.api.incident import Incident
 from countersign.api.playbook import Playbook
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.incidents.repository import IncidentRepository
+from countersign.lifecycle.status_writer import KubernetesStatusWriter, request_path
 from countersign.notifications.events import EventDraft
-from countersign.reconciler.status_writer import KubernetesStatusWriter, request_path
 from countersign.schema.resources import API_VERSION, INCIDENT_KIND, KIND, PLAYBOOK_KIND, PLURAL
 from tests.support.fake_api_server.server import FakeApiServer
 from tests.support.virtual_time import FakeClock

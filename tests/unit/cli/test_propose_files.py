@@ -13,7 +13,7 @@ from countersign.cli.plugin.action_source import ActionSource
 from countersign.cli.plugin.screen import Screen
 from countersign.client.errors import ClientError
 from countersign.errors import ApiError
-from countersign.operations.once.manifest import read_manifest
+from countersign.operations.bases.manifest import read_manifest
 from tests.support.builders import item
 from tests.support.fake_connection import Server
 from tests.support.for_each import for_each

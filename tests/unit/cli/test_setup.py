@@ -18,7 +18,7 @@ from countersign.client.errors import ClientError
 from countersign.cluster.credentials import load_context
 from countersign.cluster.objects import ALLOWED_OPERATIONS
 from countersign.operations.model.operation import OPERATIONS
-from countersign.operations.model.rights import all_roles
+from countersign.operations.model.permissions import all_roles
 from countersign.operations.model.risk import Risk
 from tests.support.api_over_http import StoringApi
 from tests.support.for_each import for_each

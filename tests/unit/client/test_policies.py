@@ -9,8 +9,8 @@ import pytest
 from countersign.api.approval_request import ApprovalRequest
 from countersign.client.policies import RequestExplanation, comment_required, explain_request
 from countersign.errors import ApiError
+from countersign.lifecycle.approval.policy_cache import PolicyCache
 from countersign.policy.assessment import assess
-from countersign.reconciler.policy_cache import PolicyCache
 from tests.support.builders import NOW, item, pending
 from tests.support.fake_connection import Server
 from tests.support.for_each import for_each

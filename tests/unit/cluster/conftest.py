@@ -11,7 +11,7 @@ from kubernetes.aio.client import Configuration
 from countersign.cluster.connection import Connection
 from countersign.cluster.https import HttpsConnection
 from countersign.cluster.impersonation import KubernetesApi, KubernetesCluster
-from countersign.reconciler.status_writer import KubernetesStatusWriter
+from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from tests.support.fake_api_server import EXECUTOR
 from tests.support.virtual_time import FakeClock
 

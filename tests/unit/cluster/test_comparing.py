@@ -6,9 +6,9 @@ from typing import Any
 
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.changes import status_changes
+from countersign.lifecycle.approval import transitions
 from countersign.operations.model.risk import Risk
 from countersign.policy.decision import Deny
-from countersign.reconciler import transitions
 from tests.support.builders import (
     ALONE,
     after,

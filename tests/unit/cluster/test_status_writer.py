@@ -7,10 +7,11 @@ from kmock import RawHandler
 
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError
+from countersign.lifecycle.approval import transitions
+from countersign.lifecycle.execution import status as execution_status
+from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.notifications.events import EventDraft
 from countersign.policy.decision import Cancel
-from countersign.reconciler import execution_status, transitions
-from countersign.reconciler.status_writer import KubernetesStatusWriter
 from tests.support.builders import UID, after, approved, request, with_status
 
 REQUESTS = "/apis/countersign.dev/v1alpha1/namespaces/shop/approvalrequests"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from countersign.api.effects import TaskResult
+from countersign.api.tasks import TaskResult
 from countersign.errors import ApiError
 from countersign.incidents.backends import Backends
 from countersign.incidents.repair import ExecutedRequest, count_outcome, retry_conflicts

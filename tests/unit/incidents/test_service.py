@@ -18,7 +18,7 @@ from countersign.incidents.backends import Backends
 from countersign.incidents.responder import RESPONDER
 from countersign.incidents.service import IncidentService
 from countersign.incidents.status import resolved
-from countersign.reconciler.policy_cache import PolicyCache
+from countersign.lifecycle.approval.policy_cache import PolicyCache
 from countersign.stores.records import (
     Execution,
     ExecutionFilter,

@@ -6,12 +6,12 @@ import json
 import re
 from typing import Any
 
+from countersign.lifecycle.approval import transitions
 from countersign.notifications.config import ChannelType
 from countersign.notifications.discord import discord_body
 from countersign.notifications.message import Notification
 from countersign.notifications.payload import headline
 from countersign.notifications.webhook import webhook_payload
-from countersign.reconciler import transitions
 from tests.support.builders import (
     UID,
     approval_of,

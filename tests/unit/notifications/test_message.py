@@ -9,6 +9,8 @@ from typing import Any
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode, Attempt
+from countersign.lifecycle.approval import transitions
+from countersign.lifecycle.execution import status as execution_status
 from countersign.notifications.message import (
     Notification,
     NotificationStatus,
@@ -24,7 +26,6 @@ from countersign.operations.model.risk import Risk
 from countersign.operations.model.target import Target
 from countersign.policy.assessment import PolicyContext
 from countersign.policy.decision import Cancel, Deny, Expire, FinishDryRun, Wait
-from countersign.reconciler import execution_status, transitions
 from tests.support.builders import (
     ALONE,
     RESTART_WEB,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import structlog
 
-from countersign.api.effects import EffectState, EffectStatus
+from countersign.api.tasks import EffectState, EffectStatus
 from countersign.notifications.outgoing import OutgoingMessages
 from tests.support.builders import UID, approved, planned, request, with_status
 from tests.support.fakes import FakeMeter, FakeNotifier

@@ -6,10 +6,10 @@ import pytest
 
 from countersign.cluster.interface import JsonObject
 from countersign.errors import RefusedError
+from countersign.operations.bases.stamp import STAMP
 from countersign.operations.label import AnnotateParameters
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.model.target import Target
-from countersign.operations.once.stamp import STAMP
 from tests.support.builders import UID, workload
 from tests.support.operation_harness import OperationHarness
 from tests.support.virtual_time import START

@@ -10,11 +10,11 @@ import pytest
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.errors import ApiError, RefusedError, StaleError
 from countersign.operations.apply import Apply, ApplyParameters
+from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.first_format import MAX_CHANGES
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.model.outcome import Stamp
 from countersign.operations.model.target import Target
-from countersign.operations.once.stamp import STAMP
 from tests.support.builders import UID
 from tests.support.fake_api_server import LostResponse, conflict, not_found
 from tests.support.for_each import for_each

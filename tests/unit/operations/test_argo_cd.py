@@ -10,11 +10,12 @@ import pytest
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import Resource
 from countersign.errors import ApiError, RefusedError, StaleError, is_transient
+from countersign.lifecycle.approval.stage import _check_meaning
+from countersign.operations.bases.simulation import Rehearsal
+from countersign.operations.bases.sync_operation import user_of
 from countersign.operations.impact.assessment import assess
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.outcome import Trace
-from countersign.operations.once.rehearsal import Rehearsal
-from countersign.operations.once.sync_operation import user_of
 from countersign.parsing import parse
 from countersign.parsing.refusal import Refusal
 from countersign.parsing.render import render
@@ -22,7 +23,6 @@ from countersign.policy.approval_policy import parse_policy
 from countersign.policy.assessment import PolicyContext
 from countersign.policy.facts import facts_of
 from countersign.policy.match import NamespaceLabels
-from countersign.reconciler.approval import _check_meaning
 from countersign.schema.models import format_seconds
 from tests.support.for_each import for_each
 from tests.support.operation_harness import STAMPED, OperationHarness

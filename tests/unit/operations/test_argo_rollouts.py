@@ -10,10 +10,10 @@ import pytest
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import Resource
 from countersign.errors import ApiError, RefusedError, StaleError, is_transient
+from countersign.operations.bases.stamp import STAMP
 from countersign.operations.impact.blast_radius import measure
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.outcome import Trace
-from countersign.operations.once.stamp import STAMP
 from countersign.parsing import parse
 from countersign.parsing.refusal import Refusal
 from countersign.parsing.render import render

@@ -8,8 +8,8 @@ import pytest
 
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError, RefusedError, StaleError
+from countersign.operations.bases.delete_operation import TRIES
 from countersign.operations.delete_pod import DeletePodParameters
-from countersign.operations.once.delete_operation import TRIES
 from tests.support.fake_api_server import LostResponse, conflict, forbidden, not_found, unavailable
 from tests.support.for_each import for_each
 from tests.support.operation_harness import OperationHarness, on, pod, recreated

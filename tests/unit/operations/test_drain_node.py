@@ -10,10 +10,10 @@ import pytest
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError, RefusedError, StaleError
 from countersign.operations import drain_node
+from countersign.operations.bases.stamp import STAMP
 from countersign.operations.drain_node import DrainNodeParameters
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.outcome import Outcome, Progress
-from countersign.operations.once.stamp import STAMP
 from tests.support.builders import UID
 from tests.support.fake_api_server import (
     EXECUTOR,

@@ -8,11 +8,11 @@ import pytest
 
 from countersign.cluster.interface import JsonObject
 from countersign.errors import RefusedError, StaleError
+from countersign.operations.bases.stamp import STAMP
 from countersign.operations.label import LabelParameters
 from countersign.operations.model.first_format import MAX_CHANGES
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.model.target import Target
-from countersign.operations.once.stamp import STAMP
 from tests.support.builders import UID, workload
 from tests.support.for_each import for_each
 from tests.support.operation_harness import OperationHarness

@@ -6,8 +6,8 @@ import json
 
 from countersign.cluster.interface import JsonObject, PatchType
 from countersign.errors import ApiError, RefusedError
+from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.operation import Operation
-from countersign.operations.once.stamp import STAMP
 from countersign.operations.patch import Patch
 from tests.support.builders import UID, workload
 from tests.support.for_each import for_each

@@ -8,8 +8,8 @@ import pytest
 
 from countersign.cluster.interface import JsonObject
 from countersign.errors import RefusedError
+from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.operation import Operation
-from countersign.operations.once.stamp import STAMP
 from tests.support.builders import workload
 from tests.support.for_each import for_each
 from tests.support.operation_harness import LAST_APPLIED, PatchHarness, patch, secret_target

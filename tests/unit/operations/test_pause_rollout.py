@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from countersign.operations.model.plan import PlanStep
-from countersign.operations.once.rollout_status import change_progress
+from countersign.operations.objects.rollout_status import change_progress
 from tests.support.builders import step as step_of
 from tests.support.builders import workload
 from tests.support.for_each import for_each

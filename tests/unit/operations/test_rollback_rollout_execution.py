@@ -7,8 +7,8 @@ import copy
 import pytest
 
 from countersign.errors import ApiError, StaleError
+from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.outcome import Stamp
-from countersign.operations.once.stamp import STAMP
 from tests.support.builders import UID
 from tests.support.fake_api_server import LostResponse
 from tests.support.for_each import for_each

@@ -10,9 +10,9 @@ import pytest
 
 from countersign.cluster.interface import OUTPUT_LIMIT, JsonObject, ObjectPath
 from countersign.errors import ApiError, RefusedError, StaleError, is_transient
+from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.outcome import Outcome, Progress, Trace
-from countersign.operations.once.stamp import STAMP
 from countersign.operations.run_job import RunJobParameters
 from tests.support.builders import UID
 from tests.support.fake_api_server import LostResponse, conflict, forbidden, not_found, unavailable

@@ -10,11 +10,11 @@ import pytest
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import Resource
 from countersign.errors import ApiError, RefusedError, StaleError
+from countersign.operations.bases.patch_operation import TRIES
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.model.outcome import Stamp, Trace
 from countersign.operations.model.target import Target
-from countersign.operations.once.patch_operation import TRIES
 from countersign.operations.scale import ScaleParameters
 from tests.support.builders import UID
 from tests.support.fake_api_server import LostResponse, conflict, forbidden, unavailable

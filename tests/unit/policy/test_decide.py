@@ -9,6 +9,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import Phase
 from countersign.api.signature import Signature
 from countersign.i18n.language import Language
+from countersign.lifecycle.approval import transitions
 from countersign.operations.model.risk import Risk
 from countersign.policy.assessment import assess
 from countersign.policy.decide import decide
@@ -26,7 +27,6 @@ from countersign.policy.decision import (
     Refuse,
     Wait,
 )
-from countersign.reconciler import transitions
 from tests.support.builders import (
     ALONE,
     OLD_DIGEST,

@@ -11,10 +11,10 @@ from hypothesis import strategies as st
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.signature import Signature
+from countersign.lifecycle.approval import transitions
 from countersign.operations.model.risk import Risk
 from countersign.policy.decide import decide
 from countersign.policy.decision import Approve, Deny, MakePlan, Wait
-from countersign.reconciler import transitions
 from tests.support.builders import ALONE, OLD_DIGEST, operation, plan, request, signed, with_status
 from tests.support.properties import examples
 from tests.support.virtual_time import START

@@ -6,6 +6,7 @@ from datetime import UTC, datetime, timedelta
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.status import Attempt
+from countersign.lifecycle.execution import status as execution_status
 from countersign.operations.model.risk import Risk
 from countersign.policy.facts import (
     PastApproval,
@@ -16,7 +17,6 @@ from countersign.policy.facts import (
     past_approval,
 )
 from countersign.policy.limits import below_rate_at, cooled_down_at
-from countersign.reconciler import execution_status
 from tests.support.builders import UID, after, approved, finished, planned, request, with_status
 from tests.support.for_each import for_each
 from tests.support.virtual_time import START

@@ -15,11 +15,11 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import Phase
 from countersign.api.signature import Signature
 from countersign.api.status import ApprovalMode
+from countersign.lifecycle.approval import transitions
 from countersign.operations.model.risk import Risk
 from countersign.policy.assessment import PolicyContext
 from countersign.policy.decide import decide, reconsider
 from countersign.policy.decision import Approve, Deny, Execute, MakePlan, Wait
-from countersign.reconciler import transitions
 from tests.support.builders import (
     OLD_DIGEST,
     absolute,

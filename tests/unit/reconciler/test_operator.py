@@ -16,6 +16,7 @@ from structlog.testing import capture_logs
 from countersign.cluster.https import HttpsConnection
 from countersign.cluster.leader_election import LEASE
 from countersign.errors import ApiError, ConfigError
+from countersign.lifecycle.approval.policy_cache import PolicyCache
 from countersign.network.serving import serving
 from countersign.reconciler import bootstrap, operator
 from countersign.reconciler.bootstrap import Parts, assemble, opened_store
@@ -26,7 +27,6 @@ from countersign.reconciler.operator import (
     await_crds,
     probes_app,
 )
-from countersign.reconciler.policy_cache import PolicyCache
 from countersign.settings import Settings
 from countersign.stores.store import Store, StoreOptions
 from countersign.telemetry.metrics import PrometheusMeter

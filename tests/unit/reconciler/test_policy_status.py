@@ -8,9 +8,9 @@ from typing import Any
 from structlog.testing import capture_logs
 
 from countersign.errors import ApiError
+from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.policy.match import NamespaceLabels
 from countersign.reconciler.policy_status import PolicyStatuses, new_status
-from countersign.reconciler.status_writer import KubernetesStatusWriter
 from tests.support.builders import absolute, policy_body
 from tests.support.fake_connection import Server
 from tests.support.virtual_time import START, FakeClock, LoopClock, in_virtual_time, settle

@@ -11,7 +11,7 @@ from structlog.testing import capture_logs
 
 from countersign.cluster.connection import Call
 from countersign.errors import ApiError
-from countersign.reconciler.policy_cache import PolicyCache
+from countersign.lifecycle.approval.policy_cache import PolicyCache
 from countersign.reconciler.policy_watch import PolicyWatch
 from tests.support.builders import approved, planned, policy_body, request
 from tests.support.fake_api_server import not_found, unavailable

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 import structlog
 
-from countersign.reconciler import reconciler
+from countersign.lifecycle import reconciler
 from countersign.telemetry.logs import set_up_logs
 from tests.support.builders import UID
 from tests.support.fake_api_server import unavailable

@@ -68,7 +68,7 @@ async def wait(
 
 async def _show_draft(client: Client, request: ApprovalRequest, screen: Screen) -> None:
     """Say whether the repair has become a playbook that waits for approval."""
-    from countersign.api.effects import PLAYBOOK
+    from countersign.api.tasks import PLAYBOOK
 
     if PLAYBOOK not in request.status.effects:
         return

@@ -10,8 +10,8 @@ from importlib.metadata import version
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import COMPLETED_ON
-from countersign.api.effects import KNOWLEDGE, EffectState
 from countersign.api.phase import OPEN, Phase
+from countersign.api.tasks import KNOWLEDGE, EffectState
 from countersign.client.api import Client, gather, in_phases, read_or_none
 from countersign.client.approvers import METADATA_ONLY
 from countersign.client.installation.bindings import ApproverBindings, read_approvers

@@ -7,11 +7,11 @@ from dataclasses import replace
 from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, number, part
+from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.plan import MAX_NAMES
 from countersign.operations.model.risk import Reason, Risk, sensitivity
 from countersign.operations.objects.differences import NO_UNDO
-from countersign.operations.once.delete_operation import DeleteOperation
 from countersign.text.untrusted import clip_before
 
 _HOLD_DATA = frozenset(

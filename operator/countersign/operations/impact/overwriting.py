@@ -14,11 +14,11 @@ from countersign.cluster import pods
 from countersign.cluster.interface import FIELD_MANAGER, Api, JsonObject, ObjectPath
 from countersign.cluster.objects import listed, number, part, strings
 from countersign.errors import ApiError
+from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.model.affected_pods import loses_label
 from countersign.operations.model.change import Change
 from countersign.operations.model.first_format import FIELD_LIMIT
 from countersign.operations.model.operation import Draft, Operation
-from countersign.operations.once.delete_operation import DeleteOperation
 
 GITOPS_MANAGERS = {
     "argocd-controller": ("Argo CD", "may"),

@@ -9,9 +9,9 @@ from __future__ import annotations
 from countersign.cluster import pods
 from countersign.cluster.kinds import built_in
 from countersign.cluster.objects import number, part
+from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.model.affected_pods import WORKLOADS, loses_label, of_unknown_kind
 from countersign.operations.model.operation import Draft, Operation
-from countersign.operations.once.delete_operation import DeleteOperation
 
 _MEASURED = WORKLOADS | {
     *("Pod", "Job", "CronJob"),

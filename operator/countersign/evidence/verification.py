@@ -1,0 +1,293 @@
+"""Waits until a change has taken effect, for example until a rollout is complete."""
+
+from __future__ import annotations
+
+import asyncio
+import math
+from contextlib import suppress
+from dataclasses import dataclass, replace
+
+import structlog
+
+from countersign.api.metadata import Metadata
+from countersign.cluster.interface import Api, JsonObject, ObjectPath
+from countersign.errors import ApiError, RefusedError
+from countersign.evidence.diagnosis import diagnose, pods_of
+from countersign.evidence.expectation import Expectation
+from countersign.evidence.forced_rollback import deletion_of_blocking_pods
+from countersign.evidence.new_pods import CRASH_LOOP_RESTARTS, WorkloadPods, crashes
+from countersign.evidence.symptoms import cannot_start
+from countersign.operations.bases.delete_operation import DeleteOperation
+from countersign.operations.bases.patch_operation import PatchOperation
+from countersign.operations.bases.pod_template import WORKLOADS
+from countersign.operations.bases.stamp import path_of
+from countersign.operations.model.operation import Polled
+from countersign.operations.model.outcome import Outcome, Progress, Stamp
+from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.objects.conventions import UNVERIFIED
+from countersign.operations.rollback_rollout import rollback_of
+from countersign.operations.run_job import RunJob
+from countersign.parsing.render import render
+from countersign.text.untrusted import clip, clip_before
+from countersign.timing.stopping import Stop, StoppedError, unless_stopped
+
+log = structlog.get_logger()
+_POLL_SECONDS = 1.0
+_MAX_POLL_SECONDS = 5.0
+_RECHECK_SECONDS = 2.0
+_WATCH_SECONDS = 15.0
+"""A watch that has lost its connection may not notice, so the target is read again after this.
+
+Its pods are checked for a crash loop just as often."""
+_MESSAGE_LIMIT = 900
+"""Leaves room in the status for the words around it."""
+
+
+@dataclass
+class Verifier:
+    """Verifies one step. Errors of the API server are retried, never raised."""
+
+    api: Api
+    plan: Plan
+    step: PlanStep
+    stamp: Stamp
+    request: Metadata
+    seen: str = ""
+    """The latest message about the progress."""
+
+    async def verify(self, outcome: Outcome, seconds: float, stop: Stop) -> Progress:
+        """Wait until the change succeeds or fails; it is still ``underway`` after a timeout.
+
+        If it did not succeed, the message gives the state of the target, the cause that pods and
+        Events report, and the next step, in this order.
+        """
+        try:
+            progress = await unless_stopped(self._wait(outcome, seconds), stop)
+        except StoppedError:
+            continues = await self._waits_for_pods(outcome) or self._continues()
+            return Progress("stopped", await self.stop(stop.reason, continues))
+        if progress.state in ("done", "unverified"):
+            return progress
+        if progress.state in ("reverted", "superseded"):
+            return self._with_advice(progress)
+        continues = self._continues() if progress.state == "underway" or progress.continues else ""
+        return replace(progress, message=await self.explained(progress.message, outcome, continues))
+
+    async def watch_for_revert(
+        self, outcome: Outcome, seconds: float, stop: Stop
+    ) -> Progress | None:
+        """The failure if the change is overwritten within ``seconds``; otherwise None."""
+        is_deletion = self.step.operation.type == "DeleteResource"
+        if not outcome.changed or not (is_deletion or self._watches_target(outcome)):
+            return None
+        with suppress(StoppedError):
+            for _ in range(math.ceil(seconds / _RECHECK_SECONDS)):
+                await unless_stopped(asyncio.sleep(min(seconds, _RECHECK_SECONDS)), stop)
+                if failure := await self._overwritten(outcome, is_deletion=is_deletion):
+                    return self._with_advice(failure)
+        return None
+
+    async def _overwritten(self, outcome: Outcome, *, is_deletion: bool) -> Progress | None:
+        try:
+            live = await self.api.get(await path_of(self.api, self.step.target))
+        except RefusedError:  # The kind does not exist anymore.
+            return None
+        except ApiError as error:
+            is_gone = error.not_found and not is_deletion
+            return self.step.operation.gone(self.step.planned) if is_gone else None
+        if not is_deletion:
+            return self._expectation(outcome).overwritten(live)
+        is_back = live["metadata"]["uid"] != self.step.target.uid
+        return Progress("reverted", "the target was created again") if is_back else None
+
+    def _watches_target(self, outcome: Outcome) -> bool:
+        return outcome.watched is not None and not isinstance(self.step.operation, Polled)
+
+    def _expectation(self, outcome: Outcome) -> Expectation:
+        return Expectation(self.plan, self.step, None if outcome.earlier else outcome.live)
+
+    def _with_advice(self, failure: Progress) -> Progress:
+        advice = "Check the target before you propose the change again"
+        if self.plan.may_be_overwritten:
+            advice = "See the warnings of the plan before you propose the change again"
+        return replace(failure, message=f"{failure.message}. {advice}")
+
+    async def explained(self, state: str, outcome: Outcome, continues: str = "") -> str:
+        """The state of the target, the cause and the next step, without the last full stop.
+
+        ``continues`` is the next step, unless the rollout waits for pods to be deleted.
+        """
+        cause = ""
+        if outcome.live is not None:
+            found = await self._pods(outcome.live)
+            state = found.state or state
+            broken = [pod for pod in found.new if cannot_start(pod)]
+            cause = await diagnose(self.api, self.step, outcome.live, broken)
+        advice = await self._waits_for_pods(outcome) or continues
+        advice = f". {advice[0].upper()}{advice[1:]}" if advice else ""
+        text = f"{state.rstrip('.')}. Cause: {cause.rstrip('.')}" if cause else state
+        return clip_before(text, clip(advice, _MESSAGE_LIMIT // 2), _MESSAGE_LIMIT)
+
+    async def _pods(self, live: JsonObject) -> WorkloadPods:
+        """The pods of a workload whose rollout is watched; none for other targets."""
+        kind = self.step.target.kind
+        if kind not in WORKLOADS or self.step.operation.type == "DeleteResource":
+            return WorkloadPods()
+        found = await pods_of(self.api, kind, live)
+        return WorkloadPods.of(self.step, live, found, self.stamp.approved_at)
+
+    async def stop(self, reason: str, continues: str = "") -> str:
+        """Stop work in progress. Returns the reason, what was done, and the progress so far.
+
+        ``continues`` is reported if nothing could be stopped.
+        """
+        try:
+            ended = await self.step.operation.stop(self.api, self.step.planned, self.stamp)
+        except (ApiError, RefusedError) as error:
+            ended = f"the work in progress could not be stopped ({clip(str(error))})"
+        return "; ".join(filter(None, (f"it was {reason}", ended or continues, self.seen)))
+
+    async def _waits_for_pods(self, outcome: Outcome) -> str:
+        """Advice if a rollout waits for pods that a user may have to delete; otherwise empty."""
+        if outcome.watched is None:
+            return ""
+        deletion = await deletion_of_blocking_pods(self.api, outcome.watched)
+        if deletion is None:
+            return ""
+        return (
+            "Kubernetes first waits until all pods with the previous template are ready; if "
+            f"they never are, delete them: {render(deletion)}"
+        )
+
+    def _continues(self) -> str:
+        """Report that an applied change, such as a rollout, continues, and how to undo it."""
+        if self.plan.is_sequence:
+            return ""  # The outcome of the request reports what stays applied.
+        # The undo itself is not quoted: more users can read this message than the request.
+        undo = f"kubectl countersign undo {self.request.name} -n {self.request.namespace}"
+        if isinstance(self.step.operation, Polled):
+            leaves = self.step.operation.leaves
+            back = f" ({undo} undoes it)" if self.step.undo else ""
+            return f"{leaves}{back}" if leaves else ""
+        if self.step.operation.type == "RollbackRollout":
+            # Its undo would restore the broken revision.
+            return "Kubernetes continues to apply the change"
+        back = undo if self.step.undo else ""
+        if not back and (rollback := rollback_of(self.step)):
+            back = render(rollback)
+        how = f" ({back} undoes it)" if back else ""
+        return f"Kubernetes continues to apply the change{how}"
+
+    async def _wait(self, outcome: Outcome, seconds: float) -> Progress:
+        if isinstance(self.step.operation, Polled):
+            return await self._poll(self.step.operation, outcome, seconds)
+        if outcome.watched is None or outcome.live is None:
+            if isinstance(self.step.operation, PatchOperation):  # The scale of a custom kind.
+                return UNVERIFIED
+            return Progress("done", "there is nothing to wait for")
+        try:
+            async with asyncio.timeout(seconds):
+                return await self._watch_until_result(outcome, outcome.watched, outcome.live)
+        except TimeoutError:
+            last = await self._read(outcome, outcome.watched)
+            if last is not None and last.state != "underway":
+                return last
+            return self._timed_out(seconds, last.message if last else self.seen)
+
+    def _timed_out(self, seconds: float, seen: str) -> Progress:
+        late = f"it did not complete within {seconds:g} s (spec.verify.timeout)"
+        return Progress("underway", f"{late}: {seen}" if seen else late)
+
+    async def _poll(self, operation: Polled, outcome: Outcome, seconds: float) -> Progress:
+        """Call an operation that works in rounds, such as DrainNode, until it is done."""
+        pause = _POLL_SECONDS
+        try:
+            async with asyncio.timeout(seconds):
+                while True:
+                    try:
+                        progress = await operation.poll(
+                            self.api, self.step.planned, outcome, self.stamp
+                        )
+                    except ApiError as error:
+                        log.info("failed to poll the operation", error=str(error))
+                    else:
+                        if progress.state != "underway":
+                            return progress
+                        self.seen = progress.message
+                    await asyncio.sleep(pause)
+                    pause = min(_MAX_POLL_SECONDS, pause * 1.5)
+        except TimeoutError:
+            late = self._timed_out(seconds, self.seen)
+        if isinstance(operation, RunJob):
+            return await operation.with_output(self.api, self.step.planned, self.stamp, late)
+        return late
+
+    async def _watch_until_result(
+        self, outcome: Outcome, path: ObjectPath, live: JsonObject
+    ) -> Progress:
+        loop = asyncio.get_running_loop()
+        checked = loop.time()
+        result = await self._result(outcome, path, live)
+        while result is None:
+            if result := await self._watch(outcome, path, live["metadata"]["resourceVersion"]):
+                break
+            await asyncio.sleep(_POLL_SECONDS)
+            try:
+                live = await self.api.get(path)
+            except ApiError as error:
+                if error.not_found:
+                    return self.step.operation.gone(self.step.planned)
+                log.info("target could not be read", error=str(error))
+                continue
+            result = await self._result(outcome, path, live)
+            if result is None and loop.time() - checked >= _WATCH_SECONDS:
+                result, checked = await self._crash_loop(outcome, live), loop.time()
+        return result
+
+    async def _crash_loop(self, outcome: Outcome, live: JsonObject) -> Progress | None:
+        """The failure if what the step has started keeps crashing; otherwise None."""
+        if self.step.target.kind == "Pod" and not isinstance(self.step.operation, DeleteOperation):
+            # A change of the image restarts the container once by itself.
+            keeps_crashing = crashes(live, outcome.live) > CRASH_LOOP_RESTARTS
+            return Progress("degraded", "the pod keeps crashing") if keeps_crashing else None
+        found = await self._pods(live)
+        return Progress("degraded", found.state, continues=True) if found.crash_loop else None
+
+    async def _watch(self, outcome: Outcome, path: ObjectPath, version: str) -> Progress | None:
+        """Watch the target once; None if the watch ends before there is a result."""
+        try:
+            async with asyncio.timeout(_WATCH_SECONDS), self.api.watch(path, version) as versions:
+                async for live in versions:
+                    if (result := await self._result(outcome, path, live)) is not None:
+                        return result
+        except TimeoutError:
+            return None
+        except ApiError as error:
+            if error.not_found:
+                return self.step.operation.gone(self.step.planned)
+            log.info("watch interrupted", error=str(error))
+        return None
+
+    async def _result(
+        self, outcome: Outcome, path: ObjectPath, live: JsonObject
+    ) -> Progress | None:
+        """Whether the change has succeeded or failed; None if it is in progress.
+
+        A failure is checked again a little later. It may be from before the change, until the
+        object's controller has noticed that.
+        """
+        progress: Progress | None = self._expectation(outcome).progress(live)
+        if progress is not None and progress.state == "degraded":
+            await asyncio.sleep(_RECHECK_SECONDS)
+            progress = await self._read(outcome, path)
+        if progress is not None:
+            self.seen = progress.message
+        return None if progress is None or progress.state == "underway" else progress
+
+    async def _read(self, outcome: Outcome, path: ObjectPath) -> Progress | None:
+        """Read the target once; None if that fails."""
+        try:
+            live = await self.api.get(path)
+        except ApiError as error:
+            return self.step.operation.gone(self.step.planned) if error.not_found else None
+        return self._expectation(outcome).progress(live)

@@ -1,0 +1,1 @@
+"""Decides whether a planned request may run. Start with ``stage.py``."""

@@ -1,0 +1,156 @@
+"""Finds out who can approve a request.
+
+RBAC cannot list who has a permission; it can only check a given subject. So the likely subjects are
+checked: groups and users that settings or policies name, and recent approvers.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+
+import structlog
+
+from countersign.api.status import APPROVERS_LIMIT, MAX_APPROVERS, Approvers
+from countersign.cluster.access import is_allowed
+from countersign.cluster.connection import Connection
+from countersign.errors import ApiError
+from countersign.lifecycle.approval.policy_cache import PolicyCache
+from countersign.operations.model.risk import Risk
+from countersign.policy.approval_policy import ParsedPolicy
+from countersign.policy.assessment import Assessment
+from countersign.policy.decision import PolicyDecision, Wait
+from countersign.schema.resources import right_to_sign
+from countersign.text.untrusted import clip
+
+log = structlog.get_logger()
+_TIMEOUT = 5.0
+"""Seconds for all questions about a request."""
+_PAUSE = 60.0
+"""Seconds to pause access reviews after one was rejected."""
+_REMEMBERED = 300.0
+"""Seconds for which answers are cached."""
+_EVERYBODY = "system:authenticated"
+
+Subject = tuple[str, tuple[str, ...]]
+"""A user and their groups; without a name, any member of the groups."""
+
+
+class ApproverFinder:
+    """Asks the API server who can approve requests, and caches the answers."""
+
+    def __init__(
+        self, connection: Connection, policy_cache: PolicyCache, known_groups: Sequence[str] = ()
+    ) -> None:
+        """``known_groups`` are groups of approvers to check even if no policy names them."""
+        self._connection = connection
+        self._known_groups = known_groups
+        self._policy_cache = policy_cache
+        self._lock = asyncio.Lock()  # Requests that are planned together have the same questions.
+        self._answers: dict[tuple[str, Risk, Subject], bool] = {}
+        self._forget_at = 0.0
+        self._paused_until = 0.0
+
+    async def find(self, decision: PolicyDecision, seconds: float = _TIMEOUT) -> Approvers | None:
+        """Who can give the approvals that a request waits for; None if unknown.
+
+        Never raises: after a timeout, the approvers are unknown.
+        """
+        if not isinstance(decision, Wait) or decision.needs_trust or decision.assessment is None:
+            return None
+        found = decision.assessment
+        if not found.missing:
+            return None
+        now = asyncio.get_running_loop().time()
+        if now >= self._forget_at:
+            self._answers, self._forget_at = {}, now + _REMEMBERED
+        if now >= self._paused_until:
+            try:
+                async with asyncio.timeout(seconds), self._lock:
+                    return await self._find(found)
+            except TimeoutError:
+                log.info("timed out looking up approvers")
+            except ApiError as error:
+                log.warning("failed to look up approvers", error=str(error))
+                self._paused_until = now + _PAUSE
+        return None
+
+    async def _find(self, found: Assessment) -> Approvers | None:
+        signers = self._policy_cache.signers
+        likely = (*_groups(found, signers), *self._known_groups)
+        groups = await self._able(found, (("", (each,)) for each in likely))
+        names = tuple(group for _, (group,) in groups)
+        others = (each for each in _users(found, signers) if set(names).isdisjoint(each[1]))
+        people = await self._able(found, others)
+        without_right = self._without_right(found, [*groups, *people])
+        if not groups and not people and not without_right:
+            return None
+        users = tuple(name for name, _ in people)
+        line = clip(", ".join((*names, *users)) or "nobody", APPROVERS_LIMIT)
+        return Approvers(groups=names, users=users, without_right=without_right, names=line)
+
+    def _without_right(self, found: Assessment, able: list[Subject]) -> tuple[str, ...]:
+        """Groups and users whose approval is missing, if none of them has permission to give it."""
+        signers = self._policy_cache.signers
+        named: list[tuple[str, Subject]] = []
+        for each in found.missing:
+            if not any(each.accepts(*subject) for subject in able):
+                named += [(f"group {group}", ("", (group,))) for group in each.groups]
+                named += [(f"user {user}", (user, signers.get(user, ()))) for user in each.users]
+        where = (found.facts.namespace, found.facts.risk)
+        refused = [name for name, subject in named if self._answers.get((*where, subject)) is False]
+        return tuple(dict.fromkeys(refused))[:MAX_APPROVERS]
+
+    async def _able(self, found: Assessment, subjects: Iterable[Subject]) -> list[Subject]:
+        """Of the first subjects whose approval is missing, those with permission to give it."""
+        wanted = [
+            subject
+            for subject in dict.fromkeys(subjects)
+            if any(each.accepts(*subject) for each in found.missing)
+        ][:MAX_APPROVERS]
+        namespace, risk = found.facts.namespace, found.facts.risk
+        answers = await asyncio.gather(*(self._may_sign(namespace, risk, each) for each in wanted))
+        return [each for each, allowed in zip(wanted, answers, strict=True) if allowed]
+
+    async def _may_sign(self, namespace: str, risk: Risk, subject: Subject) -> bool:
+        key = (namespace, risk, subject)
+        if key not in self._answers:
+            user, groups = subject
+            self._answers[key] = await is_allowed(
+                self._connection,
+                right_to_sign(risk, namespace),
+                user=user,
+                groups=[*groups, _EVERYBODY],
+            )
+        return self._answers[key]
+
+
+def _groups(found: Assessment, signers: dict[str, tuple[str, ...]]) -> Iterator[str]:
+    """Groups that may have the permission, the likeliest first."""
+    if found.request.status.approvers is not None:
+        yield from found.request.status.approvers.groups
+    yield from _named_in(found.policies)
+    shared = Counter(group for groups in signers.values() for group in groups)
+    yield from (group for group, _ in shared.most_common())
+    yield from _named_in(found.context.policies)
+
+
+def _named_in(policies: Iterable[ParsedPolicy]) -> Iterator[str]:
+    for each in policies:
+        for threshold in each.require.thresholds:
+            yield from threshold.groups
+        if each.require.break_glass is not None:
+            yield from each.require.break_glass.groups
+
+
+def _users(found: Assessment, signers: dict[str, tuple[str, ...]]) -> Iterator[Subject]:
+    """Users who may have the permission, except the requester and those who have approved."""
+    spec, known = found.request.spec, found.request.status.approvers
+    done = {spec.requested_by, spec.submitted_by, *(each.signer for each in found.quorum.approvals)}
+    names = [
+        *(known.users if known is not None else ()),
+        *(user for each in found.missing for user in each.users),
+        *reversed(signers),
+    ]
+    return ((name, signers.get(name, ())) for name in names if name not in done)

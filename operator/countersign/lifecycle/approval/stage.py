@@ -1,0 +1,242 @@
+"""Takes a request from the proposal to its approval, or to an end without one."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable
+from datetime import datetime, timedelta
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.approval_request_status import ApprovalRequestStatus
+from countersign.api.phase import Phase
+from countersign.api.status import ApprovalMode, Approvers
+from countersign.errors import ApiError, CountersignError, RefusedError, StaleError
+from countersign.lifecycle.approval import transitions
+from countersign.lifecycle.approval.decider import Decider
+from countersign.lifecycle.approval.transitions import Transition, event_draft
+from countersign.lifecycle.followups.tasks import with_entry
+from countersign.lifecycle.planning.planner import Planner, Wanted, parse_operations
+from countersign.notifications.outgoing import OutgoingMessages
+from countersign.operations.model.operation import Operation
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.risk import Risk
+from countersign.policy.approval_policy import earliest
+from countersign.policy.assessment import PolicyContext, assess
+from countersign.policy.decide import decide, waits_for_people
+from countersign.policy.decision import (
+    Approve,
+    Cancel,
+    Deny,
+    Expire,
+    FinishDryRun,
+    MakePlan,
+    Refuse,
+    Wait,
+)
+from countersign.telemetry.metrics import PrometheusMeter
+from countersign.timing.clock import Clock
+
+RETRY_AFTER = timedelta(seconds=30)
+"""The delay after planning has failed, and after an internal error."""
+_APPROVERS_RETRY = timedelta(minutes=10)
+_PLAN_DELAY_SECONDS = 1.0
+"""How long a plan waits for the names of approvers. Later they are written on their own."""
+_RISK_IS_CURRENT = timedelta(minutes=1)
+"""How long after planning the risk is not assessed again, which takes several requests."""
+_RECORDED_REASONS = ("TargetNotFound", "DryRunBlocked")
+"""Planning failures that get a knowledge entry: the action is valid, but the cluster prevents it.
+
+Invalid actions get none, because they may contain a password.
+"""
+
+
+class HeldBackError(CountersignError):
+    """Policies have become stricter since the approval, and nothing has been done yet."""
+
+    def __init__(self, decision: Wait | Deny) -> None:
+        self.decision = decision
+
+
+class ApprovalStage:
+    """Applies decisions up to the approval, and checks the approval again before execution."""
+
+    def __init__(
+        self,
+        planner: Planner,
+        decider: Decider,
+        messages: OutgoingMessages,
+        meter: PrometheusMeter,
+        clock: Clock,
+    ) -> None:
+        self._planner = planner
+        self._decider = decider
+        self._messages = messages
+        self._meter = meter
+        self._clock = clock
+
+    async def step(
+        self,
+        request: ApprovalRequest,
+        decision: MakePlan | Refuse | Wait | Approve | Deny | Expire | Cancel | FinishDryRun,
+    ) -> Transition:
+        now = self._clock.now()
+        match decision:
+            case MakePlan(revision=revision):
+                return await self._plan(request, revision)
+            case Refuse(reason=reason, message=message):
+                return self._refuse(request, reason, message)
+            case Wait():
+                self._messages.remind(request)
+                return await self._wait(request, decision, now)
+            case Approve():
+                return self._approve(request, decision, now)
+            case Deny() | Expire() | Cancel() | FinishDryRun():
+                status = transitions.ended_unapproved(request, decision, now)
+                return self._end_unapproved(status, str(status.phase))
+
+    async def _plan(self, request: ApprovalRequest, revision: int) -> Transition:
+        now, operation = self._clock.now(), None
+        try:
+            operations = parse_operations(request)
+            operation = operations[0] if len(operations) == 1 else None
+            undone = await self._decider.undone.undone_types(request, operations)
+            if request.spec.steps is None:
+                status = request.status.model_copy(update={"undone_operation": undone[0]})
+                request = request.with_status(status)
+            wanted = list(zip(operations, undone, strict=True))
+            plan, risk, context = await self._safeguarded_plan(request, wanted, revision, now)
+            _check_meaning(request.status.plan, plan)
+        except RefusedError as error:
+            return self._refuse(request, error.reason, str(error), operation)
+        except ApiError as error:
+            return Transition(transitions.planning_later(request, str(error), RETRY_AFTER, now))
+        self._meter.decided("Planned")
+        status = transitions.planned(request, plan, risk, context, now)
+        planned = request.with_status(status)
+        if request.spec.dry_run:
+            # In the same write, so that a dry run never appears to wait for approval.
+            status = transitions.ended_unapproved(planned, FinishDryRun(), now)
+            return self._end_unapproved(status, str(status.phase))
+        next_decision = decide(planned, context, now)
+        if not waits_for_people(next_decision):
+            return Transition(transitions.deciding(planned, plan, now))
+        approvers = await self._decider.approvers.find(next_decision, _PLAN_DELAY_SECONDS)
+        return Transition(status.model_copy(update={"approvers": approvers}))
+
+    async def _safeguarded_plan(
+        self, request: ApprovalRequest, wanted: list[Wanted], revision: int, now: datetime
+    ) -> tuple[Plan, Risk, PolicyContext]:
+        """Plan again until the plan has all safeguards that its policies require.
+
+        A rollback can raise the risk, and so bring in other policies.
+        """
+        safeguards = request.spec.safeguards
+        while True:
+            plan, risk = await self._planner.plan(request, wanted, revision, now, safeguards)
+            context = await self._decider.context(request)
+            found = assess(request, plan, context, now, risk)
+            if not found.needs_new_plan:
+                return plan, risk, context
+            safeguards = found.safeguards
+
+    async def _wait(self, request: ApprovalRequest, wait: Wait, now: datetime) -> Transition:
+        """Report what the request waits for and, if that has changed, who can approve it.
+
+        If no approver is known, the lookup is repeated later.
+        """
+        approvers = request.status.approvers
+        if _is_nobody(approvers) or transitions.waiting(request, wait, now, approvers) is not None:
+            approvers = await self._decider.approvers.find(wait)
+        status = transitions.waiting(request, wait, now, approvers)
+        unknown = bool(request.status.missing_signatures) and _is_nobody(approvers)
+        retry_at = now + _APPROVERS_RETRY if unknown else None
+        automatic = wait.assessment is not None and wait.assessment.may_be_automatic
+        return Transition(status, requeue_at=earliest((wait.until, retry_at)), automatic=automatic)
+
+    def _refuse(
+        self,
+        request: ApprovalRequest,
+        reason: str,
+        message: str,
+        operation: Operation | None = None,
+    ) -> Transition:
+        now = self._clock.now()
+        status = transitions.refused(request, reason, message, operation, now)
+        if reason in _RECORDED_REASONS and not request.spec.dry_run:
+            status = with_entry(request.with_status(status), now)
+        return self._end_unapproved(status, reason)
+
+    def _end_unapproved(self, status: ApprovalRequestStatus, reason: str) -> Transition:
+        self._meter.decided(reason)
+        well = reason in (Phase.CANCELLED, Phase.SUCCEEDED)
+        return Transition(status, events=(event_draft("end", reason, status, well=well),))
+
+    def _approve(self, request: ApprovalRequest, approve: Approve, now: datetime) -> Transition:
+        """Approve the request, with an Event unless it only waited for manual approval."""
+        self._meter.decided("Approved")
+        status = transitions.approved(request, approve, now)
+        self._decider.policies.approved(request, status)
+        mode = approve.approval.mode
+        if mode is ApprovalMode.SIGNATURES and not approve.policy_changes:
+            return Transition(status)
+        revision = approve.assessment.plan.revision
+        reason, well = transitions.APPROVED_REASONS[mode], mode is not ApprovalMode.BREAK_GLASS
+        event = event_draft(f"approved-{revision}", reason, status, well=well)
+        return Transition(status, events=(event,), automatic=mode is ApprovalMode.AUTOMATIC)
+
+    # --- Right before the execution ------------------------------------------------------------
+
+    async def check(
+        self, request: ApprovalRequest, plan: Plan, has_begun: Callable[[], Awaitable[bool]]
+    ) -> None:
+        """Check an approved request that has not begun.
+
+        Raises ``HeldBackError`` if the policies have become stricter, and ``StaleError`` if the
+        risk has increased, because that may require other approvers. ``has_begun`` is called only
+        then, to find out whether an earlier process has made a change without recording it.
+        """
+        if request.phase is not Phase.APPROVED:
+            return
+        decision = await self._decider.reconsider(request)
+        if decision is not None and not await has_begun():
+            raise HeldBackError(decision)
+        higher = await self._higher_risk(request, plan)
+        if higher is not None and not await has_begun():
+            raise StaleError(higher)
+
+    async def _higher_risk(self, request: ApprovalRequest, plan: Plan) -> str | None:
+        """A sentence about the present risk if it is higher, or more data is deleted."""
+        planned = request.status.risk_level
+        is_current = self._clock.now() - plan.planned_at < _RISK_IS_CURRENT
+        # A later step that has become stale must be found before the first one runs.
+        if planned is None or (is_current and not plan.is_sequence):
+            return None
+        try:
+            (risk, why), deletes = await self._planner.present_risk(request, plan)
+        except RefusedError as error:
+            # In other plans, the execution meets the same error and reports it.
+            return str(error) if plan.is_sequence else None
+        if risk.rank > planned.rank:
+            return f"The risk was {planned} when it was planned, and is {risk} now: {why}."
+        return f"It would now also delete {deletes[0]}." if deletes else None
+
+
+def _check_meaning(before: Plan | None, plan: Plan) -> None:
+    """Raise ``RefusedError`` if the operation means something else than in the plan before.
+
+    A rollback to the previous revision would restore what another user has rolled back.
+    """
+    for old, new in zip(before.steps if before is not None else (), plan.steps, strict=False):
+        if not new.operation.depends_on_present:
+            continue
+        has_moved = new.operation.delegates and old.changes[0].after != new.changes[0].after
+        if has_moved or old.undo != new.undo:
+            message = (
+                f"{new.described} has had another rollout since the plan, and this would now go "
+                "back to another revision. Propose it again if it is still needed."
+            )
+            raise RefusedError("Conflict", message)
+
+
+def _is_nobody(approvers: Approvers | None) -> bool:
+    """Whether no known approvers can give all missing approvals."""
+    return approvers is None or bool(approvers.without_right)

@@ -1,0 +1,155 @@
+"""The task that follows a hold until it ends, and removes its marks when they are due."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+from typing import cast, get_args
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.hold import HeldObject, HoldState, HoldStatus
+from countersign.api.phase import Phase
+from countersign.api.tasks import HOLD, EffectState, TaskResult, pending
+from countersign.cluster.interface import JsonObject, PatchType
+from countersign.errors import ApiError, RefusedError, is_transient
+from countersign.evidence.drift import drift
+from countersign.incidents.repair import ExecutedRequest
+from countersign.operations.bases.stamp import path_of, stamps_on
+from countersign.operations.model.plan import PlanStep
+from countersign.operations.objects import held_fields
+from countersign.schema.models import format_seconds
+
+LOOK_EVERY = timedelta(seconds=30)
+_LONGEST_WARNING = timedelta(hours=1)
+_PRECEDENCE: tuple[HoldState, ...] = ("Held", "Expired", "Ended", "Superseded", "Persisted")
+"""A request has the first of these states that any of its objects has."""
+_MESSAGES = {
+    "Persisted": "Git no longer reverts the change, so the hold has ended.",
+    "Superseded": "A held field was set to another value, so the hold has ended.",
+    "Expired": "The hold has expired, so the next sync applies the values in Git.",
+}
+
+
+def hold_until(request: ApprovalRequest) -> datetime | None:
+    """The deadline of an approved request's hold; None if it has none."""
+    plan, approved_at = request.status.plan, request.status.approved_at
+    if plan is None or approved_at is None or not plan.safeguards.hold_seconds:
+        return None
+    return approved_at.replace(microsecond=0) + timedelta(seconds=plan.safeguards.hold_seconds)
+
+
+def hold_needed(request: ApprovalRequest) -> TaskResult | None:
+    return TaskResult(EffectState.PENDING) if hold_until(request) is not None else None
+
+
+def next_look(request: ApprovalRequest, now: datetime, interval: timedelta) -> datetime | None:
+    """When to run the task again; None if the hold has ended."""
+    until = hold_until(request)
+    if until is None or HOLD not in pending(request.status.effects):
+        return None
+    return min(each for each in (now + interval, _warn_at(request, until), until) if each > now)
+
+
+def as_deleted(request: ApprovalRequest) -> ApprovalRequest:
+    """No one could see or end the hold of a deleted request, so it ends too."""
+    return request.model_copy(update={"spec": request.spec.model_copy(update={"hold_ended": True})})
+
+
+async def follow_hold(executed: ExecutedRequest) -> TaskResult:
+    """Read the held objects, and end the hold on those where that is due."""
+    request, now = executed.request, executed.now
+    until = hold_until(request) or now
+    known = (
+        {each.step: each.state for each in request.status.hold.objects}
+        if request.status.hold
+        else {}
+    )
+    objects, problem = [], ""
+    for index, step in _targets(request):
+        found = known.get(index)
+        try:
+            if found == "Held" or request.status.hold is None:
+                found = await _look(executed, step, until) or (found and "Ended")
+        except (ApiError, RefusedError) as error:
+            if is_transient(error) or now < until:
+                raise
+            found, problem = "Expired", f" Its marks could not be removed from {step.described}."
+        if found is not None:
+            objects.append(HeldObject(step=index, state=found))
+    states = {each.state for each in objects}
+    state: HoldState = next((each for each in _PRECEDENCE if each in states), "Ended")
+    is_soon = state == "Held" and now >= _warn_at(request, until)
+    message = _message(request, state, until, is_soon=is_soon) + problem
+    hold = HoldStatus(
+        state=state,
+        message=message,
+        until=until,
+        expires_soon=is_soon or None,
+        objects=tuple(objects),
+    )
+    return TaskResult(EffectState.PENDING if state == "Held" else EffectState.DONE, hold=hold)
+
+
+def _warn_at(request: ApprovalRequest, until: datetime) -> datetime:
+    return until - min(_LONGEST_WARNING, (until - (request.status.approved_at or until)) / 4)
+
+
+def _targets(request: ApprovalRequest) -> Iterator[tuple[int, PlanStep]]:
+    """The first step that patches each existing object."""
+    seen: set[str | None] = {None}
+    for index, step in enumerate(request.status.plan.steps if request.status.plan else ()):
+        if step.changes and "patch" in step.operation.verbs and step.target.uid not in seen:
+            seen.add(step.target.uid)
+            yield index, step
+
+
+async def _look(executed: ExecutedRequest, step: PlanStep, until: datetime) -> HoldState | None:
+    """The state on one object; None if it has no trace of the hold."""
+    request, uid = executed.request, executed.request.metadata.uid
+    api = executed.cluster.acting_as(request.account_for(step))
+    path = await path_of(api, step.target)
+    try:
+        live = await api.get(path)
+    except ApiError as error:
+        if error.not_found:
+            return None
+        raise
+    found = held_fields.state_on(live, uid)
+    if found == "Held" and (found := _due(request, live, until, executed.now)) != "Held":
+        version = {"resourceVersion": live["metadata"]["resourceVersion"]}
+        metadata = {**held_fields.ending_marks(live, uid, found), **version}
+        await api.patch(path, {"metadata": metadata}, form=PatchType.MERGE)
+    if found == "Superseded" and _is_undone(request, live):
+        return "Ended"
+    return cast("HoldState", found) if found in get_args(HoldState) else None
+
+
+def _due(request: ApprovalRequest, live: JsonObject, until: datetime, now: datetime) -> HoldState:
+    if request.phase is not Phase.SUCCEEDED or request.spec.hold_ended or request.status.undone_by:
+        return "Ended"
+    own = held_fields.active_fields(live, request.metadata.uid)
+    if not all(held_fields.is_intact(each, live) for each in own):
+        return "Superseded"
+    return "Expired" if now >= until else "Held"
+
+
+def _is_undone(request: ApprovalRequest, live: JsonObject) -> bool:
+    """Whether a later request has restored the previous values. It may still be running."""
+    steps = request.status.plan.steps if request.status.plan else ()
+    own = (each for each in steps if each.target.uid == live["metadata"]["uid"])
+    found = {each.how for step in own for each in drift(step, live)}
+    return found == {"reverted"} and not stamps_on(live)[0].startswith(request.metadata.uid)
+
+
+def _message(request: ApprovalRequest, state: HoldState, until: datetime, *, is_soon: bool) -> str:
+    if is_soon:
+        return f"The hold expires at {format_seconds(until)}. Merge the change, or Git reverts it."
+    if state == "Held":
+        return f"The change is held until {format_seconds(until)}."
+    if state != "Ended":
+        return _MESSAGES[state]
+    if request.spec.hold_ended_by:
+        return f"The hold was ended by {request.spec.hold_ended_by}."
+    if request.phase is not Phase.SUCCEEDED:
+        return "Nothing is held, because the request did not succeed."
+    return "Nothing is held: the change was undone, or the hold was removed from the object."

@@ -1,0 +1,271 @@
+"""Runs the follow-up tasks of requests, and sends their messages and Events.
+
+``status.effects`` lists what is still to be done, so that another process can continue. Errors are
+logged and retried here: they cannot change the outcome of a request.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from datetime import datetime, timedelta
+from typing import Protocol
+
+import structlog
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.approval_request_status import ApprovalRequestStatus
+from countersign.api.tasks import KNOWLEDGE, REVERT_CHECK, EffectState, TaskResult, pending
+from countersign.api.timeline import translated
+from countersign.errors import ApiError, CountersignError
+from countersign.evidence.finding import Finding
+from countersign.incidents.backends import Backends
+from countersign.incidents.repair import ExecutedRequest, retry_conflicts
+from countersign.lifecycle.followups.helped import task_result
+from countersign.lifecycle.followups.hold import LOOK_EVERY, as_deleted, next_look
+from countersign.lifecycle.followups.task_status import with_message, with_results
+from countersign.lifecycle.followups.tasks import TASKS, Task, with_check
+from countersign.notifications.events import EventDraft, Noted
+from countersign.notifications.notifier import Notifier
+from countersign.notifications.outgoing import OutgoingMessages
+from countersign.policy.approval_policy import earliest
+from countersign.telemetry.metrics import PrometheusMeter
+from countersign.timing.backoff import FIRST_RETRY, Backoff
+
+log = structlog.get_logger()
+_BLOCKING_TIMEOUT = 10.0
+"""Seconds for tasks that delay a status."""
+_TASK_TIMEOUT = 30.0
+"""Seconds for all other tasks."""
+_TIMER_TOLERANCE = timedelta(milliseconds=500)
+"""A task may run this much too early, because timers are not exact."""
+_MAX_DELETED = 1000
+"""Maximum number of deleted requests in memory. Each has about ten kilobytes."""
+
+
+class StatusWriter(Protocol):
+    """Writes the status of requests, and Events about them."""
+
+    async def save_if_unchanged(
+        self, request: ApprovalRequest, status: ApprovalRequestStatus
+    ) -> ApprovalRequest:
+        """Write a status. Raises ``ApiError`` 409 if the request has changed since it was read."""
+
+    async def post(self, request: Noted, event_draft: EventDraft) -> None:
+        """Create an Event, if it does not exist yet."""
+
+
+class Outbox:
+    """The follow-up tasks, messages and Events of all requests."""
+
+    def __init__(
+        self,
+        backends: Backends,
+        status_writer: StatusWriter,
+        meter: PrometheusMeter,
+        *,
+        notifier: Notifier | None = None,
+        revert_check_delay: timedelta = timedelta(minutes=5),
+        check_helped: bool = False,
+    ) -> None:
+        """Without ``check_helped``, only changes that a controller may overwrite are checked."""
+        self._check_helped = check_helped
+        self._backends = backends
+        self._clock = backends.clock
+        self._status_writer = status_writer
+        self._meter = meter
+        self._revert_check_delay = revert_check_delay
+        self.messages = OutgoingMessages(notifier, backends.clock, meter)
+        self._backoff = Backoff()
+        self._deleted: dict[str, asyncio.Task[None]] = {}
+
+    # --- Tasks after an execution -------------------------------------------------------------
+
+    async def run_tasks(self, request: ApprovalRequest) -> ApprovalRequestStatus:
+        """Run the tasks that are due. Returns the new status."""
+        status = await self._run(request, _TASK_TIMEOUT)
+        return with_results(request.with_status(status), {}, self._clock.now())
+
+    async def run_knowledge_task(self, request: ApprovalRequest) -> ApprovalRequestStatus:
+        """Write only the knowledge entry of a request that has just ended. Returns the new status.
+
+        The delayed check is scheduled first, so that the record adds no trust yet.
+        """
+        if self._check_helped:
+            request = request.with_status(with_check(request, self._clock.now()))
+        return await self._run(request, _BLOCKING_TIMEOUT, only=KNOWLEDGE)
+
+    def next_run(self, request: ApprovalRequest) -> datetime | None:
+        """Return when to call ``run_tasks`` again, or None if nothing has to be done later."""
+        now = self._clock.now()
+        retry_at = now + timedelta(seconds=FIRST_RETRY) if self.messages.unsent(request) else None
+        look_at = next_look(request, now, min(LOOK_EVERY, self._revert_check_delay or LOOK_EVERY))
+        due = (self._due(task, request) for task in _pending(request))
+        return earliest((retry_at, look_at, *due))
+
+    def _due(self, task: Task, request: ApprovalRequest) -> datetime | None:
+        """When to run a task that has failed, or is delayed; None for all others."""
+        retry_at = self._backoff.retry_at(request.metadata.uid, task.name)
+        if retry_at is None and task.delayed:
+            return request.status.effects[task.name].since + self._revert_check_delay
+        return retry_at
+
+    async def _run(
+        self, request: ApprovalRequest, seconds: float, only: str | None = None
+    ) -> ApprovalRequestStatus:
+        """Run the tasks that are due, each for at most some ``seconds``."""
+        now, executed = self._clock.now(), ExecutedRequest(request, self._backends)
+        for task in TASKS:
+            if task not in _pending(executed.request) or only not in (None, task.name):
+                continue
+            due = self._due(task, executed.request)
+            if due is None or due - now <= _TIMER_TOLERANCE:
+                results = {task.name: await self._result(task, executed, seconds)}
+                status = with_results(executed.request, results, self._clock.now())
+                executed.request = executed.request.with_status(status)
+        return executed.request.status
+
+    async def _result(self, task: Task, executed: ExecutedRequest, seconds: float) -> TaskResult:
+        uid = executed.request.metadata.uid
+        try:
+            async with asyncio.timeout(seconds):
+                result = await retry_conflicts(task.run, executed)
+        except Exception as error:  # noqa: BLE001 - retried later
+            self._meter.failed_effect(task.name)
+            log.warning(
+                "follow-up task failed; retrying", task=task.name, error=_description(error)
+            )
+            self._backoff.failed(uid, task.name, self._clock.now())
+            return TaskResult(EffectState.PENDING, _description(error))
+        self._backoff.succeeded(uid, task.name)
+        if result.state is EffectState.SKIPPED:
+            log.info("follow-up task is skipped", task=task.name, why=result.message)
+        return result
+
+    # --- Messages and Events ------------------------------------------------------------------
+
+    async def before_write(
+        self, request: ApprovalRequest, status: ApprovalRequestStatus | None
+    ) -> ApprovalRequestStatus | None:
+        """Return the status to write; None if there is nothing to write.
+
+        It contains the results of messages, and the message that is due now. New events are in the
+        language of the team. Those that the timeline has no room for are moved to the store.
+        """
+        status = status or request.status
+        if results := self.messages.results(request):
+            status = with_results(request.with_status(status), results, self._clock.now())
+        if status == request.status:
+            return None
+        await self._keep_events(request, status)
+        say, written = self._backends.language.say, request.status.timeline
+        timeline = (each if each in written else translated(each, say) for each in status.timeline)
+        status = status.model_copy(update={"timeline": tuple(timeline)})
+        return self._with_message(request, status)
+
+    async def _keep_events(self, request: ApprovalRequest, status: ApprovalRequestStatus) -> None:
+        """Move the events to the store that are not in the new timeline anymore."""
+        dropped = [each for each in request.status.timeline if each not in status.timeline]
+        if not dropped:
+            return
+        try:
+            async with asyncio.timeout(_BLOCKING_TIMEOUT):
+                await self._backends.store.add_events(request.metadata.uid, dropped)
+        except Exception as error:  # noqa: BLE001 - the request continues
+            self._meter.failed_effect("timeline")
+            log.warning("events are lost", error=_description(error), count=len(dropped))
+
+    def _with_message(
+        self, request: ApprovalRequest, status: ApprovalRequestStatus
+    ) -> ApprovalRequestStatus:
+        """Add the message that a new status requires."""
+        name = self.messages.due(request, request.with_status(status))
+        return with_message(request, status, name, self._clock.now()) if name else status
+
+    async def post_events(self, request: Noted, *events: EventDraft) -> None:
+        """Post Events. Failures are not retried."""
+        for event_draft in events:
+            try:
+                await self._status_writer.post(request, event_draft)
+            except Exception as error:  # noqa: BLE001 - Events are not essential
+                self._meter.failed_effect("event")
+                log.warning("event could not be posted", step=event_draft.step, error=str(error))
+
+    def forget(self, uid: str) -> None:
+        """Remove a request that was deleted or is finished."""
+        self.messages.forget(uid)
+        self._backoff.forget(uid)
+
+    async def flush(self, seconds: float) -> None:
+        """Write the results of messages before the process ends. Nothing is reconciled anymore."""
+        if self._deleted:
+            log.warning("tasks of deleted requests are lost", requests=len(self._deleted))
+        tasks = list(self._deleted.values())
+        for task in tasks:
+            task.cancel()
+        await asyncio.gather(*tasks, return_exceptions=True)
+        writes = map(self._write_results, self.messages.unwritten())
+        try:
+            async with asyncio.timeout(seconds):
+                await asyncio.gather(*writes)
+        except TimeoutError:
+            log.warning("failed to record some deliveries; those notifications will be sent again")
+
+    async def _write_results(self, request: ApprovalRequest) -> None:
+        status = with_results(request, self.messages.results(request), self._clock.now())
+        try:
+            await self._status_writer.save_if_unchanged(request, status)
+        except ApiError as error:
+            log.warning("failed to record notification deliveries", error=str(error))
+
+    # --- Deleted requests ---------------------------------------------------------------------
+
+    def deleted(self, request: ApprovalRequest, *, before: ApprovalRequest | None = None) -> None:
+        """Finish the tasks of a request that was deleted. They are only in memory.
+
+        If the status of ``request`` could not be written, ``before`` is the request as it was last
+        written.
+        """
+        if before is not None:
+            request = request.with_status(self._with_message(before, request.status))
+        self.messages.send(request)
+        uid = request.metadata.uid
+        if uid in self._deleted or not _pending(request):
+            return
+        if len(self._deleted) >= _MAX_DELETED:
+            log.error("too many deleted requests; the tasks of one are lost", request=request.key)
+            return
+        task = asyncio.create_task(self._finish_deleted(request), name=f"tasks of deleted {uid}")
+        self._deleted[uid] = task
+        task.add_done_callback(lambda _: self._deleted.pop(uid, None))
+
+    async def _finish_deleted(self, request: ApprovalRequest) -> None:
+        if request.awaits_check:
+            deleted = Finding("Unknown", "NotChecked", "The request was deleted.")
+            results = {REVERT_CHECK: task_result(deleted, self._clock.now(), EffectState.SKIPPED)}
+            request = request.with_status(with_results(request, results, self._clock.now()))
+        left = [task.name for task in _pending(request)]
+        effects = {name: request.status.effects[name] for name in left}
+        status = request.status.model_copy(update={"effects": effects})
+        request = as_deleted(request.with_status(status))
+        while True:
+            request = request.with_status(await self.run_tasks(request))
+            if not (left := [task.name for task in _pending(request)]):
+                break
+            log.info("tasks of a deleted request are still pending", request=request.key, left=left)
+            now = self._clock.now()
+            retry_at = self.next_run(request) or now + timedelta(seconds=FIRST_RETRY)
+            await asyncio.sleep((retry_at - now).total_seconds())
+        log.info("all tasks of a deleted request are done", request=request.key)
+
+
+def _pending(request: ApprovalRequest) -> list[Task]:
+    """Return the pending tasks, in the order of execution. Messages are not among them."""
+    names = pending(request.status.effects)
+    return [task for task in TASKS if task.name in names]
+
+
+def _description(error: Exception) -> str:
+    """Describe an error for the status. Texts of other libraries could contain secrets."""
+    if isinstance(error, CountersignError):
+        return str(error) or type(error).__name__
+    return "The task timed out." if isinstance(error, TimeoutError) else type(error).__name__

@@ -1,0 +1,102 @@
+"""The follow-up tasks of a request in its ``status.effects``.
+
+The condition ``Recorded`` becomes True when no task is Pending. It waits for the check whether
+the request helped only if the plan has warned that a controller may overwrite the change. It
+does not wait for the end of a hold.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import datetime
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.approval_request_status import ApprovalRequestStatus
+from countersign.api.conditions import ConditionType
+from countersign.api.status import KnowledgeReference
+from countersign.api.status_draft import StatusDraft
+from countersign.api.tasks import (
+    HOLD,
+    KNOWLEDGE,
+    LEARNING,
+    MESSAGE,
+    REVERT_CHECK,
+    EffectState,
+    EffectStatus,
+    TaskResult,
+    pending,
+)
+from countersign.incidents.withdrawal import add_answer
+from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.text.untrusted import clip
+
+MAX_MESSAGES = 16
+"""Maximum number of messages in the status."""
+
+
+def with_results(
+    request: ApprovalRequest, results: Mapping[str, TaskResult], now: datetime
+) -> ApprovalRequestStatus:
+    """Return the status with the results of tasks."""
+    draft, tasks = StatusDraft(request, now), dict(request.status.effects)
+    for name, result in results.items():
+        before, tasks[name] = tasks.get(name), _effect(tasks.get(name), result, now)
+        if result.knowledge is not None:
+            draft.fields["knowledge"] = result.knowledge
+            if before is not None and before.message is not None:
+                # An earlier attempt failed, so the timeline shows the recovery.
+                draft.add_event("record", "success", "Recorded", result.knowledge.location)
+        if result.hold is not None:
+            draft.fields["hold"] = result.hold
+        if result.helped is not None:
+            tasks |= add_answer(draft, result.helped)
+    draft.fields["effects"] = tasks
+    _set_recorded(draft)
+    return draft.done(request.status.message or "")
+
+
+def with_message(
+    request: ApprovalRequest, status: ApprovalRequestStatus, name: str, now: datetime
+) -> ApprovalRequestStatus:
+    """Add a pending message. If there are too many, old ones are removed, delivered ones first."""
+    draft = StatusDraft(request.with_status(status), now)
+    others = {key: each for key, each in status.effects.items() if key != name}
+    messages = [key for key in others if key.startswith(MESSAGE)]
+    messages.sort(key=lambda key: (not others[key].state.settled, others[key].since))
+    dropped = messages[: max(0, len(messages) + 1 - MAX_MESSAGES)]
+    kept = {key: each for key, each in others.items() if key not in dropped}
+    to_do = EffectStatus(state=EffectState.PENDING, since=now)
+    draft.fields["effects"] = {**kept, name: to_do}
+    _set_recorded(draft)
+    return draft.done(status.message or "")
+
+
+def _effect(before: EffectStatus | None, result: TaskResult, now: datetime) -> EffectStatus:
+    message = clip(result.message, VALUE_LIMIT) if result.message else None
+    unchanged = before is not None and before.state is result.state
+    since = before.since if before is not None and unchanged else now
+    return EffectStatus(state=result.state, message=message, since=since)
+
+
+def _set_recorded(draft: StatusDraft) -> None:
+    """Set the condition Recorded, if the request was executed."""
+    tasks: Mapping[str, EffectStatus] = draft.fields["effects"]
+    if KNOWLEDGE not in tasks:
+        return
+    entry: KnowledgeReference | None = draft.fields.get("knowledge", draft.request.status.knowledge)
+    left, plan = pending(tasks), draft.request.status.plan
+    if draft.fields.get("hold", draft.request.status.hold) is not None:
+        left = tuple(name for name in left if name != HOLD)
+    if REVERT_CHECK in left and not (plan and plan.may_be_overwritten):
+        left = tuple(name for name in left if name not in (REVERT_CHECK, LEARNING))
+    if left == (KNOWLEDGE,) and tasks[KNOWLEDGE].message is not None:  # An attempt has failed.
+        text = "The knowledge entry could not be written. The operator keeps retrying."
+        draft.set(ConditionType.RECORDED, "False", "StoreUnavailable", text)
+    elif left:
+        text = f"Pending tasks: {', '.join(left)}."
+        draft.set(ConditionType.RECORDED, "False", "Outstanding", text)
+    else:
+        dead = [name for name, each in tasks.items() if each.state is EffectState.DEAD]
+        given_up = f" Abandoned: {', '.join(dead)}." if dead else ""
+        where = entry.location if entry is not None else "No tasks are pending."
+        draft.set(ConditionType.RECORDED, "True", "Recorded", f"{where}{given_up}")

@@ -1,0 +1,136 @@
+"""The tasks that follow an execution, each with one row in ``TASKS``."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
+from datetime import datetime
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.approval_request_status import ApprovalRequestStatus
+from countersign.api.tasks import (
+    HOLD,
+    INCIDENT,
+    KNOWLEDGE,
+    LEARNING,
+    PLAYBOOK,
+    REVERT_CHECK,
+    UNDO,
+    WITHDRAWAL,
+    EffectState,
+    TaskResult,
+)
+from countersign.evidence.changed_workloads import workloads_of
+from countersign.incidents.repair import (
+    ExecutedRequest,
+    count_outcome,
+    reopen_incident,
+    resolve_incident,
+    save_knowledge,
+    save_playbook,
+)
+from countersign.incidents.status import NO_INCIDENT, incident_name
+from countersign.incidents.withdrawal import is_routine, withdrawn
+from countersign.lifecycle.followups.helped import check_helped
+from countersign.lifecycle.followups.hold import follow_hold, hold_needed
+from countersign.lifecycle.followups.task_status import with_results
+from countersign.parsing.render import action_text
+from countersign.policy.undoing import recorded_undo, undone_status
+
+_PENDING = TaskResult(EffectState.PENDING)
+
+
+@dataclass(frozen=True)
+class Task:
+    """A follow-up task."""
+
+    name: str
+    """Its name in ``status.effects``."""
+    needed: Callable[[ApprovalRequest], TaskResult | None]
+    """Returns its state at the end of an execution, or None if it is not needed."""
+    run: Callable[[ExecutedRequest], Awaitable[TaskResult]]
+    """Does it. Whatever it raises, it is called again later."""
+    delayed: bool = False
+    """Whether it runs some minutes later than the others."""
+
+
+def with_tasks(request: ApprovalRequest, now: datetime) -> ApprovalRequestStatus:
+    """The status of a request that has just been executed, with the tasks that follow."""
+    tasks = {task.name: task.needed(request) for task in TASKS}
+    return with_results(request, {name: each for name, each in tasks.items() if each}, now)
+
+
+def with_entry(request: ApprovalRequest, now: datetime) -> ApprovalRequestStatus:
+    """The status of a request that could not be planned, with the task of writing its entry."""
+    return with_results(request, {KNOWLEDGE: _PENDING}, now)
+
+
+def with_check(request: ApprovalRequest, now: datetime) -> ApprovalRequestStatus:
+    """Add the delayed check, if the request has changed a workload or repaired an incident."""
+    plan = request.status.plan
+    if not request.successful or plan is None or REVERT_CHECK in request.status.effects:
+        return request.status
+    if not workloads_of(plan) and not _has_incident(request):
+        return request.status
+    return with_results(request, {REVERT_CHECK: _PENDING}, now)
+
+
+def _incident_needed(request: ApprovalRequest) -> TaskResult | None:
+    return _PENDING if request.successful and _has_incident(request) else None
+
+
+def _playbook_needed(request: ApprovalRequest) -> TaskResult | None:
+    if not request.successful:
+        return None
+    return _PENDING if _has_incident(request) else TaskResult(EffectState.SKIPPED, NO_INCIDENT)
+
+
+def _learning_needed(request: ApprovalRequest) -> TaskResult | None:
+    return _PENDING if _is_repair(request) else None
+
+
+def _is_repair(request: ApprovalRequest) -> bool:
+    return request.spec.playbook is not None or _has_incident(request)
+
+
+def _has_incident(request: ApprovalRequest) -> bool:
+    return incident_name(request, action_text(request)) is not None
+
+
+def _check_needed(request: ApprovalRequest) -> TaskResult | None:
+    plan = request.status.plan
+    return _PENDING if request.successful and plan and plan.may_be_overwritten else None
+
+
+def _undo_needed(request: ApprovalRequest) -> TaskResult | None:
+    return _PENDING if request.spec.undoes is not None and request.changed_steps else None
+
+
+async def mark_undone(executed: ExecutedRequest) -> TaskResult:
+    """Write into the request that this one has undone that it was, and that it did not help."""
+    name = executed.request.spec.undoes or ""
+    undone = await executed.repository.request(executed.namespace, name)
+    if undone is None or not undone.phase.terminal:
+        return TaskResult(EffectState.SKIPPED, f"Request {name} no longer exists.")
+    status = undone_status(undone, executed.request)
+    # A step without an undo, such as a restart, does not keep the rest of a repair a success.
+    is_undone = status.undone_by or len(status.undone_steps) >= len(recorded_undo(undone)) > 0
+    if is_undone and _is_repair(undone) and not (is_routine(undone) or undone.spec.undoes):
+        message = f"It was undone by request {status.undone_by or executed.request.metadata.name}."
+        status = withdrawn(undone.with_status(status), "Undone", message, executed.now)
+    await executed.repository.mark_undone(undone, status)
+    what = "undone" if status.undone_by else "partly undone"
+    return TaskResult(EffectState.DONE, f"Request {name} was marked as {what}.")
+
+
+TASKS = (
+    Task(HOLD, hold_needed, follow_hold),
+    Task(REVERT_CHECK, _check_needed, check_helped, delayed=True),
+    Task(KNOWLEDGE, lambda _: _PENDING, save_knowledge),
+    Task(INCIDENT, _incident_needed, resolve_incident),
+    Task(WITHDRAWAL, lambda _: None, reopen_incident),
+    Task(PLAYBOOK, _playbook_needed, save_playbook),
+    Task(LEARNING, _learning_needed, count_outcome),
+    Task(UNDO, _undo_needed, mark_undone),
+)
+"""In the order of execution. The others depend on the answer of the check."""

@@ -1,0 +1,1 @@
+"""Turns a proposal into the plan that approvers review. Start with ``planner.py``."""

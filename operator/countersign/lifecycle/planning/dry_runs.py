@@ -1,0 +1,127 @@
+"""Finds the objects that an operation means, and makes a dry run on each."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+from dataclasses import replace
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.cluster.interface import Api, ObjectPath
+from countersign.cluster.kinds import Resource, built_in
+from countersign.cluster.server_warnings import collected_warnings
+from countersign.errors import ApiError, RefusedError, is_transient
+from countersign.lifecycle.api_errors import explanation
+from countersign.operations.impact.data_loss import with_data_loss
+from countersign.operations.impact.target_state import state_of
+from countersign.operations.model.operation import Draft, Operation
+from countersign.operations.model.plan import (
+    MAX_STEPS,
+    SERVER_WARNING_LIMIT,
+)
+from countersign.operations.model.target import Target
+from countersign.operations.objects.secrets import without_secrets
+from countersign.schema.models import is_our_group
+from countersign.text.untrusted import clip
+
+_DRY_RUN_ATTEMPTS = 5
+
+
+async def split(
+    request: ApprovalRequest, operation: Operation, api: Api
+) -> AsyncIterator[Operation]:
+    """Split an operation into one for each object, also of manifests and label selectors."""
+    count = 0
+    for part in operation.split(request.metadata.namespace):
+        for target in part.all_targets:
+            async for found in _resolve(request, operation, target, api):
+                count += 1
+                _check_count(operation, count)
+                yield part.on(found)
+
+
+async def _resolve(
+    request: ApprovalRequest, operation: Operation, target: Target, api: Api
+) -> AsyncIterator[Target]:
+    """The objects that a target names or selects, with their kind as the API server has it."""
+    try:
+        resource = await api.resource(target.kind, target.api_version)
+        target = _as_named(target, resource)
+        if target.selector is None:
+            _check_not_protected(resource, target.name or "")
+            yield target
+            return
+        where = ObjectPath(resource.api_version, resource.plural, target.namespace)
+        found = await api.select(where, labels=target.selector, limit=MAX_STEPS + 1)
+    except (ApiError, RefusedError) as error:
+        raise explained(request, operation.on(target), error) from error
+    if not found:
+        message = f"There is no {target.described}. Check the labels and the namespace."
+        raise RefusedError("TargetNotFound", message)
+    for name in sorted(live["metadata"]["name"] for live in found):
+        _check_not_protected(resource, name)
+        yield target.model_copy(update={"name": name, "selector": None})
+
+
+async def dry_run(request: ApprovalRequest, operation: Operation, api: Api) -> Draft:
+    attempts = 1
+    while True:
+        try:
+            with collected_warnings() as warnings:
+                draft = with_data_loss(operation, await operation.plan(api))
+            state = state_of(operation.one, draft.live)
+            return replace(draft, state=state, server_warnings=tuple(map(_warning, warnings)))
+        except (ApiError, RefusedError) as error:
+            # A controller may write the target between our read and our dry run.
+            conflict = isinstance(error, ApiError) and error.conflict
+            if not (conflict and error.reason == "Conflict") or attempts == _DRY_RUN_ATTEMPTS:
+                raise explained(request, operation, error) from error
+        attempts += 1
+
+
+def _warning(text: str) -> str:
+    return clip(without_secrets(text), SERVER_WARNING_LIMIT)
+
+
+def explained(
+    request: ApprovalRequest, operation: Operation, error: ApiError | RefusedError
+) -> ApiError | RefusedError:
+    """The error itself if it is transient, else a ``RefusedError`` that says what to change."""
+    if is_transient(error):
+        return error
+    return RefusedError(*explanation(request, operation, error))
+
+
+def _check_not_protected(resource: Resource, name: str) -> None:
+    """Reject changes of our admission policies and CRDs, on which the approvals depend.
+
+    Operations themselves reject changes of our custom resources.
+    """
+    is_admission = resource.group == "admissionregistration.k8s.io"
+    is_crd = resource.group == "apiextensions.k8s.io"
+    if (is_admission and name.startswith("countersign-")) or (
+        is_crd and is_our_group(name.partition(".")[2])
+    ):
+        message = f"{resource.kind} {name} protects requests, so a request cannot change it."
+        raise RefusedError("Invalid", f"{message} Use kubectl.")
+
+
+def _as_named(target: Target, resource: Resource) -> Target:
+    """The target with the kind and API version of the API server."""
+    own = built_in(resource.kind, resource.api_version)
+    found = {"kind": resource.kind, "api_version": None if own else resource.api_version}
+    scope = {} if resource.namespaced else {"namespace": None}
+    return target.model_copy(update=found | scope)
+
+
+def _check_count(operation: Operation, count: int) -> None:
+    if count > MAX_STEPS:
+        message = (
+            f"The request selects more than {MAX_STEPS} objects. Split it into several requests."
+        )
+        raise RefusedError("Invalid", message)
+    if count > 1 and not operation.repeatable:
+        message = (
+            f"{operation.type} supports only one object per request. Create a request for each "
+            "object."
+        )
+        raise RefusedError("Unsupported", message)

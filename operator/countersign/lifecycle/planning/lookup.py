@@ -1,0 +1,110 @@
+"""Finds the workload for a name without a kind, and the pod for ``kubectl exec deploy/web``.
+
+The plan then is the same as if the request had named that object. So approvers, policies and the
+digest see the object that is acted on.
+"""
+
+from __future__ import annotations
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.cluster.interface import Api, JsonObject, ObjectPath
+from countersign.cluster.objects import listed, number, part, selector_query
+from countersign.errors import ApiError, RefusedError, is_transient
+from countersign.lifecycle.api_errors import explanation
+from countersign.operations.bases.stamp import path_of
+from countersign.operations.model.lookup import kinds_to_search, needs_lookup
+from countersign.operations.model.operation import Operation
+from countersign.operations.model.target import Target
+
+
+async def look_up(request: ApprovalRequest, operation: Operation, api: Api) -> Operation:
+    """Return the operation for the object that its target stands for.
+
+    Raises ``RefusedError`` if the request has to be changed, ``ApiError`` if a retry may help.
+    """
+    if not needs_lookup(operation):
+        return operation
+    target = operation.one
+    try:
+        found = await (_pod_of(target, api) if target.kind else _workload(operation, api))
+    except ApiError as error:
+        if is_transient(error):
+            raise
+        # The advice depends on a kind, and the built-in roles cover all workloads or none.
+        named = operation.on(target.of_kind(target.kind or "Deployment"))
+        raise RefusedError(*explanation(request, named, error)) from error
+    return operation.on(found)
+
+
+async def _workload(operation: Operation, api: Api) -> Target:
+    """The only workload with the target's name. A kind that cannot be read is an error."""
+    target = operation.one
+    candidates = map(target.of_kind, kinds_to_search(type(operation)))
+    found = [each for each in candidates if await _exists(each, api)]
+    if not found:
+        raise RefusedError(
+            "TargetNotFound",
+            f"Namespace {target.namespace} has no workload named {target.name}. Check the name "
+            "and the namespace, or write KIND/NAME.",
+        )
+    if len(found) > 1:
+        names = ", ".join(each.short.lower() for each in found)
+        raise RefusedError(
+            "Invalid", f"Several workloads are named {target.name}. Write one of these: {names}."
+        )
+    if not operation.works_on(found[0]):
+        raise RefusedError(
+            "Unsupported",
+            f"{operation.type} does not work on {found[0].described}. To change it, propose "
+            "kubectl patch.",
+        )
+    return found[0]
+
+
+async def _exists(target: Target, api: Api) -> bool:
+    try:
+        await api.get(await path_of(api, target))
+    except ApiError as error:
+        if error.not_found:
+            return False
+        raise
+    return True
+
+
+async def _pod_of(target: Target, api: Api) -> Target:
+    """The best running pod among those that the target's selector matches."""
+    selector = part(await api.get(await path_of(api, target)), "spec", "selector")
+    labels = selector_query({"matchLabels": selector} if target.kind == "Service" else selector)
+    pods = ObjectPath("v1", "pods", target.namespace)
+    selected = await api.select(pods, labels=labels) if labels else []
+    running = [
+        each
+        for each in selected
+        if part(each, "status").get("phase") == "Running"
+        and "deletionTimestamp" not in each["metadata"]
+    ]
+    if not running:
+        raise RefusedError(
+            "TargetNotFound",
+            f"{target.described} has no running pod. Propose the command again when it has one.",
+        )
+    name = min(running, key=_preference)["metadata"]["name"]
+    return Target(kind="Pod", name=name, namespace=target.namespace)
+
+
+def _preference(pod: JsonObject) -> tuple[bool, str, int, str, str]:
+    """Sorts pods as kubectl does: ready, ready for longest, fewest restarts, oldest."""
+    status, metadata = part(pod, "status"), pod["metadata"]
+    ready_since = [
+        str(each.get("lastTransitionTime") or "")
+        for each in listed(status, "conditions")
+        if each.get("type") == "Ready" and each.get("status") == "True"
+    ]
+    restarts = (number(each, "restartCount") for each in listed(status, "containerStatuses"))
+    return (
+        not ready_since,
+        min(ready_since, default=""),
+        max(restarts, default=0),
+        metadata.get("creationTimestamp", ""),
+        metadata["name"],
+    )

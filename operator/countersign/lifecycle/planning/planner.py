@@ -1,0 +1,238 @@
+"""Creates the plan to approve: parse, read the targets, dry run, assess the risk, digest."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Awaitable, Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import replace
+from datetime import datetime, timedelta
+from typing import TypeAlias
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.approval_request_spec import RequestStep
+from countersign.api.duration import format_duration
+from countersign.cluster.interface import Cluster, ServiceAccount
+from countersign.errors import ApiError, RefusedError
+from countersign.lifecycle.planning.dependencies import Drafted
+from countersign.lifecycle.planning.dry_runs import explained, split
+from countersign.lifecycle.planning.holds import with_hold
+from countersign.lifecycle.planning.lookup import look_up
+from countersign.lifecycle.planning.plan_builder import Drafting
+from countersign.operations.bases.delete_operation import DeleteOperation
+from countersign.operations.impact import overwriting
+from countersign.operations.impact.assessment import assess_all
+from countersign.operations.impact.blast_radius import measure
+from countersign.operations.impact.pod_code import account_of_new_code
+from countersign.operations.model.change import MAX_PLAN_BYTES, Change
+from countersign.operations.model.operation import Operation
+from countersign.operations.model.plan import (
+    MAX_WARNINGS,
+    VALUE_LIMIT,
+    MeasuredRadius,
+    Plan,
+    PlanStep,
+    plan_digest,
+)
+from countersign.operations.model.risk import Reason, Risk, effective
+from countersign.operations.model.safeguards import NO_SAFEGUARDS, Safeguards
+from countersign.parsing import parse
+from countersign.parsing.characters import look_alike
+from countersign.parsing.refusal import Foreign, Refusal
+from countersign.parsing.request_secrets import exposed_secret
+from countersign.text.untrusted import clip, clip_before, code_point
+
+_MAX_MEASUREMENTS = 4
+"""Measuring a blast radius loads all pods of a namespace. Without a limit, any requester could make
+the operator run out of memory."""
+Wanted: TypeAlias = tuple[Operation, str | None]
+"""An operation, and the type of the operation that it undoes."""
+_Assessor: TypeAlias = Callable[[Sequence[Drafted]], tuple[Risk, tuple[str, ...]]]
+IsWriter: TypeAlias = Callable[[ServiceAccount], Awaitable[bool]]
+"""Whether a service account is a writer of a protected namespace. Raises ``ApiError``."""
+
+
+class Planner:
+    """Makes plans. It reads the cluster as the service account that will execute the request."""
+
+    def __init__(self, cluster: Cluster, is_writer: IsWriter | None = None) -> None:
+        self._cluster = cluster
+        self._is_writer = is_writer
+        self._measurements = asyncio.Semaphore(_MAX_MEASUREMENTS)
+
+    async def plan(
+        self,
+        request: ApprovalRequest,
+        wanted: Sequence[Wanted],
+        revision: int,
+        now: datetime,
+        safeguards: Safeguards = NO_SAFEGUARDS,
+    ) -> tuple[Plan, Risk]:
+        """Make a plan and assess its risk.
+
+        Raises ``RefusedError`` if the request has to be changed, ``ApiError`` if a retry may help.
+        """
+        safeguards.ensure_fits()
+        is_sequence = request.spec.steps is not None or safeguards != NO_SAFEGUARDS
+        api = self._cluster.acting_as(request.service_account)
+        drafting = Drafting(api, is_sequence=is_sequence, rollback=bool(safeguards.rollback))
+        for number, each in enumerate(wanted, start=1):
+            with _in_step(request, number):
+                await self._draft(request, each, drafting)
+        drafts = drafting.drafts
+        async with self._measurements:
+            radius = await measure(api, drafts)
+            cautions = await overwriting.cautions(api, drafts)
+        cautions = await with_hold(api, request, drafts, cautions)
+        assess = await self._assessor(drafting, radius)
+        risk, reasons = _effective(request, *assess(drafting.assessed))
+        warnings = _bounded((*drafting.warnings, *(each.text for each in cautions)))
+        _refuse_look_alikes(change for _, draft in drafts for change in draft.changes)
+        steps = drafting.plan_steps(lambda each: assess(each)[0])
+        plan = Plan(
+            digest=plan_digest(steps, revision, safeguards if is_sequence else None),
+            revision=revision,
+            summary=_with_hold(_summary(steps, safeguards, is_sequence=is_sequence), safeguards),
+            steps=steps,
+            blast_radius=radius,
+            warnings=warnings,
+            managed_by=_bounded(each.manager for each in cautions)
+            if warnings or cautions
+            else None,
+            risk_reasons=reasons,
+            planned_at=now,
+            safeguards=safeguards,
+        )
+        return _of_limited_size(plan), risk
+
+    async def present_risk(
+        self, request: ApprovalRequest, plan: Plan
+    ) -> tuple[Reason, tuple[str, ...]]:
+        """The risk of the plan's steps now, and the data that they delete beyond the plan.
+
+        Raises as ``plan`` does, and ``StaleError`` if a step of format 3 would do something else.
+        """
+        api = self._cluster.acting_as(request.service_account)
+        rollback = bool(plan.safeguards.rollback)
+        drafting = Drafting(api, is_sequence=plan.is_sequence, rollback=rollback)
+        for step in plan.steps:
+            await drafting.add(request, step.operation)
+        if plan.is_sequence:
+            drafting.check_as_planned(plan.steps)
+        async with self._measurements:
+            radius = await measure(api, drafting.drafts)
+        assess = await self._assessor(drafting, radius)
+        found, reasons = _effective(request, *assess(drafting.assessed))
+        named = {name for step in plan.steps for name in step.deletes}
+        # A deletion names its target, also in plans of earlier releases.
+        operations = (step.operation for step in plan.steps)
+        named |= {each.one.described for each in operations if isinstance(each, DeleteOperation)}
+        deleted = (name for _, draft in drafting.drafts for name in draft.deletes)
+        return (found, "; ".join(reasons)), tuple(each for each in deleted if each not in named)
+
+    async def _draft(self, request: ApprovalRequest, wanted: Wanted, drafting: Drafting) -> None:
+        """Add a step for each object of an operation."""
+        operation, undone = wanted
+        account = replace(
+            request.service_account, operation=operation.type, undone_operation=undone
+        )
+        try:
+            await self._cluster.acting_as(account).check_account()
+        except ApiError as error:
+            raise explained(request, operation, error) from error
+        operation = await look_up(request, operation, drafting.view)
+        async for each in split(request, operation, drafting.view):
+            await drafting.add(request, each, undone)
+
+    async def _assessor(self, drafting: Drafting, radius: MeasuredRadius) -> _Assessor:
+        """A function that assesses the risk of some of the drafts."""
+        accounts = {found for each in drafting.assessed if (found := account_of_new_code(*each))}
+        writers = [each for each in accounts if self._is_writer and await self._is_writer(each)]
+        return lambda drafts: assess_all(drafts, radius, writers)
+
+
+def _effective(
+    request: ApprovalRequest, assessed: Risk, reasons: tuple[str, ...]
+) -> tuple[Risk, tuple[str, ...]]:
+    level = effective(assessed, request.spec.risk_level)
+    return level, reasons if level is assessed else (*reasons, "the requester has raised it")
+
+
+def _bounded(texts: Iterable[str]) -> tuple[str, ...]:
+    return tuple(clip(each, VALUE_LIMIT) for each in dict.fromkeys(texts) if each)[:MAX_WARNINGS]
+
+
+def _summary(steps: tuple[PlanStep, ...], safeguards: Safeguards, *, is_sequence: bool) -> str:
+    """Older plugins show nothing else of the safeguards."""
+    if is_sequence:
+        text = "; ".join(step.summary for step in steps)
+        end = "; rolls back on failure" if any(step.rollback for step in steps) else ""
+        end += safeguards.checks_summary
+        return clip_before(text if len(steps) == 1 else f"{len(steps)} steps: {text}", end)
+    if len(steps) == 1:
+        return steps[0].summary
+    changing = sum(bool(step.changes) for step in steps)
+    count = f"{len(steps)}" if changing == len(steps) else f"{changing} of {len(steps)}"
+    return clip(f"{count} objects: " + "; ".join(step.summary for step in steps))
+
+
+def _with_hold(summary: str, safeguards: Safeguards) -> str:
+    if not safeguards.hold_seconds:
+        return summary
+    duration = format_duration(timedelta(seconds=safeguards.hold_seconds))
+    # At the start, so that shortening the summary removes neither this nor what is at its end.
+    text = f"With a hold of {duration}: {summary}"
+    return text if len(text) <= VALUE_LIMIT else f"{text[: VALUE_LIMIT - 201]}…{text[-200:]}"
+
+
+def _of_limited_size(plan: Plan) -> Plan:
+    """The plan, without its long texts if they do not fit in. Raises ``RefusedError``."""
+    short = tuple(step.model_copy(update={"all_changes": ()}) for step in plan.steps)
+    for each in (plan, plan.model_copy(update={"steps": short})):
+        written = each.model_dump_json(by_alias=True, exclude_none=True)
+        if len(written.encode()) <= MAX_PLAN_BYTES:
+            return each
+    message = "The plan is too large for one request. Split it into several requests."
+    raise RefusedError("Invalid", message)
+
+
+def _refuse_look_alikes(changes: Iterable[Change]) -> None:
+    """Reject values with letters that look like others, such as a Cyrillic а."""
+    for value in (change.after or "" for change in changes):
+        if found := look_alike(value):
+            raise RefusedError(
+                "Invalid",
+                f'"{clip(value, 64)}" contains {code_point(found)}, which looks like another '
+                "letter. Retype the value.",
+            )
+
+
+def parse_operations(request: ApprovalRequest) -> list[Operation]:
+    """The operation of each step of a request, with all namespaces. Raises ``RefusedError``."""
+    if exposed := exposed_secret(request):
+        raise RefusedError("Invalid", exposed)
+    operations = []
+    for number, step in enumerate(request.spec.all_steps, start=1):
+        with _in_step(request, number):
+            operations.append(_parsed(step).in_namespace(request.metadata.namespace))
+    return operations
+
+
+def _parsed(step: RequestStep) -> Operation:
+    parsed = step.operation or parse(step.action or "")
+    if isinstance(parsed, Refusal):
+        raise RefusedError("Unparseable", parsed.message)
+    if isinstance(parsed, Foreign):
+        raise RefusedError("Unsupported", parsed.message)
+    return parsed
+
+
+@contextmanager
+def _in_step(request: ApprovalRequest, number: int) -> Iterator[None]:
+    """Name the step in a ``RefusedError``, if the request has several."""
+    try:
+        yield
+    except RefusedError as error:
+        if len(request.spec.all_steps) == 1:
+            raise
+        raise RefusedError(error.reason, f"Step {number}: {error}") from error

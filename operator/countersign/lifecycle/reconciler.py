@@ -1,0 +1,246 @@
+"""Takes a request from one phase to the next.
+
+A request is planned, signed, approved, executed and verified; then its follow-up tasks are done.
+Each call of ``reconcile`` takes one step and writes the status, until there is nothing to do. Only
+``execute`` runs the action. ``policy/decide.py`` decides what the next step is, and
+``transitions.py`` what it writes.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from contextlib import AbstractContextManager
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+import structlog
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.approval_request_status import ApprovalRequestStatus
+from countersign.api.conditions import ConditionType, phase_of
+from countersign.api.phase import MOVING, Phase
+from countersign.cluster.interface import Cluster
+from countersign.errors import ApiError, is_transient
+from countersign.lifecycle.approval import transitions
+from countersign.lifecycle.approval.decider import Decider
+from countersign.lifecycle.approval.stage import RETRY_AFTER, ApprovalStage
+from countersign.lifecycle.approval.transitions import Transition, event_draft
+from countersign.lifecycle.execution import status as execution_status
+from countersign.lifecycle.execution.stage import ExecutionStage, interruption
+from countersign.lifecycle.followups.outbox import Outbox
+from countersign.lifecycle.planning.planner import IsWriter, Planner
+from countersign.lifecycle.status_writer import KubernetesStatusWriter
+from countersign.network.prometheus import Prometheus
+from countersign.notifications.events import EventDraft
+from countersign.policy.decision import Done, Execute, Record
+from countersign.telemetry.metrics import PrometheusMeter
+from countersign.timing.clock import Clock
+from countersign.timing.stopping import Stop
+
+log = structlog.get_logger()
+_RETRY_WRITE_SECONDS = 2.0
+
+
+@dataclass(frozen=True)
+class Unwritten:
+    """An outcome that the API server rejected to store, perhaps because the request was deleted."""
+
+    before: ApprovalRequest
+    after: ApprovalRequest
+
+
+@dataclass(frozen=True)
+class Reconciled:
+    """The request after its status was written, or else when to reconcile it again."""
+
+    saved: ApprovalRequest | None = None
+    requeue_at: datetime | None = None
+    unwritten: Unwritten | None = None
+
+    def seconds_until_next(self, now: datetime, sweep: float) -> float | None:
+        """When to reconcile again if no new version was written: ``sweep`` after a failed write."""
+        if self.saved is not None or self.unwritten is not None:
+            return sweep
+        return (self.requeue_at - now).total_seconds() if self.requeue_at else None
+
+
+class Reconciler:
+    """Reconciles requests. It has no state of its own: everything is in the objects."""
+
+    def __init__(  # noqa: PLR0913 - its parts, and four settings
+        self,
+        cluster: Cluster,
+        clock: Clock,
+        status_writer: KubernetesStatusWriter,
+        outbox: Outbox,
+        meter: PrometheusMeter,
+        decider: Decider,
+        *,
+        parallel: int = 32,
+        is_writer: IsWriter | None = None,
+        revert_watch: float = 20.0,
+        prometheus: Prometheus | None = None,
+    ) -> None:
+        """``parallel`` limits how many changes are made at once.
+
+        ``revert_watch``: seconds to keep watching a change that a controller may overwrite.
+        """
+        self._status_writer = status_writer
+        self._outbox = outbox
+        self._clock = clock
+        self._decider = decider
+        planner = Planner(cluster, is_writer)
+        self._approval = ApprovalStage(planner, decider, outbox.messages, meter, clock)
+        self._execution = ExecutionStage(
+            cluster,
+            clock,
+            status_writer,
+            outbox,
+            meter,
+            self._approval,
+            parallel=parallel,
+            revert_watch=revert_watch,
+            prometheus=prometheus,
+        )
+
+    async def reconcile(self, request: ApprovalRequest) -> Reconciled:
+        """Take the next step, unless it is to run the action.
+
+        Raises ``ApiError`` if a decision could not be written, with code 409 if the request has
+        changed since it was read.
+        """
+        with _logging_about(request):
+            return await self._advance(request, None)
+
+    async def execute(self, request: ApprovalRequest, stop: Stop) -> Reconciled:
+        """Make one attempt to execute an approved request. It ends early when ``stop`` is set."""
+        with _logging_about(request):
+            return await self._advance(request, stop)
+
+    async def _advance(self, request: ApprovalRequest, stop: Stop | None) -> Reconciled:
+        """Take a step, write the status, and then post its Events."""
+        self._outbox.messages.send(request)
+        try:
+            step = await self._next_step(request, stop)
+        except ApiError:
+            raise
+        except Exception as error:
+            log.exception("internal error while processing a request")
+            step = await self._after_internal_error(request, error)
+        request = step.saved or request
+        status = await self._outbox.before_write(request, step.status)
+        if status is None:
+            return Reconciled(requeue_at=step.requeue_at)
+        if request.phase not in MOVING:
+            if step.automatic and request.metadata.original is None:
+                # Before it can run, so that every copy has the mark and needs manual approval.
+                request = await self._status_writer.mark_original(request)
+            saved = await self._status_writer.save_if_unchanged(request, status)
+        elif _awaits_first_step(request):
+            try:
+                saved = await self._status_writer.save_if_unchanged(request, status)
+            except ApiError as error:
+                log.info("status could not be written", error=str(error))
+                later = self._clock.now() + timedelta(seconds=_RETRY_WRITE_SECONDS)
+                return Reconciled(requeue_at=later)
+        else:
+            try:
+                saved = await self._save_outcome(request, status)
+            except ApiError as error:
+                log.warning("outcome could not be written", error=str(error))
+                return Reconciled(unwritten=Unwritten(request, request.with_status(status)))
+        self._outbox.messages.send(saved)
+        await self._outbox.post_events(saved, *step.events)
+        log.info("request status updated", to=str(saved.phase), message=saved.status.message)
+        return Reconciled(saved)
+
+    def deleted(self, last: ApprovalRequest | None, unwritten: Unwritten | None) -> None:
+        """Do the follow-up tasks of a request that was deleted; ``last`` is its last version."""
+        before: ApprovalRequest | None = None
+        if unwritten is not None and (last is None or not last.phase.terminal):
+            before, last = unwritten.before, unwritten.after
+        if last is not None and last.phase is Phase.EXECUTING:
+            before, last = before or last, self._interrupted(last)
+        if last is not None and last.phase.terminal:
+            self._outbox.deleted(last, before=before)
+
+    # --- Steps --------------------------------------------------------------------------------
+
+    async def _next_step(self, request: ApprovalRequest, stop: Stop | None) -> Transition:
+        """``stop`` is that of an attempt. Without one, the action does not run."""
+        if request.phase in MOVING and phase_of(request.status.conditions) is Phase.PENDING:
+            status = transitions.set_by_hand(request, self._clock.now())
+            event = event_draft(
+                f"by-hand-{request.metadata.resource_version}", "NotApproved", status
+            )
+            return Transition(status, events=(event,))
+        if request.phase in MOVING:  # Deciding could wait for policies that are not known yet.
+            if (stop := interruption(request) or stop) is None:
+                return Transition()
+            return await self._execution.attempt(request, stop)
+        match await self._decider.decide(request):
+            case Record():
+                return await self._follow_up(request)
+            case Execute() | Done():  # Executions are above, so that they wait for no policy.
+                return Transition()
+            case decision:
+                return await self._approval.step(request, decision)
+
+    async def _follow_up(self, request: ApprovalRequest) -> Transition:
+        status = await self._outbox.run_tasks(request)
+        reverted = status.condition(ConditionType.REVERTED)
+        events: tuple[EventDraft, ...] = ()
+        if reverted is not None and request.status.condition(ConditionType.REVERTED) is None:
+            events = (EventDraft("reverted", "Warning", "Reverted", reverted.message),)
+        return Transition(status, events, self._outbox.next_run(request.with_status(status)))
+
+    async def _after_internal_error(self, request: ApprovalRequest, error: Exception) -> Transition:
+        now = self._clock.now()
+        if request.phase in MOVING:  # It is unknown what was executed.
+            return await self._execution.finish(request, execution_status.broken(error, now))
+        if request.phase is Phase.PENDING and request.status.plan is None:
+            message = f"{type(error).__name__}: {error}"
+            status = transitions.planning_later(
+                request, message, RETRY_AFTER, now, reason="InternalError"
+            )
+            return Transition(status)
+        return Transition(requeue_at=now + RETRY_AFTER)
+
+    # --- Outcomes -----------------------------------------------------------------------------
+
+    async def _save_outcome(
+        self, request: ApprovalRequest, status: ApprovalRequestStatus
+    ) -> ApprovalRequest:
+        """Write an outcome, and retry while the API server is down: only this process knows it."""
+        while True:
+            try:
+                return await self._status_writer.save_status(request, status)
+            except ApiError as error:
+                if not is_transient(error):
+                    raise
+                log.warning("failed to write the outcome; retrying", error=str(error))
+            await asyncio.sleep(_RETRY_WRITE_SECONDS)
+
+    def _interrupted(self, request: ApprovalRequest) -> ApprovalRequest:
+        """A request that was deleted during its execution, with the outcome ``OutcomeUnknown``."""
+        summary = request.status.plan.summary if request.status.plan else "The action"
+        now, why = self._clock.now(), "the request was deleted before it finished"
+        status = execution_status.finished(
+            request, execution_status.outcome_unknown(summary, why, now), now
+        )
+        return request.with_status(status)
+
+
+def _awaits_first_step(request: ApprovalRequest) -> bool:
+    """Whether a plan of format 3 seems not to have started.
+
+    Another operator may have started it since. Its changes must not be taken for a stale plan.
+    """
+    plan = request.status.plan
+    return plan is not None and plan.is_sequence and request.status.progress is None
+
+
+def _logging_about(request: ApprovalRequest) -> AbstractContextManager[None]:
+    return structlog.contextvars.bound_contextvars(
+        request=request.key, uid=request.metadata.uid, phase=str(request.phase)
+    )

@@ -1,0 +1,297 @@
+"""Operations whose change the requester writes as a patch or manifest.
+
+A server-side dry run shows what would change, and approvers approve that. Before the execution the
+object is read and the dry run is repeated: if the object has the stamp of this request, the step is
+done; if other fields would change than in the plan, the plan is stale. The write has the
+resourceVersion of the object that was read as a precondition.
+
+There is one gap: an object that does not exist has no version. If another client creates it just
+before an Apply does, the two are merged. Fields that both set are still a conflict, because
+creations are never forced.
+"""
+
+from __future__ import annotations
+
+import re
+from abc import abstractmethod
+from collections.abc import Sequence
+from typing import ClassVar
+
+from countersign.cluster import pods
+from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
+from countersign.cluster.kinds import built_in
+from countersign.errors import ApiError, RefusedError
+from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.dry_run_changes import (
+    changes_between,
+    undo_of,
+    without_placeholders,
+)
+from countersign.operations.bases.hold_marks import write
+from countersign.operations.bases.patch_operation import DRY_RUN, TRIES
+from countersign.operations.bases.stamp import (
+    check_not_reverted,
+    find_stamp,
+    is_stamped,
+    path_of,
+    reference,
+    stamp_after,
+)
+from countersign.operations.model import affected_pods as affected
+from countersign.operations.model import phrases, risk
+from countersign.operations.model.affected_pods import NO_PODS, WORKLOADS, AffectedPods, Disruption
+from countersign.operations.model.change import Change
+from countersign.operations.model.operation import Draft, Operation
+from countersign.operations.model.outcome import Outcome, Progress, Stamp, Trace
+from countersign.operations.model.planned_change import PlannedChange
+from countersign.operations.model.risk import Reason
+from countersign.operations.model.target import Target
+from countersign.operations.objects.differences import NO_UNDO
+from countersign.operations.objects.rollout_status import change_progress, replaced_pods
+from countersign.schema.models import is_our_group
+from countersign.text.untrusted import clip, clip_before
+
+_FIELDS_NAMED = 3
+_LONGEST_FIELD = 80
+_TIME = re.compile(
+    r'"?(?:[0-9]{4}-[0-9]{2}-[0-9]{2}[T ][0-9:.]{5,18}[-+Z0-9:]*|1[0-9]{9}(?:[0-9]{3}){0,3})"?'
+)
+"""A time as RFC 3339 or Unix write it."""
+
+
+class DryRunOperation(Operation):
+    """A write of a given body. ``live`` is None if the object does not exist."""
+
+    verbs: ClassVar[tuple[str, ...]] = ("patch",)
+    creates: ClassVar[bool] = False
+    """Whether it creates the object if it does not exist."""
+
+    @abstractmethod
+    def form(self) -> PatchType:
+        """The type of the patch."""
+
+    @abstractmethod
+    def body(self, live: JsonObject | None, stamp: str) -> JsonObject | list[JsonObject]:
+        """The patch with preconditions and the new value of the stamp.
+
+        Raises ``RefusedError`` if it would change something that it must not change.
+        """
+
+    @abstractmethod
+    def explain(self, error: ApiError) -> ApiError | RefusedError:
+        """The error of a write, or a better one that says what to do."""
+
+    @abstractmethod
+    def summary(self, live: JsonObject | None, changes: tuple[Change, ...]) -> str:
+        """The action in one sentence, without a period."""
+
+    def forces(self, live: JsonObject | None) -> bool:
+        """Whether to take ownership of fields from other field managers."""
+        return False
+
+    @classmethod
+    def may_force(cls, error: ApiError) -> bool:
+        """Whether the error is a conflict only with fields that Countersign has set."""
+        return False
+
+    def changes(self, live: JsonObject | None, after: JsonObject) -> tuple[Change, ...]:
+        """The fields that the dry run has changed."""
+        changes = changes_between(self.one.kind, live or {}, after)
+        if self.one.kind != "Service":
+            return changes
+        return without_placeholders(changes, self.parameters.model_dump_json())
+
+    def undo(self, live: JsonObject | None, after: JsonObject) -> Operation | None:
+        """The operation that restores ``live``; only called if something changes."""
+        return undo_of(self, live or {}, after)
+
+    def risk(self, live: JsonObject | None) -> Reason:
+        kind = self.one.kind
+        change = (risk.sensitivity(self.one).write, f"a {kind} is changed")
+        return risk.highest(change, risk.of_rollout(self.one.kind, live))
+
+    def affected_pods(self, changes: Sequence[Change], live: JsonObject) -> AffectedPods:
+        kind, found = self.one.kind, NO_PODS
+        if built_in(kind, self.one.api_version) is None:
+            found = affected.of_unknown_kind(self.one)
+        elif kind in WORKLOADS:
+            found = AffectedPods(disruption=_disruption(kind, changes, live))
+        elif kind == "Pod" and _touches(changes, "spec", "metadata.labels"):
+            found = affected.single_pod(live)
+        elif kind == "Job" and _touches(changes, "spec.suspend", "spec.parallelism"):
+            found = AffectedPods(disruption=affected.deleted(kind, live))
+        elif kind == "Node" and any("NoExecute" in (each.after or "") for each in changes):
+            found = affected.on_node(live, affected.runs)
+        elif kind == "Service" and _touches(changes, "spec"):
+            found = AffectedPods(services=("/".join(pods.name_of(live)),))
+        else:
+            found = affected.that_use(self.one, changes)
+        return found
+
+    async def plan(self, api: Api) -> Draft:
+        """Read the object and make a dry run of the write."""
+        self.check_parameters()
+        path = await path_of(api, self.one)
+        if is_our_group(path.api_version.rpartition("/")[0]):
+            message = f"{self.one.described} is reserved for Countersign; change it directly."
+            raise RefusedError("Invalid", message)
+        for _ in range(TRIES):
+            live = await _read(api, path, may_be_absent=self.creates)
+            try:
+                after = await self._write(api, path, live, DRY_RUN, dry_run=True)
+            except ApiError as error:
+                if not error.conflict:
+                    raise
+            else:
+                return self._draft(path, live, after)
+        raise _keeps_changing(self.one)
+
+    async def execute(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Outcome:
+        """Write the object, unless an earlier attempt has done so."""
+        path = await path_of(api, planned.target)
+        for _ in range(TRIES):
+            live = await _read(api, path, may_be_absent=planned.target.uid is None)
+            if live is not None and is_stamped(live, stamp):
+                return Outcome(changed=True, live=live, watched=path, earlier=True)
+            check_not_reverted(planned, stamp, live)
+            planned.check_same_object(live)
+            try:
+                with planned.stale_if_refused():
+                    after = await self._write(api, path, live, DRY_RUN, dry_run=True)
+                    changes = self.changes(live, after)
+                    planned.check_same_changes(with_signed_times(planned.changes, changes))
+                    if not planned.changes:
+                        return Outcome(changed=False, live=live, watched=path)
+                    after = await self._write(api, path, live, stamp)
+            except ApiError as error:
+                if not error.conflict:
+                    raise
+            else:
+                return Outcome(changed=True, live=after, watched=path)
+        raise _keeps_changing(self.one)
+
+    async def trace(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Trace:
+        return await find_stamp(api, planned, stamp)
+
+    def progress(self, planned: PlannedChange, live: JsonObject) -> Progress:
+        return change_progress(planned, live)
+
+    def _draft(self, path: ObjectPath, live: JsonObject | None, after: JsonObject) -> Draft:
+        changes = self.changes(live, after)
+        undo = self.undo(live, after) if changes else None
+        pods = replaced_pods(self.one.kind, changes, live, after) if live else ""
+        return Draft(
+            target=reference(path, self.one.kind, live),
+            changes=changes,
+            undo=undo,
+            summary=clip_before(
+                self.summary(live, changes), pods + (NO_UNDO if changes and undo is None else "")
+            ),
+            live=live,
+            after=after,
+        )
+
+    async def _write(
+        self,
+        api: Api,
+        path: ObjectPath,
+        live: JsonObject | None,
+        stamp: Stamp,
+        *,
+        dry_run: bool = False,
+    ) -> JsonObject:
+        executed = reference(path, self.one.kind, live).executed
+        body = self.body(live, stamp_after(stamp.mark, executed))
+        form = self.form()
+        force = self.forces(live)
+        try:
+            return await write(
+                api, path, body, live, stamp, form=form, dry_run=dry_run, force=force
+            )
+        except ApiError as error:
+            if live is None or not self.may_force(error):
+                raise self.explain(error) from error
+        # The object still has the same version, so no other conflicts can be overridden by this.
+        return await write(api, path, body, live, stamp, form=form, dry_run=dry_run, force=True)
+
+    def title(self, planned: PlannedChange) -> Phrase:
+        changes = planned.changes
+        if planned.target.uid is None:
+            return Phrase("Create {kind} {name}").of(kind=planned.target.kind)
+        if len(changes) > 1:
+            return Phrase("Change {count} fields of {name}").of(count=len(changes))
+        if not changes:
+            return self.headline
+        if changes[0].after is None:
+            return Phrase("Remove {key} from {name}").of(key=phrases.last_key(changes[0]))
+        return Phrase("Change {key} of {name}").of(key=phrases.last_key(changes[0]))
+
+    def effect(self, steps: Sequence[PlannedChange], pods: int) -> tuple[Phrase, ...]:
+        removed = sum(change.after is None for each in steps for change in each.changes)
+        removes = Phrase("Removes {count} field.", "Removes {count} fields.")
+        return (*phrases.unless_zero(removes, removed), *super().effect(steps, pods))
+
+
+async def _read(api: Api, path: ObjectPath, *, may_be_absent: bool) -> JsonObject | None:
+    try:
+        return await api.get(path)
+    except ApiError as error:
+        if error.not_found and may_be_absent:
+            return None
+        raise
+
+
+def with_signed_times(signed: Sequence[Change], now: Sequence[Change]) -> tuple[Change, ...]:
+    """The current changes, but with the timestamps of the approved plan.
+
+    Admission webhooks can write a timestamp into an object, which differs in each dry run.
+    """
+    known = {(each.field, each.before): each for each in signed if _is_time(each.after)}
+    return tuple(
+        known.get((each.field, each.before), each) if _is_time(each.after) else each for each in now
+    )
+
+
+def _is_time(value: str | None) -> bool:
+    return value is not None and _TIME.fullmatch(value) is not None
+
+
+def _keeps_changing(target: Target) -> ApiError:
+    return ApiError(f"{target.described} keeps changing", code=409)
+
+
+def name_fields(changes: tuple[Change, ...]) -> str:
+    """The names of the first fields that change, for a sentence."""
+    named = ", ".join(clip(each.field, _LONGEST_FIELD) for each in changes[:_FIELDS_NAMED])
+    more = len(changes) - _FIELDS_NAMED
+    return f"{named} and {more} more" if more > 0 else named
+
+
+def _disruption(kind: str, changes: Sequence[Change], live: JsonObject) -> Disruption | None:
+    """The disruption of a workload by a change of these fields."""
+    strategy = _touches(changes, "spec.strategy", "spec.updateStrategy", "spec.paused")
+    replicas = next((each for each in changes if each.field == "spec.replicas"), None)
+    found = None
+    if _touches(changes, "spec.template"):
+        found = affected.rollout(kind, live, strategy_changes=strategy)
+    elif _touches(changes, "spec.paused"):
+        found = affected.resumed_rollout(live)
+    if replicas is not None:
+        # Kubernetes' default is one. The worst is assumed for a value that is not a number.
+        after = replicas.after or "1"
+        scaled = affected.scaled(kind, live, int(after) if after.isdecimal() else 0)
+        found = scaled if found is None else found.combined(scaled)
+    return found
+
+
+def _touches(changes: Sequence[Change], *fields: str) -> bool:
+    """Whether one of the fields changes, or a field that contains it or is part of it."""
+    return any(
+        _is_within(change.field, field) or _is_within(field, change.field)
+        for change in changes
+        for field in fields
+    )
+
+
+def _is_within(inner: str, outer: str) -> bool:
+    return inner == outer or inner.startswith((f"{outer}.", f"{outer}["))

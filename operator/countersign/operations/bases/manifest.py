@@ -1,0 +1,153 @@
+"""Reads and checks the objects in the manifest of an Apply.
+
+Fields that the API server maintains, as in the output of ``kubectl get -o yaml``, are ignored.
+Fields that would change the meaning of the request are rejected.
+"""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+from pydantic import ValidationError
+
+from countersign.cluster.interface import JsonObject
+from countersign.cluster.kinds import built_in
+from countersign.errors import RefusedError
+from countersign.operations.bases.stamp import STAMP
+from countersign.operations.model.plan import MAX_STEPS
+from countersign.operations.model.target import KIND_PATTERN, Target
+from countersign.operations.objects.differences import LAST_APPLIED
+from countersign.operations.objects.documents import DocumentError, documents
+from countersign.schema.models import is_our_group, is_our_key
+from countersign.schema.resources import GROUP
+from countersign.text.untrusted import clip
+
+_SET_BY_SERVER = (
+    "creationTimestamp",
+    "deletionGracePeriodSeconds",
+    "deletionTimestamp",
+    "generation",
+    "managedFields",
+    "selfLink",
+)
+_LONGEST = 64
+
+
+def read_manifest(text: str) -> tuple[JsonObject, ...]:
+    """Read the objects of a manifest. Raises ``RefusedError`` if one cannot be applied."""
+    try:
+        found = [each for document in documents(text) for each in _expanded(document)]
+    except DocumentError as error:
+        raise _refused(f"The manifest cannot be read: {error}.") from error
+    if not found:
+        raise _refused("The manifest has no object. Write at least one.")
+    if len(found) > MAX_STEPS:
+        raise _refused(f"The manifest has more than {MAX_STEPS} objects. Use several requests.")
+    return tuple(_cleaned(each) for each in found)
+
+
+def _expanded(document: Any) -> list[Any]:
+    """Return the items of a ``List``, or the document itself."""
+    if isinstance(document, dict) and document.get("kind") == "List":
+        items = document.get("items")
+        if document.get("apiVersion") != "v1" or not isinstance(items, list):
+            raise _refused(
+                "A List must have apiVersion v1 and items. Provide the objects as separate "
+                "documents."
+            )
+        return items
+    return [document]
+
+
+def target_of(manifest: JsonObject) -> Target:
+    kind, api_version, metadata = manifest["kind"], manifest["apiVersion"], manifest["metadata"]
+    try:
+        return Target(
+            api_version=None if built_in(kind, api_version) else api_version,
+            kind=kind,
+            name=metadata["name"],
+            namespace=metadata.get("namespace"),
+        )
+    except ValidationError as error:
+        field = ".".join(str(each) for each in error.errors()[0]["loc"])
+        what = f"{clip(kind, _LONGEST)} {clip(metadata['name'], _LONGEST)}"
+        raise _refused(f"The {field} of {what} in the manifest is not valid.") from error
+
+
+def _cleaned(manifest: Any) -> JsonObject:
+    """Check a manifest, and remove what the API server maintains."""
+    if not isinstance(manifest, dict):
+        raise _refused(
+            "A document of the manifest is not a mapping. Write apiVersion, kind, metadata."
+        )
+    kind, api_version = _string(manifest, "kind"), _string(manifest, "apiVersion")
+    metadata = manifest.get("metadata")
+    if not isinstance(metadata, dict):
+        raise _refused(f"{clip(kind, _LONGEST)} has no metadata. Write metadata: {{name: …}}.")
+    if "generateName" in metadata:
+        raise _refused(
+            "generateName is not supported, because it creates a different object each time. Set "
+            "metadata.name."
+        )
+    name = _string(metadata, "name", f"metadata of {clip(kind, _LONGEST)}")
+    what = f"{clip(kind, _LONGEST)} {clip(name, _LONGEST)}"
+    if not re.fullmatch(KIND_PATTERN, kind):
+        raise _refused(f"The kind of {what} in the manifest is not valid.")
+    if name in (".", ".."):
+        raise _refused(f"{what} has an invalid name.")
+    if not isinstance(metadata.get("namespace", ""), str):
+        raise _refused(f"The namespace of {what} is not a string. Put it in quotes.")
+    if is_our_group(api_version.rpartition("/")[0]):
+        raise _refused(f"{what}: objects of {GROUP} cannot be applied by a request.")
+    for field in ("uid", "resourceVersion"):
+        if field in metadata:
+            raise _refused(
+                f"{what} has metadata.{field}. Remove it, because the plan identifies the object."
+            )
+    _refuse_secret(manifest, what)
+    cleaned = {key: value for key, value in manifest.items() if key != "status"}
+    cleaned["metadata"] = _cleaned_metadata(metadata, what)
+    return cleaned
+
+
+def _string(fields: JsonObject, field: str, of: str = "a document of the manifest") -> str:
+    value = fields.get(field)
+    if not isinstance(value, str) or not value:
+        raise _refused(f"{of[:1].upper()}{of[1:]} has no {field}, or one that is not a string.")
+    return value
+
+
+def _refuse_secret(manifest: JsonObject, what: str) -> None:
+    if manifest["kind"] != "Secret":
+        return
+    annotations = manifest["metadata"].get("annotations")
+    held = isinstance(annotations, dict) and LAST_APPLIED in annotations
+    if manifest.get("data") or manifest.get("stringData") or held:
+        raise _refused(
+            f"{what} has data, which anyone who can read this request would see. Create the "
+            "Secret in another way, and apply only the objects that refer to it."
+        )
+
+
+def _cleaned_metadata(metadata: JsonObject, what: str) -> JsonObject:
+    kept = {key: value for key, value in metadata.items() if key not in _SET_BY_SERVER}
+    for field in ("labels", "annotations"):
+        if kept.get(field) is None:
+            kept.pop(field, None)
+            continue
+        if not isinstance(kept[field], dict):
+            raise _refused(f"metadata.{field} of {what} is not a mapping. Write {{key: value}}.")
+        kept[field] = {key: value for key, value in kept[field].items() if key != STAMP}
+        for key in kept[field]:
+            if is_our_key(key):
+                message = (
+                    f"{what} has {clip(key, _LONGEST)}: keys of {GROUP} are reserved for "
+                    "Countersign."
+                )
+                raise _refused(f"{message} Remove it.")
+    return kept
+
+
+def _refused(message: str) -> RefusedError:
+    return RefusedError("Invalid", message)

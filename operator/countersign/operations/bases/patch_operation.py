@@ -1,0 +1,192 @@
+"""Operations that make one patch, exactly once.
+
+The patch contains the change and the stamp, with the target's UID and resourceVersion as
+preconditions. The first attempt uses the version that the plan was made for. If the API server
+accepts it, the target is exactly what was approved, and no earlier attempt has changed it, because
+that would have changed the version.
+
+If the API server answers 409, the target is read again. With the stamp of this request, the step is
+done. If the plan would be different now, it is stale. Otherwise something irrelevant has changed,
+such as the status, and the patch is repeated with the new version.
+"""
+
+from __future__ import annotations
+
+from abc import abstractmethod
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import UTC, datetime
+from typing import ClassVar
+
+from countersign.cluster.interface import Api, JsonObject, PatchType
+from countersign.cluster.objects import part
+from countersign.errors import ApiError
+from countersign.operations.bases.hold_marks import write
+from countersign.operations.bases.stamp import (
+    STAMP,
+    check_not_reverted,
+    find_stamp,
+    is_stamped,
+    path_of,
+    reference,
+    stamp_after,
+)
+from countersign.operations.model import affected_pods, risk
+from countersign.operations.model.affected_pods import AffectedPods
+from countersign.operations.model.change import Change
+from countersign.operations.model.operation import OPERATIONS, Draft, Operation
+from countersign.operations.model.outcome import Outcome, Progress, Stamp, Trace
+from countersign.operations.model.planned_change import PlannedChange
+from countersign.operations.model.risk import Reason
+from countersign.operations.model.target import ObjectReference
+from countersign.operations.objects.rollout_status import change_progress, replaced_pods
+from countersign.text.untrusted import clip_before
+
+TRIES = 5
+DRY_RUN = Stamp("rehearsal", datetime(2000, 1, 1, tzinfo=UTC))
+"""The stamp that dry runs use."""
+
+
+class PatchOperation(Operation):
+    """An operation that is one patch of its target. Subclasses define it with methods without I/O.
+
+    By default, it is assumed to change the pod template of a workload and so to start a rollout.
+    """
+
+    verbs = ("patch",)
+    form: ClassVar[PatchType] = PatchType.STRATEGIC
+    needs_live: ClassVar[bool] = True
+    """Whether ``patch`` depends on the object. If not, the execution saves a request."""
+
+    def check(self, live: JsonObject) -> None:
+        """Raise ``RefusedError`` if the operation is not possible on this object."""
+        self.check_parameters()
+
+    @abstractmethod
+    def changes(self, live: JsonObject) -> tuple[Change, ...]:
+        """The fields that will change; empty if the object is already as wanted."""
+
+    @abstractmethod
+    def patch(self, live: JsonObject, approved_at: datetime) -> JsonObject:
+        """The patch, which has to be the same in each attempt.
+
+        ``live`` may be empty unless ``needs_live`` is set.
+        """
+
+    def undo(self, live: JsonObject) -> Operation | None:
+        """The operation that restores ``live``, the object before the patch."""
+        return None
+
+    @abstractmethod
+    def summary(self, live: JsonObject) -> str:
+        """The action in one sentence, without a period."""
+
+    def risk(self, live: JsonObject | None) -> Reason:
+        return risk.of_rollout(self.one.kind, live)
+
+    def affected_pods(self, changes: Sequence[Change], live: JsonObject) -> AffectedPods:
+        return affected_pods.of_rollout(self.one.kind, changes, live)
+
+    async def plan(self, api: Api) -> Draft:
+        """Read the target and make a dry run of the patch, unless nothing would change."""
+        path = await path_of(api, self.one)
+        for _ in range(2):  # The planner repeats a plan that fails with 409.
+            live = await api.get(path)
+            self.check(live)
+            draft = Draft(
+                target=reference(path, self.one.kind, live),
+                changes=self.changes(live),
+                summary=self.summary(live),
+                live=live,
+                undo=self.undo(live),
+            )
+            if not draft.changes:
+                return draft
+            body = self._body(live, draft.target, DRY_RUN)
+            try:
+                after = await api.patch(path, body, form=self.form, dry_run=True)
+            except ApiError as error:
+                if not error.conflict:
+                    raise
+            else:
+                pods = replaced_pods(self.one.kind, draft.changes, live, after)
+                return replace(draft, after=after, summary=clip_before(draft.summary, pods))
+        raise ApiError(f"{self.one.described} keeps changing", code=409, reason="Conflict")
+
+    async def execute(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Outcome:
+        """Make the patch, unless an earlier attempt has done so."""
+        path = await path_of(api, planned.target)
+        target, live = planned.target, None
+        must_read = self.needs_live or not planned.changes or stamp.hold_until is not None
+        for _ in range(TRIES):
+            if must_read:
+                live = await api.get(path)
+                if is_stamped(live, stamp):
+                    return Outcome(changed=True, live=live, watched=path, earlier=True)
+                check_not_reverted(planned, stamp, live)
+                self.check_as_planned(planned, live)
+                target = reference(path, self.one.kind, live)
+            if not planned.changes:
+                return Outcome(changed=False, live=live, watched=path)
+            body = self._body(live or {}, target, stamp)
+            try:
+                after = await write(api, path, body, live, stamp, form=self.form)
+            except ApiError as error:
+                if not error.conflict:
+                    raise
+                must_read = True
+            else:
+                return Outcome(changed=True, live=after, watched=path)
+        raise ApiError(f"{planned.described} keeps changing", code=409)
+
+    async def trace(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Trace:
+        return await find_stamp(api, planned, stamp)
+
+    def progress(self, planned: PlannedChange, live: JsonObject) -> Progress:
+        return change_progress(planned, live)
+
+    def check_as_planned(self, planned: PlannedChange, live: JsonObject) -> None:
+        """Raise ``StaleError`` if the object is not as it was when it was planned."""
+        super().check_as_planned(planned, live)
+        with planned.stale_if_refused():
+            self.check(live)
+        planned.check_same_changes(self.changes(live))
+
+    def _body(self, live: JsonObject, target: ObjectReference, stamp: Stamp) -> JsonObject:
+        """The patch with the stamp and the preconditions."""
+        body = self.patch(live, stamp.approved_at)
+        metadata = body.setdefault("metadata", {})
+        metadata |= {"uid": target.uid, "resourceVersion": target.resource_version}
+        annotations = metadata.setdefault("annotations", {})
+        annotations[STAMP] = stamp_after(stamp.mark, target.executed)
+        return body
+
+
+class SwitchOperation(PatchOperation):
+    """Sets a boolean field of the target's ``spec``."""
+
+    needs_live = False
+    switch: ClassVar[str]
+    """The field's name."""
+    turns_on: ClassVar[bool]
+    """Its new value."""
+    opposite: ClassVar[str]
+    """The operation that sets the other value."""
+
+    def changes(self, live: JsonObject) -> tuple[Change, ...]:
+        if self.is_on(live) == self.turns_on:
+            return ()
+        before, after = str(not self.turns_on).lower(), str(self.turns_on).lower()
+        return (Change(field=f"spec.{self.switch}", before=before, after=after),)
+
+    def patch(self, live: JsonObject, approved_at: datetime) -> JsonObject:
+        """Set the field, or remove it instead of setting it to false, as kubectl does."""
+        return {"spec": {self.switch: self.turns_on or None}}
+
+    def undo(self, live: JsonObject) -> Operation | None:
+        if self.is_on(live) == self.turns_on:
+            return None
+        return OPERATIONS[self.opposite](target=self.target)
+
+    def is_on(self, live: JsonObject) -> bool:
+        return bool(part(live, "spec").get(self.switch))

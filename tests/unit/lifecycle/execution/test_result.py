@@ -1,0 +1,107 @@
+"""The outcome of a plan of format 3 accounts for every step."""
+
+from __future__ import annotations
+
+import re
+
+from countersign.api.progress import Failure, SequenceProgress, StepProgress
+from countersign.api.status import Attempt
+from countersign.i18n.language import Language, Locale
+from countersign.lifecycle.execution.result import ending_of, outcome_message
+from countersign.operations.model.plan import VALUE_LIMIT
+from tests.support.builders import START, operation, plan_of, request, step
+from tests.support.for_each import for_each
+
+STEP = step(undo=operation(replicas=3)).model_copy(update={"format": 3, "rollback": True})
+PLAN = plan_of(STEP, STEP, STEP)
+UNDO = " To undo it: kubectl countersign undo restart-web -n shop"
+DONE = {"state": "Succeeded", "changed": True, "verified": True}
+UNCHANGED = {"state": "Succeeded", "changed": False}
+BROKEN = {"state": "Failed", "changed": True}
+REJECTED = {"state": "Failed", "changed": False, "message": "it was deleted"}
+UNKNOWN = {"state": "Failed"}
+
+
+def progress(*steps, back=None, reason=None, roll_back=False, cause="it was deleted"):
+    """``back`` has the rollback of each step, by its index."""
+
+    def entries(found):
+        return tuple(StepProgress(step=at, started_at=START, **each) for at, each in found)
+
+    failed = next((at for at, each in enumerate(steps) if each["state"] == "Failed"), None)
+    return SequenceProgress(
+        writer="a",
+        steps=entries(enumerate(steps)),
+        rollback=entries((back or {}).items()),
+        failure=reason and Failure(reason=reason, message=cause, step=failed, roll_back=roll_back),
+    )
+
+
+CAUSE = " Error: it was deleted."
+OUTCOMES = [
+    (progress(DONE, DONE, DONE), "All 3 steps succeeded."),
+    (progress(UNCHANGED, UNCHANGED, UNCHANGED), "No step had anything to change."),
+    (
+        progress(DONE, DONE | {"verified": None}, DONE),
+        "All 3 steps succeeded. Applied, not verified: step 2.",
+    ),
+    (
+        progress(REJECTED, reason="Stale"),
+        f"Step 1 of 3 failed. Nothing was changed. Not run: step 2, step 3.{CAUSE}",
+    ),
+    (
+        progress(DONE, BROKEN, reason="Timeout"),
+        f"Step 2 of 3 failed. Still applied: step 1, step 2. Not run: step 3.{CAUSE}{UNDO}",
+    ),
+    (
+        progress(UNCHANGED, UNCHANGED, UNKNOWN, reason="OutcomeUnknown"),
+        f"Step 3 of 3 failed. Unknown whether applied: step 3.{CAUSE}",
+    ),
+    (
+        progress(DONE, DONE, DONE, reason="Stopped"),
+        f"Stopped after the last step. Still applied: step 1, step 2, step 3.{CAUSE}{UNDO}",
+    ),
+    (
+        progress(
+            DONE,
+            DONE,
+            DONE,
+            back={2: DONE, 1: REJECTED, 0: UNKNOWN | {"message": "it was deleted"}},
+            reason="Degraded",
+            roll_back=True,
+        ),
+        (
+            "Failed after the last step. Rolled back: step 3. Still applied: step 2. Unknown whether "
+            f"applied: step 1.{CAUSE} Rollback of step 2: it was deleted. Rollback of step 1: it was "
+            "deleted."
+        ),
+    ),
+    (
+        progress(DONE, DONE, BROKEN, back={2: DONE}, reason="Degraded", roll_back=True),
+        (
+            f"Step 3 of 3 failed. Rolled back: step 3. Still applied: step 1, step 2.{CAUSE} The "
+            "rollback was stopped."
+        ),
+    ),
+]
+
+
+@for_each(("found", "expected"), OUTCOMES)
+def test_the_message_has_the_state_the_cause_and_the_next_step(found, expected) -> None:
+    assert outcome_message(request(), PLAN, found) == expected
+    translated = Language(Locale.ZH_TW).say(expected).partition("kubectl")[0]
+    assert not re.search("[a-z]", translated), translated
+
+
+def test_a_long_cause_leaves_room_for_the_state_and_the_next_step() -> None:
+    found = progress(BROKEN, reason="Timeout", cause="x" * VALUE_LIMIT)
+    message = outcome_message(request(), PLAN, found)
+    assert len(message) <= VALUE_LIMIT
+    assert message.startswith("Step 1 of 3 failed. Still applied: step 1.")
+    assert message.endswith(UNDO)
+
+
+@for_each(("found", "expected"), OUTCOMES)
+def test_a_request_succeeds_only_without_a_failure(found, expected) -> None:
+    ending = ending_of(request(), PLAN, found, Attempt(started_at=START, finished_at=START))
+    assert (ending.success, ending.message) == (found.failure is None, expected)

@@ -1,0 +1,166 @@
+"""Where containers are, how they are named, and how a patch reaches them."""
+
+from __future__ import annotations
+
+import json
+import re
+from typing import Any
+
+import pytest
+
+from countersign.errors import RefusedError
+from countersign.operations.bases.dry_run_changes import PATCH_LIMIT
+from countersign.operations.bases.pod_template import (
+    common_part,
+    containers_of,
+    containers_patch,
+    find_containers,
+    patch_containers,
+)
+from countersign.operations.set_resources import amount, same
+from tests.support.builders import step as step_of
+from tests.support.for_each import for_each
+from tests.support.patch_operations import asked, templated
+
+WEB, SIDE, PREP = {"name": "web"}, {"name": "side"}, {"name": "prep"}
+PAUSE = asked("RestartRollout")
+PLACES = {
+    "Deployment": "spec.template.spec",
+    "StatefulSet": "spec.template.spec",
+    "DaemonSet": "spec.template.spec",
+    "ReplicaSet": "spec.template.spec",
+    "CronJob": "spec.jobTemplate.spec.template.spec",
+    "Pod": "spec",
+}
+
+
+@for_each("kind", PLACES)
+def test_containers_are_found_and_patched_where_the_kind_keeps_them(kind: str) -> None:
+    live = templated(WEB, SIDE, kind=kind, init=(PREP,))
+    found = containers_of(kind, live)
+    assert [each.field for each in found] == [
+        f"{PLACES[kind]}.containers[web]",
+        f"{PLACES[kind]}.containers[side]",
+        f"{PLACES[kind]}.initContainers[prep]",
+    ]
+    spec = containers_patch(kind, [(each, {"image": "x"}) for each in (found[1], found[2])])
+    for key in PLACES[kind].split("."):
+        spec = spec[key]
+    assert spec == {
+        "containers": [{"name": "side", "image": "x"}],
+        "initContainers": [{"name": "prep", "image": "x"}],
+    }
+
+
+@for_each("live", [{}, {"spec": None}, {"spec": {"template": {"spec": None}}}])
+def test_an_object_without_a_template_has_no_containers(live: dict[str, object]) -> None:
+    assert containers_of("Deployment", live) == ()
+    with pytest.raises(RefusedError, match="it has none"):
+        find_containers(PAUSE, live, None)
+
+
+@for_each(
+    ("name", "names"),
+    [("web", ["web"]), ("prep", ["prep"]), ("*", ["web", "prep"]), (None, ["web", "prep"])],
+)
+def test_a_name_means_one_container_and_a_star_all(name: str | None, names: list[str]) -> None:
+    live = templated(WEB, init=(PREP,))
+    assert [each.name for each in find_containers(PAUSE, live, name)] == names
+
+
+def test_an_unknown_container_is_refused_with_the_names_there_are() -> None:
+    with pytest.raises(RefusedError, match="no container db; it has web, prep") as caught:
+        find_containers(PAUSE, templated(WEB, init=(PREP,)), "db")
+    assert caught.value.reason == "Invalid"
+
+
+@for_each(("count", "end"), [(16, "c14, c15."), (17, "c14, c15, ….")])
+def test_the_names_there_are_are_bounded(count: int, end: str) -> None:
+    live = templated(*({"name": f"c{number}"} for number in range(count)))
+    with pytest.raises(RefusedError, match=f"{re.escape(end)}$"):
+        find_containers(PAUSE, live, "db")
+
+
+TEMPLATE_OPERATIONS: dict[str, dict[str, Any]] = {
+    "SetEnv": {"setEnv": {"set": {"A": "1"}}},
+    "SetImage": {"setImage": {"images": [{"container": "web", "image": "web:2"}]}},
+    "SetResources": {"setResources": {"limits": {"cpu": "1"}}},
+}
+
+
+@for_each("type_", TEMPLATE_OPERATIONS)
+def test_the_template_of_a_replica_set_that_is_owned_is_left_alone(type_: str) -> None:
+    of = asked(type_, "ReplicaSet", **TEMPLATE_OPERATIONS[type_])
+    live = templated(WEB, kind="ReplicaSet")
+    of.check(live)
+    live["metadata"]["ownerReferences"] = [{"kind": "Deployment", "name": "web"}]
+    of.check(live)
+    live["metadata"]["ownerReferences"][0]["controller"] = True
+    with pytest.raises(RefusedError, match="belongs to Deployment web; change the owner instead"):
+        of.check(live)
+
+
+@for_each("type_", TEMPLATE_OPERATIONS)
+def test_a_new_template_is_waited_for_until_it_is_rolled_out(type_: str) -> None:
+    of, live = asked(type_, **TEMPLATE_OPERATIONS[type_]), templated(WEB)
+    assert step_of(of).operation.progress(step_of(of).planned, live).state == "done"
+    live["status"]["updatedReplicas"] = 0
+    assert step_of(of).operation.progress(step_of(of).planned, live).state == "underway"
+
+
+def test_a_patch_that_is_too_long_for_an_operation_is_none() -> None:
+    [web] = containers_of("Deployment", templated(WEB))
+    assert patch_containers(PAUSE, [(web, {"args": ["x" * PATCH_LIMIT]})]) is None
+    back = patch_containers(PAUSE, [(web, {"args": ["x"]})])
+    assert back is not None
+    assert back.type == "Patch"
+    inner = {"containers": [{"name": "web", "args": ["x"]}]}
+    assert json.loads(back.parameters.patch) == {"spec": {"template": {"spec": inner}}}
+
+
+def test_one_operation_does_for_one_container_or_for_all_alike() -> None:
+    web, side, prep = containers_of("Deployment", templated(WEB, SIDE, init=(PREP,)))
+    every = (web, side, prep)
+    assert common_part([(side, 1)], every) == ("side", 1)
+    assert common_part([(each, 1) for each in every], every) == (None, 1)
+    assert common_part([(web, 1), (side, 1)], every) is None
+    assert common_part([(web, 1), (side, 1), (prep, 2)], every) is None
+
+
+# --- Values -------------------------------------------------------------------------------------
+
+
+@for_each(
+    ("one", "other"),
+    [
+        ("500m", "0.5"),
+        ("1Gi", "1024Mi"),
+        ("1G", "1000M"),
+        ("1e3", "1k"),
+        ("1E3", "1000"),
+        ("0", "0m"),
+        ("1.5", "1500m"),
+        ("1000n", "1u"),
+        ("1Ei", "1024Pi"),
+        ("1E", "1000P"),
+        ("5e-1", "500m"),
+        (f"{'0' * 31}1", "1"),
+    ],
+)
+def test_quantities_are_compared_as_amounts(one: str, other: str) -> None:
+    assert same(one, other)
+    assert same(other, one)
+
+
+@for_each(
+    ("one", "other"), [("1Gi", "1G"), ("1m", "1M"), ("1", "1k"), ("x", "1"), ("1", "x"), ("x", "y")]
+)
+def test_different_amounts_are_different(one: str, other: str) -> None:
+    assert not same(one, other)
+
+
+@for_each(
+    "text", ["", "x", "-1", "1gi", "1 Gi", "1Mii", "1e999999999", "1" * 33, "1e", "٣", "1\n", "."]
+)
+def test_what_is_no_quantity_has_no_amount(text: str) -> None:
+    assert amount(text) is None

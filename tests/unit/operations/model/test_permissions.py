@@ -1,0 +1,11 @@
+"""The ClusterRoles of the operations."""
+
+from __future__ import annotations
+
+from countersign.operations.model.permissions import all_roles, manifest
+from tests.support.manifests import MANIFESTS, documents
+
+
+def test_the_roles_in_the_repository_have_the_rights_that_the_operations_need() -> None:
+    written = documents(MANIFESTS / "cluster" / "executors.yaml")
+    assert written == [manifest(role) for role in all_roles().values()], "run: make generate"
