@@ -13,7 +13,7 @@ COPY requirements-build.lock requirements-extras.lock ./
 RUN /opt/countersign/bin/pip install --require-hashes --no-deps --only-binary=:all: \
       -r requirements-extras.lock
 # The official client's classes for each API and kind would be half of the image. They are imported
-# on first use, and nothing here does (operator/countersign/cluster/https.py).
+# on first use, and nothing here does (operator/countersign/cluster/transport/https.py).
 RUN find /opt/countersign -type f -path '*/kubernetes/*client/*' ! -name '__init__.*' \
       \( -path '*/api/*' -o -path '*/models/*' \) -delete
 # The build backend stays out of the image.

@@ -8,10 +8,10 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from devcluster import users
 from devcluster.control_plane import ControlPlane
+from devcluster.credentials import users
+from devcluster.credentials.kubeconfig import impersonating, own_cluster, render, write_private
 from devcluster.errors import UnsupportedError
-from devcluster.kubeconfig import impersonating, own_cluster, render, write_private
 from devcluster.kubectl import Kubectl
 
 

@@ -9,12 +9,12 @@ from typing import Annotated
 import typer
 from rich.console import Console
 
-from devcluster.binaries import binaries_folder, cache_root
-from devcluster.builder import build
 from devcluster.command import run_command
 from devcluster.errors import DevclusterError
 from devcluster.options import Options, Source
-from devcluster.pins import (
+from devcluster.programs.binaries import binaries_folder, cache_root
+from devcluster.programs.builder import build
+from devcluster.programs.pins import (
     ALERTMANAGER_BUNDLE,
     ARGOCD_BUNDLE,
     FLUX_BUNDLE,

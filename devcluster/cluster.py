@@ -14,10 +14,10 @@ from devcluster import install as installation
 from devcluster.access import Access
 from devcluster.control_plane import ControlPlane
 from devcluster.controllers import Controllers
+from devcluster.credentials.kubeconfig import render, write_private
 from devcluster.errors import AddressInUseError, UnsupportedError
-from devcluster.kubeconfig import render, write_private
 from devcluster.operator_process import NAMESPACE, SERVICE_ACCOUNT, OperatorProcess
-from devcluster.processes import Guard, Process
+from devcluster.system.processes import Guard, Process
 
 _OPERATOR_START_ATTEMPTS = 3
 

@@ -11,9 +11,9 @@ from types import FrameType
 
 from devcluster.cluster import Cluster
 from devcluster.options import Options
-from devcluster.progress import spinner
-from devcluster.signals import SignalError, raise_on_signals
 from devcluster.starting import start
+from devcluster.system.progress import spinner
+from devcluster.system.signals import SignalError, raise_on_signals
 
 _NOT_FOUND, _NOT_EXECUTABLE = 127, 126  # as in a shell
 

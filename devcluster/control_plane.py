@@ -7,14 +7,14 @@ from collections.abc import Sequence
 from functools import cached_property
 from pathlib import Path
 
-from devcluster import keys, users
 from devcluster.api import Api
-from devcluster.binaries import Binaries
+from devcluster.credentials import keys, users
+from devcluster.credentials.kubeconfig import write_private
 from devcluster.errors import StartError
-from devcluster.kubeconfig import write_private
-from devcluster.ports import free_port
-from devcluster.processes import Guard, Process, terminate_all
-from devcluster.waiting import wait_until
+from devcluster.programs.binaries import Binaries
+from devcluster.system.ports import free_port
+from devcluster.system.processes import Guard, Process, terminate_all
+from devcluster.system.waiting import wait_until
 
 _READY_TIMEOUT = 90.0  # usually 3 seconds
 

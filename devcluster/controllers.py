@@ -6,14 +6,14 @@ from typing import Any, Final
 
 import httpx
 
-from devcluster import users
-from devcluster.binaries import Binaries
 from devcluster.control_plane import ControlPlane
+from devcluster.credentials import users
+from devcluster.credentials.kubeconfig import own_cluster, render, write_private
 from devcluster.errors import StartError
-from devcluster.kubeconfig import own_cluster, render, write_private
-from devcluster.ports import free_port
-from devcluster.processes import Process, terminate_all
-from devcluster.waiting import wait_until
+from devcluster.programs.binaries import Binaries
+from devcluster.system.ports import free_port
+from devcluster.system.processes import Process, terminate_all
+from devcluster.system.waiting import wait_until
 
 NODE_NAME: Final = "node-1"
 _CAPACITY: Final = {"cpu": "64", "memory": "256Gi", "pods": "10000"}

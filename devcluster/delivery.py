@@ -6,10 +6,10 @@ from collections.abc import Generator
 from contextlib import contextmanager
 from pathlib import Path
 
-from devcluster.builder import build
 from devcluster.cluster import Cluster
-from devcluster.pins import FLUX_BUNDLE, ROLLOUTS_BUNDLE
-from devcluster.processes import Process, terminate_all
+from devcluster.programs.builder import build
+from devcluster.programs.pins import FLUX_BUNDLE, ROLLOUTS_BUNDLE
+from devcluster.system.processes import Process, terminate_all
 
 ROLLOUTS_ACCOUNT = ("argo-rollouts", "argo-rollouts")
 FLUX_ACCOUNT = ("flux-system", "kustomize-controller")

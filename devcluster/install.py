@@ -9,7 +9,7 @@ from pathlib import Path
 from devcluster.errors import CommandError
 from devcluster.kubectl import Kubectl
 from devcluster.policies import CustomResource, wait_until_enforced
-from devcluster.waiting import KUBECTL_INTERVAL, wait_until
+from devcluster.system.waiting import KUBECTL_INTERVAL, wait_until
 
 _MANIFESTS = Path(__file__).parent.parent / "manifests"
 USERS_MANIFEST = Path(__file__).parent / "users.yaml"

@@ -13,7 +13,7 @@ from pathlib import Path
 import yaml
 
 from devcluster.errors import StartError, UnsupportedError
-from devcluster.tools import find_tool
+from devcluster.system.tools import find_tool
 
 NODE_IMAGES = {
     "1.37": "v1.37.0@sha256:a1ed56cfb0e7b93589bdf97c8cd566405a265939e3620fc4f5de89adff580ae5",

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from devcluster.errors import CommandError
-from devcluster.tools import find_tool
+from devcluster.system.tools import find_tool
 
 
 @dataclass(frozen=True)

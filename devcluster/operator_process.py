@@ -12,9 +12,9 @@ from pathlib import Path
 import httpx
 
 from devcluster.errors import StartError
-from devcluster.ports import free_port
-from devcluster.processes import Guard, Process
-from devcluster.waiting import wait_until
+from devcluster.system.ports import free_port
+from devcluster.system.processes import Guard, Process
+from devcluster.system.waiting import wait_until
 
 NAMESPACE = "countersign-system"
 SERVICE_ACCOUNT = "countersign-operator"

@@ -18,7 +18,7 @@ from typing import Any, Final, Self
 import yaml
 
 from devcluster.kubectl import Kubectl
-from devcluster.waiting import KUBECTL_INTERVAL, wait_until
+from devcluster.system.waiting import KUBECTL_INTERVAL, wait_until
 
 _PROBE: Final = "devcluster-probe"  # name of the objects that match the sentinels
 _VALIDATING: Final = "devcluster-validating-sentinel"

@@ -10,19 +10,19 @@ from functools import partial
 from pathlib import Path
 
 from devcluster.access import borrowed_access, own_access
-from devcluster.binaries import Binaries, find_binaries
-from devcluster.builder import build
 from devcluster.cluster import Cluster
 from devcluster.control_plane import ControlPlane
 from devcluster.controllers import Controllers
+from devcluster.credentials.kubeconfig import write_private
+from devcluster.credentials.users import PEOPLE, new_tokens, token_file
 from devcluster.errors import AddressInUseError, MissingToolError
 from devcluster.kind import KindCluster
-from devcluster.kubeconfig import write_private
 from devcluster.kubectl import Kubectl
 from devcluster.options import Options, Source
-from devcluster.processes import Guard
-from devcluster.progress import spinner
-from devcluster.users import PEOPLE, new_tokens, token_file
+from devcluster.programs.binaries import Binaries, find_binaries
+from devcluster.programs.builder import build
+from devcluster.system.processes import Guard
+from devcluster.system.progress import spinner
 
 _ATTEMPTS = 5
 

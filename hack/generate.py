@@ -16,7 +16,7 @@ from pathlib import Path
 
 import yaml
 
-from countersign.cli.plugin import setup
+from countersign.cli.plugin.commands import setup
 from countersign.manifests import crds
 from countersign.operations.model.operation import OPERATIONS
 from countersign.operations.model.permissions import all_roles, manifest
@@ -25,7 +25,7 @@ from countersign.schema.resources import GROUP
 from countersign.server.settings import ServerSettings
 from countersign.settings import Settings
 from devcluster.argocd import customization
-from devcluster.tools import find_tool
+from devcluster.system.tools import find_tool
 from hack.reference import api, chart_values, commands, labels, operations
 
 ROOT = Path(__file__).parents[1]

@@ -14,7 +14,7 @@ from devcluster.demo.cluster import demo_cluster
 from devcluster.demo.commands import check, run_command
 from devcluster.demo.steps import STORY, Action, Run, Say
 from devcluster.demo.terminal import Terminal
-from devcluster.signals import raise_on_signals
+from devcluster.system.signals import raise_on_signals
 
 TOUR = Path(__file__).parents[1] / "docs/getting-started/tour.md"
 _FIRST, _LAST = "## The cluster", "## What's next"

@@ -13,7 +13,7 @@ import pytest
 from hypothesis import HealthCheck, settings
 
 from devcluster import Cluster, OperatorProcess, Options, start
-from devcluster.tools import find_tool
+from devcluster.system.tools import find_tool
 from tests.support.audit_trail import AuditTrail
 from tests.support.team import Team
 

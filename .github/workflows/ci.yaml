@@ -41,7 +41,7 @@ jobs:
       uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae  # v5.0.5
       with:
         path: ${{ env.CACHED }}
-        key: ${{ runner.os }}-${{ matrix.suite }}-${{ hashFiles('devcluster/build/**', 'devcluster/pins.py') }}
+        key: ${{ runner.os }}-${{ matrix.suite }}-${{ hashFiles('devcluster/build/**', 'devcluster/programs/pins.py') }}
     - run: .ci/run "$SUITE"
     # Also after a test has failed: the next push would have to build everything again.
     - if: ${{ !cancelled() && steps.cache.outputs.cache-hit != 'true' }}

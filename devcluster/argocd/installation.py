@@ -11,7 +11,7 @@ import yaml
 
 from devcluster.argocd.customization import LUA
 from devcluster.cluster import Cluster
-from devcluster.waiting import wait_until
+from devcluster.system.waiting import wait_until
 
 NAMESPACE: Final = "argocd"
 SERVICE_ACCOUNT: Final = "argocd-application-controller"

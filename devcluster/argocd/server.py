@@ -14,13 +14,13 @@ from typing import Final, Self
 import httpx
 
 from devcluster.argocd import installation
-from devcluster.builder import build
 from devcluster.cluster import Cluster
 from devcluster.errors import MissingToolError
-from devcluster.pins import ARGOCD_BUNDLE, ARGOCD_MANIFESTS
-from devcluster.ports import free_port
-from devcluster.processes import Process, terminate_all
-from devcluster.waiting import wait_until
+from devcluster.programs.builder import build
+from devcluster.programs.pins import ARGOCD_BUNDLE, ARGOCD_MANIFESTS
+from devcluster.system.ports import free_port
+from devcluster.system.processes import Process, terminate_all
+from devcluster.system.waiting import wait_until
 
 NAMESPACE: Final = installation.NAMESPACE
 _BIN: Final = "bin"

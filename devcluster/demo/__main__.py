@@ -20,9 +20,9 @@ from devcluster.demo.cluster import demo_cluster
 from devcluster.demo.commands import Result, UnexpectedResultError, check, run_command
 from devcluster.demo.steps import Action, Hear, Run, Say, Story
 from devcluster.demo.terminal import Terminal
-from devcluster.progress import spinner
-from devcluster.signals import SignalError, raise_on_signals
-from devcluster.tools import find_tool
+from devcluster.system.progress import spinner
+from devcluster.system.signals import SignalError, raise_on_signals
+from devcluster.system.tools import find_tool
 
 _STORIES: Final = {Locale.EN: steps.STORY, Locale.ZH_TW: steps_zh_tw.STORY}
 _USERS: Final = """\

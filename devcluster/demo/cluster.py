@@ -9,14 +9,14 @@ from contextlib import contextmanager
 import yaml
 
 from devcluster import Cluster, OperatorProcess, Options, Source, start
-from devcluster.binaries import find_binaries
-from devcluster.builder import build
+from devcluster.credentials.kubeconfig import write_private
 from devcluster.demo.chat import Chat
 from devcluster.demo.steps import Story
 from devcluster.demo.terminal import Terminal
-from devcluster.kubeconfig import write_private
-from devcluster.pins import control_plane
-from devcluster.progress import spinner
+from devcluster.programs.binaries import find_binaries
+from devcluster.programs.builder import build
+from devcluster.programs.pins import control_plane
+from devcluster.system.progress import spinner
 
 _NAMESPACE = "shop"
 _OPERATOR_ENV = {"COUNTERSIGN_APPROVER_GROUPS": '["sre", "owners", "sre-leads"]'}

@@ -11,10 +11,10 @@ import tempfile
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
-from devcluster.binaries import cache_root
 from devcluster.errors import MissingToolError, StartError, UnsupportedError
 from devcluster.nodes import cgroups, machine, programs
-from devcluster.processes import Guard
+from devcluster.programs.binaries import cache_root
+from devcluster.system.processes import Guard
 
 _TOOLS = ("unshare", "nsenter", "ip", "iptables", "iptables-save", "openssl")
 _PACKAGES = ("containerd", "runc", "containernetworking-plugins", "conntrack")

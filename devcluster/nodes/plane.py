@@ -12,13 +12,13 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from devcluster.access import own_access
-from devcluster.binaries import Binaries, binaries_folder, cache_root
 from devcluster.cluster import Cluster
 from devcluster.control_plane import ControlPlane
+from devcluster.credentials.kubeconfig import own_cluster, render, write_private
 from devcluster.errors import StartError
-from devcluster.kubeconfig import own_cluster, render, write_private
-from devcluster.processes import Guard
-from devcluster.waiting import wait_until
+from devcluster.programs.binaries import Binaries, binaries_folder, cache_root
+from devcluster.system.processes import Guard
+from devcluster.system.waiting import wait_until
 
 _ADDRESS = "10.99.0.1"  # as in cluster.sh
 _NODES = {"node-1": "10.99.0.11", "node-2": "10.99.0.12"}

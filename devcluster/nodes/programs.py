@@ -9,8 +9,8 @@ import tempfile
 from collections.abc import Callable
 from pathlib import Path
 
-from devcluster.binaries import cache_root
 from devcluster.errors import MissingToolError
+from devcluster.programs.binaries import cache_root
 
 # A kubelet can be at most three minor versions older than the API server.
 _KUBELET_VERSION = "1.34.3"

@@ -12,9 +12,9 @@ import pytest
 import yaml
 
 from devcluster import Cluster
-from devcluster.builder import build
-from devcluster.pins import ALERTMANAGER_BUNDLE
-from devcluster.ports import free_port
+from devcluster.programs.builder import build
+from devcluster.programs.pins import ALERTMANAGER_BUNDLE
+from devcluster.system.ports import free_port
 from tests.e2e.test_responding import approve_playbook, create_responder, opened
 from tests.support.callers import create_account, grant, token
 from tests.support.eventually import eventually

@@ -15,8 +15,8 @@ import yaml
 from devcluster import Cluster, Options, start
 from devcluster.argocd import ArgoCD
 from devcluster.argocd.installation import NAMESPACE, SERVICE_ACCOUNT
-from devcluster.builder import build
-from devcluster.pins import HELM_BUNDLE
+from devcluster.programs.builder import build
+from devcluster.programs.pins import HELM_BUNDLE
 from tests.support.caller import Caller
 from tests.support.eventually import eventually
 from tests.support.gitops import Application, Repository

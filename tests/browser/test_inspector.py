@@ -15,7 +15,7 @@ from typing import Any
 
 import pytest
 
-from devcluster.ports import free_port
+from devcluster.system.ports import free_port
 from tests.support.agents import other_calls, report
 from tests.support.callers import create_account
 from tests.support.server_process import start_server

@@ -12,7 +12,7 @@ import yaml
 from playwright.sync_api import Browser, Page, expect
 
 from devcluster import Cluster
-from devcluster.ports import free_port
+from devcluster.system.ports import free_port
 from tests.browser.test_approving import RESTART, approve
 from tests.support.eventually import eventually
 from tests.support.kubernetes import HAS_CONSTRAINED_IMPERSONATION

@@ -13,12 +13,12 @@ from pathlib import Path
 import httpx
 import pytest
 
-from countersign.chat.bot import Card
-from countersign.chat.cards import card_of
-from countersign.chat.telegram import TelegramBot
 from countersign.i18n.language import ENGLISH
+from countersign.notifications.bots.bot import Card
+from countersign.notifications.bots.cards import card_of
+from countersign.notifications.bots.telegram import TelegramBot
 from countersign.notifications.config import BotConfig
-from devcluster.ports import free_port
+from devcluster.system.ports import free_port
 from tests.support.chat_services import buttons
 from tests.support.messages import wanted
 

@@ -13,7 +13,7 @@ from urllib.parse import parse_qs, urlsplit
 import pytest
 
 from countersign.policy.facts import history_selectors
-from countersign.policy.limits import FLAPPING_WITHIN
+from countersign.policy.requirements.limits import FLAPPING_WITHIN
 from devcluster import Cluster, OperatorProcess
 from tests.chaos.conftest import SETTINGS, StartOperator
 from tests.chaos.crowd import Crowd, numbered

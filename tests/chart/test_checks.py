@@ -16,12 +16,12 @@ import yaml
 from prometheus_client import CollectorRegistry, Gauge, start_http_server
 
 from countersign.network.prometheus import Prometheus, QueryError
-from countersign.policy.promql import filled
+from countersign.policy.requirements.promql import filled
 from countersign.settings import Settings
 from devcluster import Cluster
-from devcluster.builder import build
-from devcluster.pins import PROMETHEUS_BUNDLE
-from devcluster.ports import free_port
+from devcluster.programs.builder import build
+from devcluster.programs.pins import PROMETHEUS_BUNDLE
+from devcluster.system.ports import free_port
 from tests.support.eventually import eventually
 from tests.support.helm import RELEASE, Helm
 from tests.support.old_authority import old_authority

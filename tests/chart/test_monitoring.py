@@ -15,9 +15,9 @@ import yaml
 
 from countersign.telemetry.metrics import PrometheusMeter
 from devcluster import Cluster
-from devcluster.builder import build
-from devcluster.pins import PROMETHEUS_BUNDLE
-from devcluster.ports import free_port
+from devcluster.programs.builder import build
+from devcluster.programs.pins import PROMETHEUS_BUNDLE
+from devcluster.system.ports import free_port
 from tests.support.eventually import answers, eventually
 from tests.support.http_receivers import Hook
 from tests.support.manifests import MANIFESTS, documents

@@ -10,9 +10,9 @@ from pathlib import Path
 
 import pytest
 
-from countersign.cli.plugin import accounts, setup
+from countersign.cli.plugin.commands import accounts, setup
 from countersign.client.errors import ClientError
-from countersign.client.writers import Writer
+from countersign.client.protection.writers import Writer
 from devcluster import Cluster
 from tests.support.helm import CHART, RELEASE, Helm, JsonObject
 from tests.support.team import Team

@@ -12,7 +12,7 @@ import yaml
 
 from countersign.notifications.config import parse_config
 from countersign.settings import Settings
-from devcluster.tools import find_tool
+from devcluster.system.tools import find_tool
 from tests.support.helm import CHART, Helm, JsonObject
 from tests.support.manifests import MANIFESTS, documents
 

@@ -12,7 +12,7 @@ from typing import Any
 from devcluster import Cluster
 from devcluster.controllers import NODE_NAME
 from devcluster.operator_process import NAMESPACE
-from devcluster.ports import free_port
+from devcluster.system.ports import free_port
 from tests.support import released
 from tests.support.caller import OWN
 from tests.support.chat_services import TOKENS, FakeSlack, FakeTelegram, bots

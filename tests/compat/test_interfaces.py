@@ -9,7 +9,7 @@ import httpx
 import pytest
 
 from devcluster import Cluster
-from devcluster.ports import free_port
+from devcluster.system.ports import free_port
 from tests.support.for_each import for_each
 from tests.support.promises import broken_promises
 from tests.support.server_process import start_server

@@ -9,7 +9,7 @@ import pytest
 
 from devcluster import Cluster, OperatorProcess
 from devcluster.delivery import argo_rollouts, kustomize_controller
-from devcluster.processes import Process
+from devcluster.system.processes import Process
 from tests.support.flux import Source, served, source_crd
 from tests.support.team import Team
 

@@ -9,7 +9,7 @@ import pytest
 from countersign.schema.resources import PROTECTION_LABEL, WRITERS_ANNOTATION
 from devcluster import Cluster, OperatorProcess
 from devcluster.delivery import ROLLOUTS_ACCOUNT
-from devcluster.processes import Process
+from devcluster.system.processes import Process
 from tests.support.argo_rollouts import paused_canary, reaches, release, rollout
 from tests.support.eventually import eventually
 from tests.support.steps import states, steps

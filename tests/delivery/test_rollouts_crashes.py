@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from devcluster import Cluster
-from devcluster.processes import Process
+from devcluster.system.processes import Process
 from tests.support.argo_rollouts import paused_canary, reaches
 from tests.support.effect_proxy import EffectProxy, is_effect, is_final_status, is_watch, of
 from tests.support.eventually import eventually

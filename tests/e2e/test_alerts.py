@@ -11,7 +11,7 @@ import httpx
 import pytest
 
 from devcluster import Cluster
-from devcluster.ports import free_port
+from devcluster.system.ports import free_port
 from tests.support.alertmanager import ALERT, MESSAGE
 from tests.support.callers import create_account, grant, token
 from tests.support.server_process import start_server

@@ -13,10 +13,10 @@ from typing import Any
 
 import pytest
 
-from countersign.chat.ticket import Ticket
+from countersign.notifications.bots.ticket import Ticket
 from devcluster import Cluster, OperatorProcess
-from devcluster.ports import free_port
-from devcluster.processes import Process
+from devcluster.system.ports import free_port
+from devcluster.system.processes import Process
 from tests.support.caller import OWN, Answer, Caller, request_object
 from tests.support.chat_services import TOKENS, FakeSlack, FakeTelegram, bots, buttons, nodes, words
 from tests.support.eventually import answers, eventually

@@ -8,8 +8,8 @@ from collections.abc import AsyncIterator
 import pytest
 
 from countersign.cluster.connection import Connection
-from countersign.cluster.credentials import load_context
-from countersign.cluster.https import HttpsConnection
+from countersign.cluster.transport.credentials import load_context
+from countersign.cluster.transport.https import HttpsConnection
 from countersign.stores.configmap.shards import ConfigMaps
 from countersign.stores.configmap.store import ConfigMapStore
 from countersign.stores.records import ExecutionFilter, Frequency

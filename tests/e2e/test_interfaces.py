@@ -7,12 +7,12 @@ import re
 from datetime import UTC, datetime
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.cli.plugin.details import details
-from countersign.client import audit
+from countersign.cli.plugin.output.details import details
+from countersign.client.records import audit
 from countersign.incidents.knowledge import knowledge_entry
 from countersign.mcp import answers
+from countersign.notifications.channels.webhook import cloud_event
 from countersign.notifications.message import message_of
-from countersign.notifications.webhook import cloud_event
 from countersign.parsing.request_secrets import public_action
 from countersign.server import request_page
 from countersign.view.request import view_of

@@ -15,7 +15,7 @@ from mcp.client.streamable_http import streamable_http_client
 from mcp_types import ElicitRequestParams, ElicitResult
 
 from devcluster import Cluster
-from devcluster.ports import free_port
+from devcluster.system.ports import free_port
 from tests.support.agents import Agent, other_calls, report
 from tests.support.callers import create_account, token
 from tests.support.server_process import start_server

@@ -12,8 +12,8 @@ import pytest
 
 from countersign.api.incident import Incident, IncidentPhase
 from countersign.api.playbook import PlaybookSpec, PlaybookState, PlaybookStep
-from countersign.cluster.credentials import load_context
-from countersign.cluster.https import HttpsConnection
+from countersign.cluster.transport.credentials import load_context
+from countersign.cluster.transport.https import HttpsConnection
 from countersign.errors import ApiError
 from countersign.incidents.playbooks import extended_playbook, extract_playbook, with_outcome
 from countersign.incidents.repository import IncidentRepository

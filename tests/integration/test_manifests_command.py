@@ -12,7 +12,7 @@ import yaml
 from typer.testing import CliRunner
 
 from countersign.cli.app import app
-from devcluster.tools import find_tool
+from devcluster.system.tools import find_tool
 from tests.support.manifests import MANIFESTS
 
 IMAGE = ("--image", f"countersign:{version('countersign-operator')}")

@@ -13,12 +13,12 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from devcluster import Options, Source, start
-from devcluster.builder import build
 from devcluster.errors import MissingToolError, UnsupportedError
 from devcluster.nodes import confined
 from devcluster.nodes.programs import debian_packages
-from devcluster.pins import HELM_BUNDLE
-from devcluster.processes import Guard
+from devcluster.programs.builder import build
+from devcluster.programs.pins import HELM_BUNDLE
+from devcluster.system.processes import Guard
 from tests.node import workloads
 from tests.support import images
 

@@ -21,7 +21,7 @@ import aiohttp
 import yaml
 from aiohttp import web
 
-from countersign.cluster.https import Sockets
+from countersign.cluster.transport.https import Sockets
 from devcluster import Cluster
 
 _REASONS = {

@@ -11,8 +11,8 @@ from typing import Any
 
 import yaml
 
-from devcluster.builder import build
-from devcluster.pins import HELM_BUNDLE
+from devcluster.programs.builder import build
+from devcluster.programs.pins import HELM_BUNDLE
 
 CHART = Path(__file__).parents[2] / "charts" / "countersign"
 NAMESPACE = ("-n", "countersign-system")

@@ -8,12 +8,12 @@ from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.i18n.language import ENGLISH, Language
-from countersign.notifications.apprise import plain_text, plain_title
-from countersign.notifications.discord import discord_body
+from countersign.notifications.channels.apprise import plain_text, plain_title
+from countersign.notifications.channels.discord import discord_body
+from countersign.notifications.channels.slack import slack_body
 from countersign.notifications.message import Notification, message_due, message_of
 from countersign.notifications.message import reminder as reminder_of
 from countersign.notifications.protection import Message
-from countersign.notifications.slack import slack_body
 from countersign.operations.model.change import Change
 from tests.support.builders import RESTART_WEB, plan, planned, request
 from tests.support.virtual_time import START

@@ -14,8 +14,8 @@ from canaille.oidc.provider import OpenIDCode
 from playwright.sync_api import Page
 from werkzeug.serving import make_server, make_ssl_devcert
 
-from devcluster.ports import free_port
-from devcluster.users import PEOPLE
+from devcluster.credentials.users import PEOPLE
+from devcluster.system.ports import free_port
 
 CLIENT = "countersign"
 """The client whose ID tokens the API server accepts."""

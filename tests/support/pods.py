@@ -13,7 +13,7 @@ from urllib.parse import urlsplit
 import httpx
 
 from devcluster import Cluster
-from devcluster.ports import free_port
+from devcluster.system.ports import free_port
 from tests.support.eventually import eventually
 from tests.support.manifests import documents
 

@@ -14,10 +14,10 @@ import fasteners
 import httpx
 
 from devcluster import Cluster
-from devcluster.binaries import cache_root
 from devcluster.operator_process import NAMESPACE, SERVICE_ACCOUNT
-from devcluster.ports import free_port
-from devcluster.processes import Process
+from devcluster.programs.binaries import cache_root
+from devcluster.system.ports import free_port
+from devcluster.system.processes import Process
 from tests.support.eventually import eventually
 from tests.support.terminal_people import Said
 

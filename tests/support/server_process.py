@@ -6,7 +6,7 @@ import os
 import sys
 
 from devcluster import Cluster
-from devcluster.processes import Process
+from devcluster.system.processes import Process
 from tests.support.eventually import answers, eventually
 
 SYSTEM, ACCOUNT = "countersign-system", "countersign-server"

@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from devcluster.ports import free_port
+from devcluster.system.ports import free_port
 
 CLIENT, SECRET = "countersign", "s3cr3t: +%/&"
 _PACKAGE = "oidc-provider@9.13.3"

@@ -6,7 +6,7 @@ import io
 import unicodedata
 from collections.abc import Iterable
 
-from countersign.cli.plugin.lines import Line
+from countersign.cli.plugin.output.lines import Line
 
 HOSTILE = "\x1b[2J\x1b[31mred\x07\x9b1m\u202eevil\u2066\u200b\r\x00\x7f[bold]x[/bold]:bomb:"
 _DANGEROUS = {"Cc", "Cf", "Zl", "Zp", "Cs", "Co"}

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from countersign.cli.plugin.screen import Screen
+from countersign.cli.plugin.output.screen import Screen
 from countersign.cluster.interface import OUTPUT_LIMIT
 from countersign.operations.model.parameters import MANIFEST_LIMIT
 from countersign.operations.objects.differences import differences

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from devcluster.pins import CONTROL_PLANES
+from devcluster.programs.pins import CONTROL_PLANES
 
 PROJECT = Path(__file__).parents[2]
 WITH_A_TARGET = {

@@ -21,9 +21,9 @@ from countersign.cli import version_option
 from countersign.cli.manifests import manifests
 from countersign.cli.parse import parse_command
 from countersign.cli.pflag import PflagCommand
-from countersign.cli.plugin import search as knowledge
+from countersign.cli.plugin.commands import search as knowledge
 from countersign.cli.plugin.options import command
-from countersign.cli.plugin.screen import Screen
+from countersign.cli.plugin.output.screen import Screen
 from countersign.errors import ApiError, ConfigError, CountersignError, StoreError
 from countersign.settings import EnvironmentSettings, Settings
 from countersign.text.untrusted import one_line

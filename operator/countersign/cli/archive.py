@@ -6,11 +6,11 @@ from contextlib import AsyncExitStack
 from pathlib import Path
 
 from countersign.cli.plugin.options import age_limit
-from countersign.cli.plugin.screen import Screen
+from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
-from countersign.client.retention import MIN_AGE, Retention, RetentionReport
-from countersign.cluster.credentials import load_context
-from countersign.cluster.https import HttpsConnection
+from countersign.client.records.retention import MIN_AGE, Retention, RetentionReport
+from countersign.cluster.transport.credentials import load_context
+from countersign.cluster.transport.https import HttpsConnection
 from countersign.errors import ConfigError
 from countersign.settings import Settings
 from countersign.stores.archive import Archive

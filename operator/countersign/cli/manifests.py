@@ -8,7 +8,7 @@ from typing import Annotated
 import typer
 
 from countersign.cli.plugin.options import ClusterOptions, Context, Kubeconfig, command
-from countersign.cli.plugin.screen import Screen
+from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
 from countersign.manifests import bundle
 

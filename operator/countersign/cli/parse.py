@@ -8,7 +8,7 @@ from typing import Annotated
 
 import typer
 
-from countersign.cli.plugin.screen import Screen
+from countersign.cli.plugin.output.screen import Screen
 from countersign.operations.model.operation import Operation
 from countersign.parsing import Foreign, Refusal, RefusalClass, parse
 

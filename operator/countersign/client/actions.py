@@ -11,8 +11,8 @@ from typing import Any
 from pydantic import ValidationError
 
 from countersign.client.errors import ClientError
-from countersign.client.manifests import ManifestFile, combined
 from countersign.client.proposals import request_body, without_empty
+from countersign.client.proposing.manifests import ManifestFile, combined
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ConfigError, RefusedError
 from countersign.operations.model.operation import OPERATIONS, Operation

@@ -12,8 +12,7 @@ from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Any
 
 from countersign.api.phase import Phase
-from countersign.client import listing, person
-from countersign.client.decoding import Found, read, read_as, read_or_none
+from countersign.client import person
 from countersign.client.errors import (
     ClientError,
     NotFoundError,
@@ -22,13 +21,15 @@ from countersign.client.errors import (
     lacks_right,
     not_installed,
 )
-from countersign.client.gather import gather
 from countersign.client.person import Person, Tier
-from countersign.cluster.connecting import connect_as_user
+from countersign.client.transport import listing
+from countersign.client.transport.decoding import Found, read, read_as, read_or_none
+from countersign.client.transport.gather import gather
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
-from countersign.cluster.kubeconfig import KubeconfigError
 from countersign.cluster.objects import part
+from countersign.cluster.transport.connecting import connect_as_user
+from countersign.cluster.transport.kubeconfig import KubeconfigError
 from countersign.errors import ApiError
 from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL, PLAYBOOK_PLURAL, PLURAL
 from countersign.timing.clock import Clock, ServerClock

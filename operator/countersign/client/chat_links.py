@@ -6,9 +6,9 @@ import secrets
 from http import HTTPStatus
 
 from countersign.api.chat_link import LINK_PLURAL, ChatLink, ChatLinkSpec, hash_of
-from countersign.client import listing
 from countersign.client.api import Client
 from countersign.client.errors import ClientError
+from countersign.client.transport import listing
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import ObjectPath, PatchType
 from countersign.errors import ApiError

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from countersign.client.gather import gather
+from countersign.client.transport.gather import gather
 from countersign.cluster.access import is_allowed
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.objects import part

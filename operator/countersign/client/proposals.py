@@ -22,8 +22,8 @@ from countersign.api.phase import OPEN, Phase
 from countersign.client.admission_phrases import MISSING_USER_FIELDS
 from countersign.client.api import Client, in_phases, read_or_none
 from countersign.client.errors import ClientError
-from countersign.client.listing import newest
-from countersign.client.undoing import left_out, undo_operations
+from countersign.client.proposing.undo_operations import left_out, undo_operations
+from countersign.client.transport.listing import newest
 from countersign.cluster.interface import JsonObject, PatchType
 from countersign.errors import ApiError
 from countersign.incidents.links import QUALIFIED_NAME, locate_incident

@@ -12,7 +12,6 @@ from collections.abc import Sequence
 from http import HTTPStatus
 
 from countersign.cluster.connection import Call
-from countersign.cluster.https import HttpsConnection
 from countersign.cluster.interface import (
     OUTPUT_LIMIT,
     CommandResult,
@@ -20,6 +19,7 @@ from countersign.cluster.interface import (
     Printed,
     ServiceAccount,
 )
+from countersign.cluster.transport.https import HttpsConnection
 from countersign.errors import ApiError, RefusedError
 from countersign.text.untrusted import ending, one_line
 

@@ -10,7 +10,6 @@ from dataclasses import dataclass
 from countersign.cluster.commands import run_in_pod
 from countersign.cluster.connection import Call
 from countersign.cluster.discovery import Discovery
-from countersign.cluster.https import HttpsConnection
 from countersign.cluster.interface import (
     FIELD_MANAGER,
     OUTPUT_LIMIT,
@@ -23,6 +22,7 @@ from countersign.cluster.interface import (
 )
 from countersign.cluster.kinds import Resource, built_in
 from countersign.cluster.objects import allowed_operations
+from countersign.cluster.transport.https import HttpsConnection
 from countersign.errors import ApiError, NoAccountError, NotAllowedError
 from countersign.text.untrusted import clip, ending
 

@@ -21,7 +21,7 @@ from countersign.operations.model.operation import Operation
 from countersign.parsing import parse
 from countersign.parsing.request_secrets import secret_problem
 from countersign.policy.facts import PastApproval, TargetRef, facts_of
-from countersign.policy.limits import flapping
+from countersign.policy.requirements.limits import flapping
 from countersign.schema.resources import API_VERSION, KIND, PLURAL
 from countersign.text.untrusted import clip_before
 from countersign.timing.limiter import KeyedLimiter

@@ -12,7 +12,7 @@ from pydantic import Field
 
 from countersign.client import playbooks
 from countersign.client.knowledge import knowledge_store
-from countersign.client.text_search import contains
+from countersign.client.records.text_search import contains
 from countersign.mcp import answers
 from countersign.mcp.answers import Experience, IncidentAnswer, PlaybookAnswer
 from countersign.mcp.server import LIMIT, Namespace, Text, Tools

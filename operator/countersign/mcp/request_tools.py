@@ -15,12 +15,13 @@ from pydantic import Field, field_validator
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import Link
 from countersign.api.phase import ENDED, OPEN
-from countersign.client import origins, playbooks, policies, proposals, steps, waiting
+from countersign.client import playbooks, policies, proposals, steps, waiting
 from countersign.client.api import Client, read, read_or_none
 from countersign.client.errors import ClientError, WaitTimeoutError
 from countersign.client.goal import Goal
 from countersign.client.playbooks import Repair
-from countersign.client.text_search import mentions
+from countersign.client.records.text_search import mentions
+from countersign.client.targets import origins
 from countersign.cluster.interface import JsonObject
 from countersign.mcp import answers
 from countersign.mcp.answers import Explained, RequestAnswer, RequestSummary

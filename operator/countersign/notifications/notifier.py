@@ -18,14 +18,14 @@ import structlog
 from countersign.errors import ConfigError
 from countersign.i18n.language import ENGLISH, Language
 from countersign.network.http import HttpClient
-from countersign.notifications.apprise import AppriseChannel
+from countersign.notifications.channels.apprise import AppriseChannel
+from countersign.notifications.channels.discord import DiscordChannel
+from countersign.notifications.channels.queue import Channel, ChannelQueue, Result, Timing
+from countersign.notifications.channels.slack import SlackChannel
+from countersign.notifications.channels.webhook import WebhookChannel
 from countersign.notifications.config import ChannelType, NotificationConfig, read_config
-from countersign.notifications.discord import DiscordChannel
 from countersign.notifications.message import Notification
 from countersign.notifications.protection import Message
-from countersign.notifications.queue import Channel, ChannelQueue, Result, Timing
-from countersign.notifications.slack import SlackChannel
-from countersign.notifications.webhook import WebhookChannel
 from countersign.telemetry.metrics import PrometheusMeter
 from countersign.text.untrusted import one_line
 from countersign.timing.clock import Clock

@@ -16,7 +16,7 @@ from __future__ import annotations
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
-from countersign.parsing.refusal import Foreign, Refusal, RefusalClass
+from countersign.parsing.rejection import Foreign, Refusal, RefusalClass
 
 if TYPE_CHECKING:
     from countersign.operations.model.operation import Operation

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 
 from countersign.parsing.flags import BY_LETTER, BY_NAME, KubectlFlag
-from countersign.parsing.refusal import ParseError, RefusalClass, quote, similar
+from countersign.parsing.rejection import ParseError, RefusalClass, quote, similar
 from countersign.parsing.shell import Word
 
 _TRUE = frozenset({"", "1", "t", "T", "true", "TRUE", "True"})

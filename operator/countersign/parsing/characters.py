@@ -8,7 +8,7 @@ import unicodedata
 from contextlib import suppress
 
 from countersign.operations.objects.documents import DocumentError, document
-from countersign.parsing.refusal import ParseError
+from countersign.parsing.rejection import ParseError
 from countersign.text.untrusted import code_point, is_unseen
 
 MAX_TEXT = 4096

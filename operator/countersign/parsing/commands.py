@@ -14,7 +14,7 @@ from countersign.parsing.arguments import (
     refuse_read_only_flags,
 )
 from countersign.parsing.prose import refuse_prose
-from countersign.parsing.refusal import (
+from countersign.parsing.rejection import (
     APPLY,
     GENERATE,
     SUPPORTED,

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from countersign.operations.model.operation import OPERATIONS
 from countersign.operations.model.parameters import Flag
-from countersign.parsing.refusal import GENERATE, RefusalClass
+from countersign.parsing.rejection import GENERATE, RefusalClass
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,7 +10,7 @@ import re
 from dataclasses import dataclass
 
 from countersign.cluster.kinds import BUILT_IN, built_in
-from countersign.parsing.refusal import ParseError, RefusalClass, quote
+from countersign.parsing.rejection import ParseError, RefusalClass, quote
 
 _KIND = re.compile(
     r"(?P<name>[A-Za-z][A-Za-z0-9]{0,62})"

@@ -6,7 +6,7 @@ import re
 
 from countersign.operations.model.parameters import CONTAINER_PATTERN, NAME_PATTERN
 from countersign.operations.model.target import NAMESPACE_PATTERN
-from countersign.parsing.refusal import ParseError, RefusalClass, quote
+from countersign.parsing.rejection import ParseError, RefusalClass, quote
 from countersign.text.untrusted import code_point
 
 _MAX_NAME = 253

@@ -11,7 +11,7 @@ from countersign.operations.exec import is_bare_shell
 from countersign.parsing.arguments import whole_number
 from countersign.parsing.bastion import BASTION_SSH, bastion_command
 from countersign.parsing.names import valid_name, valid_namespace
-from countersign.parsing.refusal import MAX_MESSAGE, Foreign, ParseError, RefusalClass
+from countersign.parsing.rejection import MAX_MESSAGE, Foreign, ParseError, RefusalClass
 
 _SSH_MESSAGE = (
     "Countersign does not run commands on hosts. If you have a bastion pod "

@@ -11,7 +11,7 @@ import re
 from collections.abc import Sequence
 from itertools import pairwise
 
-from countersign.parsing.refusal import ParseError, RefusalClass, quote
+from countersign.parsing.rejection import ParseError, RefusalClass, quote
 
 
 def _words(text: str) -> frozenset[str]:

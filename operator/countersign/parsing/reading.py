@@ -12,10 +12,11 @@ import re
 
 from countersign.operations.model.operation import Operation
 from countersign.operations.objects.secrets import contains_secret
-from countersign.parsing import commands, words
+from countersign.parsing import commands
 from countersign.parsing.characters import CJK, checked, refuse_odd_spaces, with_plain_spaces
+from countersign.parsing.plain_language import words
 from countersign.parsing.prose import ProseError, is_prose
-from countersign.parsing.refusal import Foreign, ParseError, Refusal, RefusalClass
+from countersign.parsing.rejection import Foreign, ParseError, Refusal, RefusalClass
 from countersign.parsing.secret_data import NO_SECRETS, creates_secret
 from countersign.parsing.shell import USE_STEPS
 from countersign.parsing.verbs import COMMANDS
@@ -83,7 +84,7 @@ def _read(text: str) -> Operation | Foreign:
         if commands.is_command(action):
             return commands.read_command(action)
         # Imported here because loading the grammar takes half a second.
-        from countersign.parsing import sentences  # noqa: PLC0415
+        from countersign.parsing.plain_language import sentences  # noqa: PLC0415
 
         return sentences.read(action)
     except ProseError as error:

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 
 from countersign.parsing.characters import CJK
 from countersign.parsing.prose import ProseError, is_prose
-from countersign.parsing.refusal import APPLY, ParseError, RefusalClass, quote
+from countersign.parsing.rejection import APPLY, ParseError, RefusalClass, quote
 
 _VARIABLE = r"\$[\w{@*\#?$!-]"
 _IN_DOUBLE_QUOTES = rf'(?:[^"\\`$]|\\.|(?!{_VARIABLE}|\$\()\$)*+'

@@ -11,7 +11,7 @@ import re
 from countersign.api.approval_request_spec import MAX_REQUEST_STEPS
 from countersign.parsing import parse
 from countersign.parsing.characters import MAX_TEXT
-from countersign.parsing.refusal import ParseError, Refusal, RefusalClass
+from countersign.parsing.rejection import ParseError, Refusal, RefusalClass
 from countersign.parsing.secret_data import creates_secret
 
 MAX_SCRIPT = 2 * MAX_REQUEST_STEPS * MAX_TEXT

@@ -11,7 +11,7 @@ from countersign.operations.model.target import Target
 from countersign.parsing.arguments import Arguments
 from countersign.parsing.kinds import Kind, is_built_in, parse_kind
 from countersign.parsing.names import valid_name, valid_namespace, valid_selector
-from countersign.parsing.refusal import ParseError, RefusalClass, one_of, quote
+from countersign.parsing.rejection import ParseError, RefusalClass, one_of, quote
 from countersign.parsing.shell import command_line
 
 OperationTypes = Sequence[type[Operation]]

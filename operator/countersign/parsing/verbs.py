@@ -26,7 +26,7 @@ from countersign.operations.model.target import Target
 from countersign.parsing.arguments import Arguments, whole_number
 from countersign.parsing.characters import with_plain_patch
 from countersign.parsing.names import valid_container, valid_namespace, valid_selector
-from countersign.parsing.refusal import APPLY, Foreign, ParseError, RefusalClass, one_of, quote
+from countersign.parsing.rejection import APPLY, Foreign, ParseError, RefusalClass, one_of, quote
 from countersign.parsing.targets import OperationTypes, parse_targets, parse_targets_of_kind
 from countersign.schema.models import first_problem
 from countersign.text.untrusted import odd_character

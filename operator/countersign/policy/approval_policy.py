@@ -20,20 +20,8 @@ from countersign.api.status import MissingSignatures, PolicyReference
 from countersign.operations.model.change import digest_of
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import Safeguards
-from countersign.policy.chat import ChatOperations
-from countersign.policy.checks import RequiredChecks
-from countersign.policy.exemptions import AutoApprove, BreakGlass, Objection
 from countersign.policy.facts import RequestFacts
-from countersign.policy.freeze_windows import FreezeWindows
-from countersign.policy.holds import MaxHold
-from countersign.policy.limits import Cooldown, RateLimit
 from countersign.policy.match import NamespaceLabels, NamespaceSelector, PolicyMatch
-from countersign.policy.quorum import (
-    RequiredComment,
-    RequiredDigest,
-    RequiredSignatures,
-    Thresholds,
-)
 from countersign.policy.requirement import (
     MAX_HISTORY,
     Blocker,
@@ -42,9 +30,21 @@ from countersign.policy.requirement import (
     Review,
     with_rules,
 )
-from countersign.policy.restrictions import Expiry, KillSwitch, Prohibition
-from countersign.policy.safeguards import RequiredRollback
-from countersign.policy.undoing import UndoAlone
+from countersign.policy.requirements.chat import ChatOperations
+from countersign.policy.requirements.checks import RequiredChecks
+from countersign.policy.requirements.exemptions import AutoApprove, BreakGlass, Objection
+from countersign.policy.requirements.freeze_windows import FreezeWindows
+from countersign.policy.requirements.holds import MaxHold
+from countersign.policy.requirements.limits import Cooldown, RateLimit
+from countersign.policy.requirements.quorum import (
+    RequiredComment,
+    RequiredDigest,
+    RequiredSignatures,
+    Thresholds,
+)
+from countersign.policy.requirements.restrictions import Expiry, KillSwitch, Prohibition
+from countersign.policy.requirements.safeguards import RequiredRollback
+from countersign.policy.requirements.undo import UndoAlone
 from countersign.schema.models import LeanModel, Model, first_problem, rule, schema
 from countersign.text.untrusted import clip
 

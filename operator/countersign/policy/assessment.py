@@ -19,18 +19,18 @@ from countersign.policy.approval_policy import (
     built_in_policy,
     earliest,
 )
-from countersign.policy.chat import UNCHECKED, barred_operation
-from countersign.policy.exemptions import (
+from countersign.policy.facts import PastApproval, RequestFacts, facts_of
+from countersign.policy.match import NamespaceLabels
+from countersign.policy.requirement import Blocker, Delay, Denial, Review, TrustScore, Undone
+from countersign.policy.requirements.chat import UNCHECKED, barred_operation
+from countersign.policy.requirements.exemptions import (
     AutoApproveConditions,
     Objection,
     is_emergency,
     repetition,
 )
-from countersign.policy.facts import PastApproval, RequestFacts, facts_of
-from countersign.policy.holds import DEFAULT_MAX_HOLD, against_hold, too_long
-from countersign.policy.match import NamespaceLabels
-from countersign.policy.quorum import Quorum, RequiredSignatures, count_signatures
-from countersign.policy.requirement import Blocker, Delay, Denial, Review, TrustScore, Undone
+from countersign.policy.requirements.holds import DEFAULT_MAX_HOLD, against_hold, too_long
+from countersign.policy.requirements.quorum import Quorum, RequiredSignatures, count_signatures
 from countersign.schema.models import format_seconds
 from countersign.text.untrusted import clip
 

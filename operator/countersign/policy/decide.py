@@ -24,8 +24,8 @@ from countersign.policy.decision import (
     Refuse,
     Wait,
 )
-from countersign.policy.exemptions import Repetition
 from countersign.policy.requirement import Denial
+from countersign.policy.requirements.exemptions import Repetition
 from countersign.schema.models import format_seconds
 from countersign.schema.resources import SIGNATURES_MISSING
 

@@ -8,12 +8,11 @@ from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass
 from datetime import timedelta
 
-from countersign.chat.follower import Follower
 from countersign.cluster.connection import Connection
-from countersign.cluster.credentials import load_configuration, load_context
-from countersign.cluster.https import HttpsConnection
 from countersign.cluster.impersonation import KubernetesCluster
 from countersign.cluster.leader_election import LEASE, KubernetesLease, LeaderElector
+from countersign.cluster.transport.credentials import load_configuration, load_context
+from countersign.cluster.transport.https import HttpsConnection
 from countersign.i18n.language import Language
 from countersign.incidents.backends import Backends
 from countersign.incidents.repository import IncidentRepository
@@ -26,6 +25,7 @@ from countersign.lifecycle.approval.undone_requests import UndoneRequests
 from countersign.lifecycle.followups.outbox import Outbox
 from countersign.lifecycle.reconciler import Reconciler
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
+from countersign.notifications.bots.follower import Follower
 from countersign.notifications.notifier import Notifier, notifier_from
 from countersign.reconciler.controller import RequestController
 from countersign.reconciler.incident_controller import IncidentController

@@ -18,7 +18,7 @@ from kubernetes.aio.client import Configuration
 from kubernetes.aio.client.rest import RESTClientObject
 
 from countersign.api.approval_request_status import COMPLETED_ON
-from countersign.cluster.credentials import load_configuration
+from countersign.cluster.transport.credentials import load_configuration
 from countersign.schema.resources import GROUP, PLURAL
 from countersign.settings import Settings
 

@@ -11,17 +11,17 @@ from functools import partial
 import structlog
 from aiohttp import web
 
-from countersign.chat.bot import Bot, Card, ChatError, Desk
-from countersign.chat.services import create_bot
 from countersign.client.api import Client
-from countersign.cluster.credentials import load_configuration
-from countersign.cluster.https import HttpsConnection
+from countersign.cluster.transport.credentials import load_configuration
+from countersign.cluster.transport.https import HttpsConnection
 from countersign.errors import ConfigError
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.network.serving import serving
+from countersign.notifications.bots.bot import Bot, Card, ChatError, Desk
+from countersign.notifications.bots.services import create_bot
 from countersign.notifications.config import NotificationConfig, read_config
-from countersign.relay.desk import RelayDesk
+from countersign.relay.decisions import RelayDesk
 from countersign.settings import Settings
 from countersign.telemetry.logs import set_up_logs
 from countersign.timing.backoff import delay

@@ -19,8 +19,8 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.client import proposals, signing, waiting
 from countersign.client.api import read
 from countersign.client.errors import ClientError, NotFoundError, from_api_error
-from countersign.client.holds import end_hold
 from countersign.client.signing import Decision
+from countersign.client.targets.holds import end_hold
 from countersign.errors import ApiError, is_transient
 from countersign.server import history, inbox, incidents, pages, request_page, rules, words
 from countersign.server.history import Filter

@@ -10,17 +10,17 @@ import structlog
 from aiohttp import web
 
 from countersign.cluster.connection import Connection
-from countersign.cluster.credentials import load_configuration
-from countersign.cluster.https import HttpsConnection
+from countersign.cluster.transport.credentials import load_configuration
+from countersign.cluster.transport.https import HttpsConnection
 from countersign.errors import ConfigError, to_install
 from countersign.network.http import HttpClient
 from countersign.network.serving import serving
 from countersign.server.alertmanager import PATH as ALERTS
 from countersign.server.alertmanager import AlertReceiver
 from countersign.server.app import add_api, create_app
-from countersign.server.login import OidcLogin
-from countersign.server.oidc import Provider
-from countersign.server.sessions import Cookies
+from countersign.server.authentication.login import OidcLogin
+from countersign.server.authentication.oidc import Provider
+from countersign.server.authentication.sessions import Cookies
 from countersign.server.settings import ServerSettings
 from countersign.telemetry.logs import set_up_logs
 

@@ -11,10 +11,10 @@ from datetime import UTC, datetime, timedelta
 from urllib.parse import urlencode
 
 from countersign.api.phase import ENDED, MOVING, Phase
-from countersign.client import audit, recent
 from countersign.client.api import gather, read_or_none
 from countersign.client.errors import ClientError
-from countersign.client.text_search import mentions
+from countersign.client.records import audit, recent
+from countersign.client.records.text_search import mentions
 from countersign.cluster.interface import JsonObject
 from countersign.server import pages
 from countersign.server.entries import outcome

@@ -9,12 +9,12 @@ from http import HTTPStatus
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.incident import Incident, IncidentPhase
 from countersign.api.playbook import Playbook
-from countersign.client import listing
 from countersign.client.api import Client, gather, read, read_or_none
-from countersign.client.decoding import Found, read_as
 from countersign.client.errors import ClientError
 from countersign.client.playbooks import Repair, fits, incident_of, repair_body
 from countersign.client.proposals import propose_once
+from countersign.client.transport import listing
+from countersign.client.transport.decoding import Found, read_as
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.errors import ApiError

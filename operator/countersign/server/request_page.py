@@ -8,12 +8,14 @@ from datetime import UTC, datetime
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import ENDED, MOVING, Phase
-from countersign.client import old_values, origins, playbooks, policies, recent
+from countersign.client import playbooks, policies
 from countersign.client.api import Client, gather, read_or_none
 from countersign.client.approvers import OwnSignature, own_signature, signature_of
-from countersign.client.holds import can_end_hold
 from countersign.client.playbooks import Links
+from countersign.client.records import recent
 from countersign.client.signing import outdated
+from countersign.client.targets import old_values, origins
+from countersign.client.targets.holds import can_end_hold
 from countersign.cluster.interface import JsonObject
 from countersign.incidents.trust import playbook_trust
 from countersign.operations.model.risk import Risk

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from countersign.client.retention import is_managed
+from countersign.client.records.retention import is_managed
 from devcluster import Cluster
 from tests.support.admission import ACTION, Request, accepted, forbidden
 from tests.support.caller import Caller, request_object

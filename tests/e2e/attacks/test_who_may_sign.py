@@ -6,7 +6,7 @@ import json
 
 import pytest
 
-from devcluster.users import PEOPLE, User
+from devcluster.credentials.users import PEOPLE, User
 from tests.e2e.attacks.conftest import People, Propose
 from tests.support.caller import Caller
 from tests.support.eventually import eventually

@@ -14,9 +14,9 @@ from countersign.client.api import Client, read
 from countersign.client.errors import ClientError
 from countersign.client.signing import Decision, has_moved, sign, withdrawal
 from countersign.cluster.connection import Connection
-from countersign.cluster.credentials import load_context
-from countersign.cluster.https import HttpsConnection
 from countersign.cluster.interface import PatchType
+from countersign.cluster.transport.credentials import load_context
+from countersign.cluster.transport.https import HttpsConnection
 from countersign.errors import ApiError
 from tests.support.audit_trail import AuditTrail, now
 from tests.support.caller import request_object

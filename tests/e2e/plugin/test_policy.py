@@ -10,7 +10,7 @@ import pytest
 
 from countersign.cli.plugin.exits import Exit
 from countersign.client.errors import ClientError
-from countersign.client.policy_files import policies_of
+from countersign.client.policy_test.policy_files import policies_of
 from tests.support.for_each import for_each
 from tests.support.policies import apply_policy, delete_policies, name_of, policy_object
 from tests.support.team import JsonObject, Team

@@ -13,7 +13,7 @@ from countersign.cli.plugin.app import invoke
 from countersign.cli.plugin.exits import Exit
 from countersign.stores.sql.store import open_store
 from countersign.stores.store import StoreOptions
-from devcluster.kubeconfig import render
+from devcluster.credentials.kubeconfig import render
 from tests.support.store_records import BASE
 
 

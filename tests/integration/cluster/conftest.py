@@ -8,11 +8,11 @@ from contextlib import asynccontextmanager, nullcontext
 
 import pytest
 
-from countersign.cluster.credentials import load_context
-from countersign.cluster.https import HttpsConnection
 from countersign.cluster.impersonation import KubernetesCluster
 from countersign.cluster.interface import ServiceAccount
 from countersign.cluster.kinds import Resource
+from countersign.cluster.transport.credentials import load_context
+from countersign.cluster.transport.https import HttpsConnection
 from devcluster import Cluster
 from tests.support.caller import Caller, place
 from tests.support.contract import (

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from devcluster.go import Go
-from devcluster.pins import KWOK_STAGES
+from devcluster.programs.go import Go
+from devcluster.programs.pins import KWOK_STAGES
 
 # FAKE_GO says what it does: nothing (build), `fail`, or `hang` until it is killed.
 _FAKE_GO = """\

@@ -14,19 +14,19 @@ from pathlib import Path
 import psutil
 import pytest
 
-from devcluster.binaries import Binaries, binaries_folder
-from devcluster.builder import build
 from devcluster.errors import BuildError
-from devcluster.go import Go
-from devcluster.pins import ARGOCD_BUNDLE
-from devcluster.waiting import wait_until
+from devcluster.programs.binaries import Binaries, binaries_folder
+from devcluster.programs.builder import build
+from devcluster.programs.go import Go
+from devcluster.programs.pins import ARGOCD_BUNDLE
+from devcluster.system.waiting import wait_until
 
 FindGo = Callable[[Path], Go]
 
 _BUILD = """\
 import pathlib, sys
-from devcluster.builder import build
-from devcluster.go import Go
+from devcluster.programs.builder import build
+from devcluster.programs.go import Go
 build(root=pathlib.Path(sys.argv[1]), find=lambda caches: Go(pathlib.Path(sys.argv[2]), caches))
 """
 

@@ -18,10 +18,10 @@ import psutil
 import pytest
 
 from devcluster import Cluster, Options, Source, start
+from devcluster.credentials.users import PEOPLE
 from devcluster.errors import CommandError, StartError, UnsupportedError
-from devcluster.pins import control_plane
-from devcluster.users import PEOPLE
-from devcluster.waiting import wait_until
+from devcluster.programs.pins import control_plane
+from devcluster.system.waiting import wait_until
 
 GROUPS = {user.name: user.groups for user in PEOPLE}
 

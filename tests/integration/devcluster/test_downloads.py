@@ -14,10 +14,10 @@ from threading import Event, Thread
 
 import pytest
 
-from devcluster.binaries import Binaries
-from devcluster.builder import build
-from devcluster.go import Go
-from devcluster.pins import CONTROL_PLANE
+from devcluster.programs.binaries import Binaries
+from devcluster.programs.builder import build
+from devcluster.programs.go import Go
+from devcluster.programs.pins import CONTROL_PLANE
 
 MACHINE = {"x86_64": "linux-amd64", "aarch64": "linux-arm64"}[platform.machine()]
 KUBERNETES, ETCD, KWOK = "server-{}.tar.gz", "etcd-{}.tar.gz", "kwok-{}"
@@ -87,7 +87,7 @@ def releases(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Releas
         (pins / name).touch()
     address = f"http://127.0.0.1:{server.server_port}"
     (pins / "checksums").write_text(releases.checksums(address), "utf-8")
-    monkeypatch.setattr("devcluster.pins.BUILD_FOLDER", pins.parent)
+    monkeypatch.setattr("devcluster.programs.pins.BUILD_FOLDER", pins.parent)
     monkeypatch.setenv("COUNTERSIGN_DOWNLOAD", "1")
     monkeypatch.setenv("NO_PROXY", "*")
     yield releases

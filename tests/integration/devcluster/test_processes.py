@@ -13,13 +13,13 @@ import pytest
 
 from devcluster.errors import AddressInUseError, StartError
 from devcluster.operator_process import OperatorProcess
-from devcluster.ports import free_port
-from devcluster.processes import Guard, Process, terminate_all
-from devcluster.waiting import wait_until
+from devcluster.system.ports import free_port
+from devcluster.system.processes import Guard, Process, terminate_all
+from devcluster.system.waiting import wait_until
 
 _PARENT = """\
 import os, pathlib, sys, threading, time
-from devcluster.processes import Guard, Process
+from devcluster.system.processes import Guard, Process
 state = pathlib.Path(sys.argv[1])
 guard = Guard(state)
 sleeper = Process(["sleep", "600"], name="sleeper", guard=guard, log=state / "log", env={})

@@ -11,7 +11,7 @@ import pytest
 import typer.main
 
 from countersign.cli.plugin.app import invoke
-from countersign.cli.plugin.screen import Screen
+from countersign.cli.plugin.output.screen import Screen
 from tests.support.api_over_http import StoringApi, served
 from tests.support.terminals import Terminal
 

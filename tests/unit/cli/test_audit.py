@@ -17,9 +17,9 @@ import pytest
 from countersign.cli.plugin.app import invoke
 from countersign.cli.plugin.exits import Exit
 from countersign.cli.plugin.options import period
-from countersign.cli.plugin.screen import Screen
-from countersign.client import audit
+from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
+from countersign.client.records import audit
 from countersign.stores.opening import open_archive
 from countersign.stores.records import Execution
 from tests.support.api_over_http import StoringApi

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from countersign.cli.plugin import history
-from countersign.cli.plugin.details import details
-from countersign.cli.plugin.explaining import explanation
-from countersign.cli.plugin.tables import Table
+from countersign.cli.plugin.commands import history
+from countersign.cli.plugin.output.details import details
+from countersign.cli.plugin.output.explanation import explanation
+from countersign.cli.plugin.output.tables import Table
 from countersign.client import waiting
 from countersign.client.approvers import OwnSignature
 from countersign.policy.assessment import PolicyContext

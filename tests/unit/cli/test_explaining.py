@@ -10,7 +10,7 @@ import pytest
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cli.plugin.app import invoke
 from countersign.cli.plugin.exits import Exit
-from countersign.cli.plugin.explaining import explanation
+from countersign.cli.plugin.output.explanation import explanation
 from countersign.client.approvers import OwnSignature
 from countersign.policy.approval_policy import ParsedPolicy, parse_policy
 from countersign.policy.assessment import PolicyContext

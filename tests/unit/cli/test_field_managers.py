@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from countersign.cli.plugin import completion
 from countersign.cli.plugin.app import invoke
+from countersign.cli.plugin.commands import completion
 from countersign.cli.plugin.exits import Exit
 from tests.support.api_over_http import StoringApi
 from tests.support.builders import item, signed_by

@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 
 from countersign.cli.plugin import formats
 from countersign.cli.plugin.options import Format
-from countersign.cli.plugin.screen import Screen
+from countersign.cli.plugin.output.screen import Screen
 from tests.support.builders import item
 from tests.support.for_each import for_each
 from tests.support.terminals import HOSTILE, dangerous

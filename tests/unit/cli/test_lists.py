@@ -13,12 +13,12 @@ import pytest
 import yaml
 
 from countersign.api.phase import Phase
-from countersign.cli.plugin import history
 from countersign.cli.plugin.app import invoke
+from countersign.cli.plugin.commands import history
 from countersign.cli.plugin.exits import Exit
-from countersign.cli.plugin.lines import PHASES, RISKS
-from countersign.cli.plugin.tables import COLUMNS, WIDE_COLUMNS, Table
-from countersign.client.history import Selection
+from countersign.cli.plugin.output.lines import PHASES, RISKS
+from countersign.cli.plugin.output.tables import COLUMNS, WIDE_COLUMNS, Table
+from countersign.client.records.history import Selection
 from countersign.client.times import age
 from countersign.operations.model.risk import Risk
 from countersign.schema.models import format_time

@@ -10,8 +10,8 @@ import typer.main
 
 from countersign.cli import app as operators
 from countersign.cli.pflag import DEPENDS_ON, PflagCommand
-from countersign.cli.plugin import completion
 from countersign.cli.plugin.app import create_app, invoke
+from countersign.cli.plugin.commands import completion
 from countersign.cli.plugin.exits import Exit
 from tests.support.api_over_http import GROUP, StoringApi
 from tests.support.for_each import for_each

@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from countersign.cli.plugin import completion
 from countersign.cli.plugin.app import invoke
+from countersign.cli.plugin.commands import completion
 from countersign.cli.plugin.exits import Exit
 from tests.support.api_over_http import GROUP, StoringApi
 from tests.support.builders import item

@@ -13,8 +13,8 @@ from pathlib import Path
 
 import pytest
 
-from countersign.cli.plugin import completion
 from countersign.cli.plugin.app import create_app, invoke, main
+from countersign.cli.plugin.commands import completion
 from countersign.cli.plugin.exits import Exit
 from countersign.cli.plugin.options import TimeoutOptions
 from countersign.client.errors import ClientError

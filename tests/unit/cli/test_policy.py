@@ -11,12 +11,12 @@ from typing import Any
 
 import pytest
 
-from countersign.cli.plugin import completion
 from countersign.cli.plugin.app import invoke
+from countersign.cli.plugin.commands import completion
 from countersign.cli.plugin.exits import Exit
-from countersign.client.crd_rules import holds
 from countersign.client.errors import ClientError
-from countersign.client.policy_files import policies_of
+from countersign.client.policy_test.crd_rules import holds
+from countersign.client.policy_test.policy_files import policies_of
 from countersign.manifests.crds import object_schema
 from countersign.policy.approval_policy import ApprovalPolicy
 from tests.support.api_over_http import GROUP, StoringApi

@@ -8,11 +8,11 @@ from pathlib import Path
 
 import pytest
 
-from countersign.cli.plugin import propose
-from countersign.cli.plugin.action_source import ActionSource
 from countersign.cli.plugin.app import invoke
+from countersign.cli.plugin.commands import propose
 from countersign.cli.plugin.exits import Exit
-from countersign.cli.plugin.request_options import point_in_time, positive_duration
+from countersign.cli.plugin.inputs.action_source import ActionSource
+from countersign.cli.plugin.inputs.request_options import point_in_time, positive_duration
 from countersign.client.errors import ClientError
 from tests.support.api_over_http import AT_ONCE, StoringApi
 from tests.support.builders import NOW, item

@@ -8,9 +8,9 @@ from typing import Any
 
 import pytest
 
-from countersign.cli.plugin import propose
-from countersign.cli.plugin.action_source import ActionSource
-from countersign.cli.plugin.screen import Screen
+from countersign.cli.plugin.commands import propose
+from countersign.cli.plugin.inputs.action_source import ActionSource
+from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
 from countersign.errors import ApiError
 from countersign.operations.bases.manifest import read_manifest

@@ -15,8 +15,8 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 
 from countersign.cli.plugin import formats
-from countersign.cli.plugin.lines import Line, columns, escape_document, indented
-from countersign.cli.plugin.screen import Screen
+from countersign.cli.plugin.output.lines import Line, columns, escape_document, indented
+from countersign.cli.plugin.output.screen import Screen
 from countersign.text.untrusted import escape, is_unseen
 from tests.support.eventually import eventually
 from tests.support.for_each import for_each
@@ -175,7 +175,7 @@ async def test_a_wait_is_shown_on_a_terminal_once_it_takes_long(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setenv("TERM", "xterm-256color")
-    monkeypatch.setattr("countersign.cli.plugin.screen._SHOWN_AFTER", 0.0)
+    monkeypatch.setattr("countersign.cli.plugin.output.screen._SHOWN_AFTER", 0.0)
     err, piped = Terminal(), io.StringIO()
     with Screen(io.StringIO(), piped).waiting() as show:
         show("Waiting")
@@ -198,7 +198,7 @@ def shows(stream: io.StringIO, text: str) -> None:
 
 async def test_a_wait_that_is_over_is_not_shown(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("TERM", "xterm-256color")
-    monkeypatch.setattr("countersign.cli.plugin.screen._SHOWN_AFTER", 0.0)
+    monkeypatch.setattr("countersign.cli.plugin.output.screen._SHOWN_AFTER", 0.0)
     err = Terminal()
     with Screen(io.StringIO(), err).waiting() as show:
         show("Waiting")

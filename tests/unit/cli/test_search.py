@@ -16,18 +16,18 @@ import pytest
 import typer
 
 from countersign.cli.app import app
-from countersign.cli.plugin import completion, search
 from countersign.cli.plugin.app import invoke
-from countersign.cli.plugin.exits import Exit
-from countersign.cli.plugin.options import age_limit
-from countersign.cli.plugin.screen import Screen
-from countersign.cli.plugin.search import (
+from countersign.cli.plugin.commands import completion, search
+from countersign.cli.plugin.commands.search import (
     EntryFormat,
     SearchOptions,
     StoreLocation,
     answer,
     find_entry,
 )
+from countersign.cli.plugin.exits import Exit
+from countersign.cli.plugin.options import age_limit
+from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError, NotFoundError
 from countersign.stores.configmap.shards import ConfigMaps
 from countersign.stores.configmap.store import ConfigMapStore

@@ -10,13 +10,13 @@ from typing import get_args
 import pytest
 import yaml
 
-from countersign.cli.plugin import accounts, setup
 from countersign.cli.plugin.app import invoke
+from countersign.cli.plugin.commands import accounts, setup
 from countersign.cli.plugin.exits import Exit
 from countersign.cli.plugin.options import ClusterOptions
 from countersign.client.errors import ClientError
-from countersign.cluster.credentials import load_context
 from countersign.cluster.objects import ALLOWED_OPERATIONS
+from countersign.cluster.transport.credentials import load_context
 from countersign.operations.model.operation import OPERATIONS
 from countersign.operations.model.permissions import all_roles
 from countersign.operations.model.risk import Risk

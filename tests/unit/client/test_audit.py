@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from countersign.client import audit
+from countersign.client.records import audit
 from tests.support.builders import pending, signed_by
 from tests.support.for_each import for_each
 

@@ -6,7 +6,7 @@ from collections.abc import AsyncIterator
 from datetime import datetime, timedelta
 from typing import Any
 
-from countersign.client.history import Latest, Selection
+from countersign.client.records.history import Latest, Selection
 from tests.support.builders import NOW, item
 
 

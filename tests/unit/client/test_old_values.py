@@ -1,6 +1,6 @@
 """The old values of a ConfigMap, read with the viewer's permissions."""
 
-from countersign.client import old_values
+from countersign.client.targets import old_values
 from countersign.errors import ApiError
 from countersign.view.request import view_of
 from tests.support.fake_connection import Server

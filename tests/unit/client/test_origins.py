@@ -1,6 +1,6 @@
 """Where a change belongs in Git, read with the viewer's permissions."""
 
-from countersign.client import origins
+from countersign.client.targets import origins
 from countersign.errors import ApiError
 from countersign.i18n.language import ENGLISH
 from countersign.mcp import answers as mcp

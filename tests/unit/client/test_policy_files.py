@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from countersign.client.errors import ClientError
-from countersign.client.policy_files import policies_of
+from countersign.client.policy_test.policy_files import policies_of
 from tests.support.for_each import for_each
 
 KIND = {"apiVersion": "countersign.dev/v1alpha1", "kind": "ApprovalPolicy"}

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from countersign.client.api import Client
-from countersign.client.replay import ReplayReport, replay
+from countersign.client.policy_test.replay import ReplayReport, replay
 from countersign.errors import ApiError
 from countersign.operations.model.safeguards import Safeguards
 from countersign.policy.approval_index import ApprovalIndex

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from countersign.client.retention import Left, Retention, RetentionReport, is_managed
+from countersign.client.records.retention import Left, Retention, RetentionReport, is_managed
 from countersign.errors import ApiError, StoreError
 from countersign.stores.file_archive import FileArchive
 from tests.support.builders import NOW, item

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from countersign.client.text_search import mentions
+from countersign.client.records.text_search import mentions
 from tests.support.builders import pending
 from tests.support.for_each import for_each
 

@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from countersign.client.granted import Subject
 from countersign.client.permitted import PermittedReader
-from countersign.client.write_access import (
+from countersign.client.protection.granted import Subject
+from countersign.client.protection.write_access import (
     RUNNING,
     SCHEDULED,
     WITHOUT_POD,
     WriteAccess,
     find_write_access,
 )
-from countersign.client.writers import Exemption, Writer
+from countersign.client.protection.writers import Exemption, Writer
 from countersign.cluster.interface import ObjectPath
 from tests.support.fake_connection import Server
 from tests.support.for_each import for_each

@@ -9,8 +9,8 @@ from kmock import RawHandler, Server
 from kubernetes.aio.client import Configuration
 
 from countersign.cluster.connection import Connection
-from countersign.cluster.https import HttpsConnection
 from countersign.cluster.impersonation import KubernetesApi, KubernetesCluster
+from countersign.cluster.transport.https import HttpsConnection
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from tests.support.fake_api_server import EXECUTOR
 from tests.support.virtual_time import FakeClock

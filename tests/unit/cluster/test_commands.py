@@ -9,8 +9,8 @@ import pytest
 from kubernetes.aio.client import Configuration
 
 from countersign.cluster.commands import run_in_pod
-from countersign.cluster.https import HttpsConnection
 from countersign.cluster.interface import OUTPUT_LIMIT, CommandResult, ObjectPath, Printed
+from countersign.cluster.transport.https import HttpsConnection
 from countersign.errors import ApiError, RefusedError
 from tests.support.container_server import (
     PROTOCOL,

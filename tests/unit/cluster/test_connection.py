@@ -17,9 +17,9 @@ from kubernetes.aio.client import Configuration
 
 from countersign.cluster import connection as connection_module
 from countersign.cluster.connection import Call, Connection, Response
-from countersign.cluster.https import HttpsConnection
 from countersign.cluster.interface import PatchType, ServiceAccount
 from countersign.cluster.server_warnings import collected_warnings
+from countersign.cluster.transport.https import HttpsConnection
 from countersign.errors import ApiError, is_transient
 from countersign.timing.clock import ServerClock
 from tests.support.for_each import for_each

@@ -13,7 +13,7 @@ import pytest
 from kubernetes.aio.client import Configuration
 
 from countersign.cluster.connection import Call, Connection
-from countersign.cluster.https import HttpsConnection
+from countersign.cluster.transport.https import HttpsConnection
 from tests.support.old_authority import old_authority
 
 _PIECE = 1 << 16

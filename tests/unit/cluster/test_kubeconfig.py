@@ -15,9 +15,9 @@ import pytest
 import yaml
 from kubernetes.aio.config import incluster_config
 
-from countersign.cluster import credentials
-from countersign.cluster.credentials import load_context
-from countersign.cluster.kubeconfig import KubeconfigError, contexts
+from countersign.cluster.transport import credentials
+from countersign.cluster.transport.credentials import load_context
+from countersign.cluster.transport.kubeconfig import KubeconfigError, contexts
 from tests.support.for_each import for_each
 
 SECRET = "t0p-s3cret-token"

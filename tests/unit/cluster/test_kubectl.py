@@ -14,12 +14,12 @@ from pathlib import Path
 
 import pytest
 
-from countersign.cluster.connecting import connect_as_user
 from countersign.cluster.connection import Call
-from countersign.cluster.https import HttpsConnection
-from countersign.cluster.kubeconfig import KubeconfigError
-from countersign.cluster.kubectl import KubectlConnection
-from countersign.cluster.kubectl_proxy import Proxy, kubectl_proxy
+from countersign.cluster.transport.connecting import connect_as_user
+from countersign.cluster.transport.https import HttpsConnection
+from countersign.cluster.transport.kubeconfig import KubeconfigError
+from countersign.cluster.transport.kubectl import KubectlConnection
+from countersign.cluster.transport.kubectl_proxy import Proxy, kubectl_proxy
 from countersign.errors import ApiError
 from tests.support.eventually import eventually
 from tests.support.for_each import for_each

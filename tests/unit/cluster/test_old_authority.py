@@ -11,9 +11,9 @@ from aiohttp import web
 from kopf._cogs.clients.auth import APIContext
 
 from countersign.cluster.connection import Call
-from countersign.cluster.credentials import load_context
-from countersign.cluster.https import HttpsConnection
-from countersign.cluster.kubeconfig import Context, with_token
+from countersign.cluster.transport.credentials import load_context
+from countersign.cluster.transport.https import HttpsConnection
+from countersign.cluster.transport.kubeconfig import Context, with_token
 from countersign.reconciler.kopf_runtime import log_in
 from tests.support.old_authority import old_authority
 

@@ -12,11 +12,11 @@ import pytest
 import yaml
 
 from devcluster.argocd.server import remove_credentials
+from devcluster.credentials.keys import signing_key
+from devcluster.credentials.kubeconfig import impersonating, own_cluster, render, write_private
+from devcluster.credentials.users import PEOPLE, User, new_tokens, token_file
 from devcluster.errors import UnsupportedError
-from devcluster.keys import signing_key
 from devcluster.kind import configuration, node_image
-from devcluster.kubeconfig import impersonating, own_cluster, render, write_private
-from devcluster.users import PEOPLE, User, new_tokens, token_file
 from tests.support.manifests import documents
 
 

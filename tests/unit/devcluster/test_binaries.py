@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from devcluster.binaries import Binaries, binaries_folder, cache_root, find_binaries
 from devcluster.errors import MissingToolError, UnsupportedError
 from devcluster.options import Options, Source
-from devcluster.pins import CONTROL_PLANES, Bundle, cache_key, control_plane
+from devcluster.programs.binaries import Binaries, binaries_folder, cache_root, find_binaries
+from devcluster.programs.pins import CONTROL_PLANES, Bundle, cache_key, control_plane
 from tests.support.for_each import for_each
 
 
@@ -106,5 +106,5 @@ def test_the_cache_key_names_the_versions_and_changes_with_what_is_pinned(
     (tmp_path / "control-plane").mkdir()
     for name in ("go.mod", "go.sum"):
         (tmp_path / "control-plane" / name).write_text("another pin\n", "utf-8")
-    monkeypatch.setattr("devcluster.pins.BUILD_FOLDER", tmp_path)
+    monkeypatch.setattr("devcluster.programs.pins.BUILD_FOLDER", tmp_path)
     assert cache_key() != key

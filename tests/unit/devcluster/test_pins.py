@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-from devcluster.pins import (
+from devcluster.programs.pins import (
     ALERTMANAGER_BUNDLE,
     ARGOCD,
     ARGOCD_BUNDLE,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from devcluster.progress import Compilation, Transfer, reporter
+from devcluster.system.progress import Compilation, Transfer, reporter
 
 
 def fed(*lines: str, expected: int = 4, finished: bool = False) -> Compilation:
@@ -59,7 +59,7 @@ def test_in_a_pipe_there_are_lines_at_most_every_half_minute(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     now = 0.0
-    monkeypatch.setattr("devcluster.progress.time.monotonic", lambda: now)
+    monkeypatch.setattr("devcluster.system.progress.time.monotonic", lambda: now)
     with reporter(quiet=False) as progress:
         for now in (1.0, 29.0, 31.0, 45.0, 62.0):  # noqa: B007 - the clock above reads it
             progress.update(fed("errors"))

@@ -46,7 +46,7 @@ READ_BY_PEOPLE = (
     "api/status.py",
     "incidents/knowledge.py",
     "notifications/message.py",
-    "notifications/payload.py",
+    "notifications/text/payload.py",
     "evidence",
     "lifecycle/api_errors.py",
     "lifecycle/approval",
@@ -65,14 +65,14 @@ READ_ELSEWHERE = {
     "operations/model/operation.py",  # These are errors of the API server's validation.
     "operations/model/operation_schema.py",
     "operations/model/target.py",
-    "parsing/examples.py",  # These are words of people, and commands.
+    "parsing/plain_language/examples.py",  # These are words of people, and commands.
     "parsing/prose.py",
     "parsing/render.py",
-    "parsing/words.py",
+    "parsing/plain_language/words.py",
     "policy/approval_policy.py",  # And these are about policies.
     "policy/explain.py",
     "policy/summary.py",
-    "policy/time_windows.py",
+    "policy/requirements/time_windows.py",
     "reconciler/operator.py",
     "lifecycle/approval/policy_cache.py",
     "reconciler/policy_status.py",

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from pathlib import PurePosixPath
 
+from countersign.notifications.channels.webhook import signing_keys
 from countersign.notifications.config import parse_config
-from countersign.notifications.webhook import signing_keys
 from tests.support.manifests import MANIFESTS, documents
 
 SAMPLES = MANIFESTS / "samples"

@@ -22,11 +22,11 @@ from apprise.plugins.discord import NotifyDiscord
 from apprise.plugins.slack import NotifySlack
 
 from countersign.errors import ConfigError
-from countersign.notifications.apprise import AppriseChannel, plain_text, without_markup
+from countersign.notifications.channels.apprise import AppriseChannel, plain_text, without_markup
+from countersign.notifications.channels.queue import DeliveryResult
 from countersign.notifications.config import SecretReference
 from countersign.notifications.message import NotificationStatus, NotificationStep
 from countersign.notifications.notifier import notifier_from
-from countersign.notifications.queue import DeliveryResult
 from tests.support.fakes import FakeMeter
 from tests.support.http_receivers import Act, Receiver, drip, hang_up, refusing, say_nothing, status
 from tests.support.messages import HOSTILE, hostile, message
@@ -245,7 +245,7 @@ async def test_discord_s_plugin_finds_nobody_to_mention(monkeypatch: pytest.Monk
             )
             if text is None:  # What is guarded against is there.
                 monkeypatch.setattr(
-                    "countersign.notifications.apprise.plain_text",
+                    "countersign.notifications.channels.apprise.plain_text",
                     lambda *_: HOSTILE,
                 )
             assert (await pager.channel.send(hostile())).delivered

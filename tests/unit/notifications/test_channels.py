@@ -18,16 +18,21 @@ from standardwebhooks import Webhook
 from countersign.api.phase import Phase
 from countersign.errors import ConfigError
 from countersign.i18n.language import Language, Locale
-from countersign.notifications.discord import discord_body, discord_url
-from countersign.notifications.markdown import literal
+from countersign.notifications.channels.discord import discord_body, discord_url
+from countersign.notifications.channels.slack import slack_body
+from countersign.notifications.channels.webhook import (
+    cloud_event,
+    signature,
+    signing_keys,
+    webhook_payload,
+)
 from countersign.notifications.message import (
     Notification,
     NotificationStatus,
     NotificationStep,
 )
-from countersign.notifications.payload import headline, json_payload
-from countersign.notifications.slack import slack_body
-from countersign.notifications.webhook import cloud_event, signature, signing_keys, webhook_payload
+from countersign.notifications.text.markdown import literal
+from countersign.notifications.text.payload import headline, json_payload
 from tests.support.for_each import for_each
 from tests.support.messages import CHATS, HOSTILE, hostile, message
 from tests.support.virtual_time import START

@@ -9,9 +9,9 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.status import ApprovalMode, Approvers
 from countersign.i18n.language import Language, Locale
 from countersign.lifecycle.approval import transitions
-from countersign.notifications.apprise import plain_text
+from countersign.notifications.channels.apprise import plain_text
+from countersign.notifications.channels.webhook import cloud_event
 from countersign.notifications.message import Notification
-from countersign.notifications.webhook import cloud_event
 from countersign.operations.model.change import Change
 from countersign.operations.model.plan import AffectedWorkload, MeasuredRadius, Plan
 from countersign.parsing.request_secrets import public_action

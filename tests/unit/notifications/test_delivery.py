@@ -13,10 +13,10 @@ import structlog
 
 from countersign.errors import ConfigError
 from countersign.network.http import HttpClient
+from countersign.notifications.channels.queue import GIVE_UP_AFTER, LONGEST_PAUSE, Timing
 from countersign.notifications.config import ChannelConfig, parse_config
 from countersign.notifications.message import Notification
 from countersign.notifications.notifier import CHANNELS, Notifier
-from countersign.notifications.queue import GIVE_UP_AFTER, LONGEST_PAUSE, Timing
 from countersign.telemetry.logs import set_up_logs
 from countersign.telemetry.metrics import PrometheusMeter
 from tests.support.fakes import FakeMeter

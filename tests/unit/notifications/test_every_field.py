@@ -7,11 +7,11 @@ import re
 from typing import Any
 
 from countersign.lifecycle.approval import transitions
+from countersign.notifications.channels.discord import discord_body
+from countersign.notifications.channels.webhook import webhook_payload
 from countersign.notifications.config import ChannelType
-from countersign.notifications.discord import discord_body
 from countersign.notifications.message import Notification
-from countersign.notifications.payload import headline
-from countersign.notifications.webhook import webhook_payload
+from countersign.notifications.text.payload import headline
 from tests.support.builders import (
     UID,
     approval_of,

@@ -9,15 +9,20 @@ from datetime import timedelta
 
 import structlog
 
-from countersign.notifications.apprise import plain_text
+from countersign.notifications.channels.apprise import plain_text
+from countersign.notifications.channels.discord import discord_body
+from countersign.notifications.channels.queue import (
+    GIVE_UP_AFTER,
+    LONGEST_PAUSE,
+    DeliveryResult,
+    Timing,
+)
+from countersign.notifications.channels.slack import slack_body
+from countersign.notifications.channels.webhook import cloud_event
 from countersign.notifications.config import parse_config
-from countersign.notifications.discord import discord_body
 from countersign.notifications.message import Notification
 from countersign.notifications.notifier import Notifier, reminder_time
 from countersign.notifications.protection import ProtectionState, weakening
-from countersign.notifications.queue import GIVE_UP_AFTER, LONGEST_PAUSE, DeliveryResult, Timing
-from countersign.notifications.slack import slack_body
-from countersign.notifications.webhook import cloud_event
 from tests.support.fakes import FakeMeter
 from tests.support.messages import CHATS, message
 from tests.support.virtual_time import START, FakeClock, LoopClock, in_virtual_time

@@ -6,13 +6,13 @@ import json
 from typing import Any
 
 from countersign.i18n.language import Language
-from countersign.notifications.apprise import plain_text
+from countersign.notifications.channels.apprise import plain_text
+from countersign.notifications.channels.discord import discord_body
+from countersign.notifications.channels.slack import slack_body
+from countersign.notifications.channels.webhook import cloud_event
 from countersign.notifications.config import parse_config
-from countersign.notifications.discord import discord_body
-from countersign.notifications.payload import headline
 from countersign.notifications.protection import ProtectionNotification, ProtectionState, weakening
-from countersign.notifications.slack import slack_body
-from countersign.notifications.webhook import cloud_event
+from countersign.notifications.text.payload import headline
 from tests.support.for_each import for_each
 from tests.support.messages import message
 from tests.support.virtual_time import START

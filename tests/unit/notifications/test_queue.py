@@ -5,15 +5,15 @@ from __future__ import annotations
 import asyncio
 from datetime import UTC, datetime
 
-from countersign.notifications.http import retry_after
-from countersign.notifications.message import Notification
-from countersign.notifications.queue import (
+from countersign.notifications.channels.http import retry_after
+from countersign.notifications.channels.queue import (
     LONGEST_PAUSE,
     LONGEST_RETRY_AFTER,
     ChannelQueue,
     DeliveryResult,
     Timing,
 )
+from countersign.notifications.message import Notification
 from tests.support.for_each import for_each
 from tests.support.messages import message
 

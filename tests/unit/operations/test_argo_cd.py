@@ -17,7 +17,7 @@ from countersign.operations.impact.assessment import assess
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.outcome import Trace
 from countersign.parsing import parse
-from countersign.parsing.refusal import Refusal
+from countersign.parsing.rejection import Refusal
 from countersign.parsing.render import render
 from countersign.policy.approval_policy import parse_policy
 from countersign.policy.assessment import PolicyContext

@@ -15,7 +15,7 @@ from countersign.operations.impact.blast_radius import measure
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.outcome import Trace
 from countersign.parsing import parse
-from countersign.parsing.refusal import Refusal
+from countersign.parsing.rejection import Refusal
 from countersign.parsing.render import render
 from tests.support.builders import UID, workload
 from tests.support.for_each import for_each

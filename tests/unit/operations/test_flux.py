@@ -12,7 +12,7 @@ from countersign.errors import RefusedError
 from countersign.operations.flux import REQUESTED_AT
 from countersign.operations.model.operation import Operation
 from countersign.parsing import parse
-from countersign.parsing.refusal import Refusal
+from countersign.parsing.rejection import Refusal
 from countersign.parsing.render import render
 from countersign.schema.models import format_time
 from tests.support.builders import step

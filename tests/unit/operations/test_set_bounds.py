@@ -9,7 +9,7 @@ from countersign.errors import RefusedError
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.risk import Risk
 from countersign.parsing import parse
-from countersign.parsing.refusal import Refusal
+from countersign.parsing.rejection import Refusal
 from tests.support.for_each import for_each
 from tests.support.patch_operations import asked, done, undone
 from tests.support.workloads import autoscaler

@@ -10,7 +10,7 @@ from countersign.cluster.interface import JsonObject
 from countersign.errors import RefusedError
 from countersign.operations.model.operation import Operation
 from countersign.parsing import parse
-from countersign.parsing.refusal import Refusal
+from countersign.parsing.rejection import Refusal
 from tests.support.for_each import for_each
 from tests.support.patch_operations import asked, changes_of, containers, done, templated, undone
 

@@ -6,7 +6,7 @@ import json
 
 from countersign.operations.model.operation import Operation
 from countersign.parsing import parse
-from countersign.parsing.refusal import Refusal, RefusalClass
+from countersign.parsing.rejection import Refusal, RefusalClass
 from tests.support.for_each import for_each
 
 HIDDEN = (

@@ -7,8 +7,9 @@ import re
 import pytest
 
 from countersign.operations.model.operation import Operation
-from countersign.parsing import examples, parse, sentences, words
-from countersign.parsing.refusal import Refusal
+from countersign.parsing import parse
+from countersign.parsing.plain_language import examples, sentences, words
+from countersign.parsing.rejection import Refusal
 from countersign.parsing.render import render
 from tests.support.for_each import for_each
 from tests.unit.parsing.test_texts import IN_SHOP, RESTART, SENTENCES

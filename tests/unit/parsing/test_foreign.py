@@ -6,7 +6,7 @@ import pytest
 
 from countersign.operations.model.operation import Operation
 from countersign.parsing import Foreign, parse
-from countersign.parsing.refusal import MAX_MESSAGE, Refusal, RefusalClass
+from countersign.parsing.rejection import MAX_MESSAGE, Refusal, RefusalClass
 from tests.support.for_each import for_each
 
 ELSEWHERE = [

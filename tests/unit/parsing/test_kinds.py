@@ -6,7 +6,7 @@ from countersign.cluster.kinds import BUILT_IN
 from countersign.operations.model.operation import Operation
 from countersign.parsing import parse
 from countersign.parsing.kinds import Kind, find_kind, may_name_kind, render_kind
-from countersign.parsing.refusal import Refusal
+from countersign.parsing.rejection import Refusal
 from tests.support.for_each import for_each
 
 

@@ -11,8 +11,8 @@ from hypothesis import strategies as st
 
 from countersign.operations.model.operation import Operation
 from countersign.parsing import Foreign, parse
-from countersign.parsing.examples import ENGLISH, SIMPLIFIED, TRADITIONAL
-from countersign.parsing.refusal import MAX_MESSAGE, Refusal
+from countersign.parsing.plain_language.examples import ENGLISH, SIMPLIFIED, TRADITIONAL
+from countersign.parsing.rejection import MAX_MESSAGE, Refusal
 from countersign.parsing.render import describe, render
 from countersign.parsing.shell import command_line
 from tests.support.for_each import for_each

@@ -7,7 +7,7 @@ import shlex
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.model.target import Target
 from countersign.parsing import parse
-from countersign.parsing.refusal import Refusal
+from countersign.parsing.rejection import Refusal
 from countersign.parsing.render import render
 from tests.support.for_each import for_each
 

@@ -8,8 +8,9 @@ from unittest import TestCase
 from lark import Lark, logger
 
 from countersign.operations.model.operation import Operation
-from countersign.parsing import parse, sentences
-from countersign.parsing.refusal import Refusal, RefusalClass
+from countersign.parsing import parse
+from countersign.parsing.plain_language import sentences
+from countersign.parsing.rejection import Refusal, RefusalClass
 from countersign.parsing.render import render
 from tests.support.for_each import for_each
 

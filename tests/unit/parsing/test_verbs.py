@@ -7,7 +7,7 @@ import pytest
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.pause_rollout import ResumeRollout
 from countersign.parsing import parse, verbs
-from countersign.parsing.refusal import Refusal, RefusalClass
+from countersign.parsing.rejection import Refusal, RefusalClass
 from countersign.parsing.render import describe
 from tests.support.for_each import for_each
 

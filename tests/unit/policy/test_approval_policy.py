@@ -16,7 +16,7 @@ from countersign.policy.approval_policy import (
 )
 from countersign.policy.facts import RequestFacts
 from countersign.policy.match import NamespaceLabels
-from countersign.policy.time_windows import WeeklyWindow
+from countersign.policy.requirements.time_windows import WeeklyWindow
 from tests.support.builders import FACTS, absolute, policy, policy_body
 from tests.support.for_each import for_each
 

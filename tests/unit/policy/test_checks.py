@@ -11,14 +11,14 @@ import pytest
 import yaml
 
 from countersign.client.errors import ClientError
-from countersign.client.policy_files import policies_of
+from countersign.client.policy_test.policy_files import policies_of
 from countersign.errors import RefusedError
 from countersign.operations.model.plan import plan_digest
 from countersign.operations.model.safeguards import NO_SAFEGUARDS, Safeguards, rollback_after
 from countersign.policy.explain import explain
 from countersign.policy.facts import TargetRef, facts_of
 from countersign.policy.match import NamespaceLabels
-from countersign.policy.promql import filled
+from countersign.policy.requirements.promql import filled
 from countersign.policy.summary import added_safeguards
 from tests.support.builders import after, plan, planned, policy, request, under
 from tests.support.for_each import for_each

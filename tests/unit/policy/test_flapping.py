@@ -6,13 +6,18 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from countersign.lifecycle.approval import transitions
-from countersign.notifications.apprise import plain_text
+from countersign.notifications.channels.apprise import plain_text
 from countersign.operations.model.operation import OPERATIONS
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.risk import Risk
 from countersign.policy.assessment import PolicyContext
 from countersign.policy.facts import PastApproval, RequestFacts, facts_of
-from countersign.policy.limits import FLAPPING_FROM, FLAPPING_WITHIN, flapping, reversing
+from countersign.policy.requirements.limits import (
+    FLAPPING_FROM,
+    FLAPPING_WITHIN,
+    flapping,
+    reversing,
+)
 from tests.support.builders import UID, after, operation, plan, plan_of, request, step, with_status
 from tests.support.for_each import for_each
 from tests.support.messages import message_after

@@ -16,7 +16,7 @@ from countersign.policy.facts import (
     history_selectors,
     past_approval,
 )
-from countersign.policy.limits import below_rate_at, cooled_down_at
+from countersign.policy.requirements.limits import below_rate_at, cooled_down_at
 from tests.support.builders import UID, after, approved, finished, planned, request, with_status
 from tests.support.for_each import for_each
 from tests.support.virtual_time import START

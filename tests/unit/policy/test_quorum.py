@@ -13,7 +13,7 @@ from countersign.api.signature import Signature
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.risk import Risk
 from countersign.policy.assessment import Assessment, assess
-from countersign.policy.quorum import Threshold, Thresholds
+from countersign.policy.requirements.quorum import Threshold, Thresholds
 from tests.support.builders import (
     ALONE,
     OLD_DIGEST,

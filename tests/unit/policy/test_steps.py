@@ -7,7 +7,7 @@ from countersign.incidents.trust import has_record
 from countersign.operations.model.risk import Risk
 from countersign.policy.assessment import assess
 from countersign.policy.requirement import Denial
-from countersign.policy.undoing import are_undo, changes_back, undone_status
+from countersign.policy.requirements.undo import are_undo, changes_back, undone_status
 from tests.support.builders import (
     START,
     approved,

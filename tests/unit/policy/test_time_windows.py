@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 from hypothesis import given
 from hypothesis import strategies as st
 
-from countersign.policy.time_windows import TimeWindow, Weekday
+from countersign.policy.requirements.time_windows import TimeWindow, Weekday
 from tests.support.for_each import for_each
 from tests.support.properties import examples
 

@@ -19,7 +19,7 @@ from countersign.operations.rollback_rollout import RollbackRollout
 from countersign.policy.assessment import PolicyContext, assess
 from countersign.policy.facts import past_approval
 from countersign.policy.requirement import Undone
-from countersign.policy.undoing import undone_status
+from countersign.policy.requirements.undo import undone_status
 from tests.support.builders import (
     START,
     after,

@@ -13,8 +13,8 @@ import aiohttp
 import pytest
 from structlog.testing import capture_logs
 
-from countersign.cluster.https import HttpsConnection
 from countersign.cluster.leader_election import LEASE
+from countersign.cluster.transport.https import HttpsConnection
 from countersign.errors import ApiError, ConfigError
 from countersign.lifecycle.approval.policy_cache import PolicyCache
 from countersign.network.serving import serving
@@ -30,7 +30,7 @@ from countersign.reconciler.operator import (
 from countersign.settings import Settings
 from countersign.stores.store import Store, StoreOptions
 from countersign.telemetry.metrics import PrometheusMeter
-from devcluster.ports import free_port
+from devcluster.system.ports import free_port
 from tests.support.api_over_http import GROUP, StoringApi, served
 from tests.support.builders import policy_body
 from tests.support.eventually import answers, answers_until_sigterm

@@ -6,8 +6,8 @@ import time
 
 import pytest
 
-from countersign.server.login import _joined, _stored
-from countersign.server.oidc import LoginError, _access_token
+from countersign.server.authentication.login import _joined, _stored
+from countersign.server.authentication.oidc import LoginError, _access_token
 from tests.support.for_each import for_each
 
 

@@ -18,7 +18,7 @@ from structlog.testing import capture_logs
 from countersign.errors import ConfigError
 from countersign.server import cluster
 from countersign.server.settings import ServerSettings
-from devcluster.ports import free_port
+from devcluster.system.ports import free_port
 from tests.support.api_over_http import StoringApi, served
 from tests.support.eventually import answers, answers_until_sigterm, eventually
 

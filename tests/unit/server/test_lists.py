@@ -12,9 +12,9 @@ from typing import Any
 
 import pytest
 
-from countersign.client import audit
 from countersign.client.api import Client, Person, connect
 from countersign.client.errors import ClientError
+from countersign.client.records import audit
 from countersign.cluster.connection import Call
 from countersign.errors import ApiError
 from countersign.schema.models import format_time

@@ -17,9 +17,9 @@ from yarl import URL
 
 from countersign.errors import ApiError
 from countersign.server.app import create_app
-from countersign.server.login import OidcLogin
-from countersign.server.oidc import Challenge, Identity, LoginError
-from countersign.server.sessions import Cookies
+from countersign.server.authentication.login import OidcLogin
+from countersign.server.authentication.oidc import Challenge, Identity, LoginError
+from countersign.server.authentication.sessions import Cookies
 from countersign.server.settings import ServerSettings
 from countersign.timing.limiter import RateLimiter
 from tests.support.fake_connection import Server

@@ -20,7 +20,7 @@ from structlog.testing import capture_logs
 from yarl import URL
 
 from countersign.network.http import HttpClient
-from countersign.server.oidc import Challenge, Identity, LoginError, Provider
+from countersign.server.authentication.oidc import Challenge, Identity, LoginError, Provider
 from countersign.server.settings import ServerSettings
 from tests.support.for_each import for_each
 

@@ -10,7 +10,7 @@ import pytest
 from aiohttp import web
 from aiohttp.test_utils import make_mocked_request
 
-from countersign.server.sessions import Cookies, CookieTooLargeError
+from countersign.server.authentication.sessions import Cookies, CookieTooLargeError
 
 
 def test_a_cookie_is_for_this_host_and_purpose_and_readable_by_this_server_alone() -> None:

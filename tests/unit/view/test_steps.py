@@ -3,10 +3,10 @@
 import io
 from datetime import UTC, datetime
 
-from countersign.cli.plugin.details import details
-from countersign.cli.plugin.progress import ProgressLog
-from countersign.cli.plugin.screen import Screen
-from countersign.client import audit
+from countersign.cli.plugin.output.details import details
+from countersign.cli.plugin.output.progress import ProgressLog
+from countersign.cli.plugin.output.screen import Screen
+from countersign.client.records import audit
 from countersign.i18n.language import Language, Locale
 from countersign.notifications.message import message_of
 from countersign.server import request_page

@@ -125,7 +125,7 @@ spec:
       ? object.metadata.managedFields.filter(m, m.operation == 'Apply' && has(m.fieldsV1) &&
       'f:spec' in m.fieldsV1 && 'f:signatures' in m.fieldsV1['f:spec']) : []
   # Whether the old and the new object show that a program would create the request again, as is_managed in
-  # client/retention.py decides it.
+  # client/records/retention.py decides it.
   - name: managed
     expression: >-
       [oldObject, object].map(o, has(o.metadata.annotations) &&

@@ -19,7 +19,7 @@ from typer.completion import get_completion_inspect_parameters
 from countersign.cli import version_option
 from countersign.cli.pflag import PflagCommand, PflagGroup
 from countersign.cli.plugin.exits import MEANINGS, Exit, exit_status
-from countersign.cli.plugin.screen import Screen
+from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
 from countersign.errors import ConfigError
 
@@ -86,7 +86,7 @@ def create_app(names: Iterable[str] = COMMANDS) -> typer.Typer:
     app.callback()(version_option)
     for name in names:
         module, _, function = COMMANDS[name].partition(":")
-        command = getattr(import_module(f"countersign.cli.plugin.{module}"), function)
+        command = getattr(import_module(f"countersign.cli.plugin.commands.{module}"), function)
         if isinstance(command, typer.Typer):
             app.add_typer(command, name=name)
         else:

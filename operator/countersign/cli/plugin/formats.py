@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from countersign.cli.plugin.options import Format
-from countersign.cli.plugin.screen import Screen
+from countersign.cli.plugin.output.screen import Screen
 from countersign.cluster.interface import JsonObject
 from countersign.text.untrusted import is_unseen, translate
 

@@ -45,6 +45,6 @@ def _names(context: typer.Context, incomplete: str, plural: str) -> list[str]:
 
 
 def context_names(incomplete: str) -> list[str]:
-    from countersign.cluster.kubeconfig import contexts
+    from countersign.cluster.transport.kubeconfig import contexts
 
     return [name for name in contexts() if name.startswith(incomplete)]

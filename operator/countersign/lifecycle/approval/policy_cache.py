@@ -18,8 +18,8 @@ from countersign.api.phase import Phase
 from countersign.policy.approval_policy import ParsedPolicy, parse_policy
 from countersign.policy.assessment import PolicyContext
 from countersign.policy.facts import PastApproval, RequestFacts, facts_of, past_approval
-from countersign.policy.limits import FLAPPING_WITHIN
 from countersign.policy.match import Labels, NamespaceLabels
+from countersign.policy.requirements.limits import FLAPPING_WITHIN
 from countersign.timing.clock import Clock
 
 _CLEAN_UP_EVERY = 512

@@ -11,7 +11,7 @@ from countersign.cluster.access import is_allowed
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import ObjectPath
 from countersign.errors import ApiError, is_transient
-from countersign.policy.chat import against_link
+from countersign.policy.requirements.chat import against_link
 from countersign.schema.resources import API_VERSION, right_to_sign
 
 _EVERYONE = "system:authenticated"

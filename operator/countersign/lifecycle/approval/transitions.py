@@ -20,8 +20,8 @@ from countersign.operations.model.target import Target
 from countersign.policy.assessment import Assessment, PolicyContext, assess
 from countersign.policy.decision import Approve, Cancel, Deny, Expire, FinishDryRun, Wait
 from countersign.policy.facts import earlier_approvals
-from countersign.policy.limits import flapping, reversing
-from countersign.policy.quorum import Quorum
+from countersign.policy.requirements.limits import flapping, reversing
+from countersign.policy.requirements.quorum import Quorum
 from countersign.schema.models import format_seconds
 from countersign.schema.resources import DECIDING, SIGNATURES_MISSING
 from countersign.text.untrusted import clip

@@ -14,7 +14,7 @@ from countersign.incidents.repository import IncidentRepository
 from countersign.operations.model.change import digest_of
 from countersign.operations.model.operation import Operation
 from countersign.policy.requirement import Undone
-from countersign.policy.undoing import are_undo, recorded_undo
+from countersign.policy.requirements.undo import are_undo, recorded_undo
 from countersign.schema.resources import right_to_sign
 
 log = structlog.get_logger()

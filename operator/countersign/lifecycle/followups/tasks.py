@@ -35,7 +35,7 @@ from countersign.lifecycle.followups.helped import check_helped
 from countersign.lifecycle.followups.hold import follow_hold, hold_needed
 from countersign.lifecycle.followups.task_status import with_results
 from countersign.parsing.render import action_text
-from countersign.policy.undoing import recorded_undo, undone_status
+from countersign.policy.requirements.undo import recorded_undo, undone_status
 
 _PENDING = TaskResult(EffectState.PENDING)
 

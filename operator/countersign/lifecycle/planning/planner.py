@@ -38,7 +38,7 @@ from countersign.operations.model.risk import Reason, Risk, effective
 from countersign.operations.model.safeguards import NO_SAFEGUARDS, Safeguards
 from countersign.parsing import parse
 from countersign.parsing.characters import look_alike
-from countersign.parsing.refusal import Foreign, Refusal
+from countersign.parsing.rejection import Foreign, Refusal
 from countersign.parsing.request_secrets import exposed_secret
 from countersign.text.untrusted import clip, clip_before, code_point
 

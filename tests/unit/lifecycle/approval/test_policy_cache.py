@@ -15,7 +15,7 @@ from countersign.lifecycle.approval import transitions
 from countersign.lifecycle.approval.policy_cache import PolicyCache
 from countersign.policy.decision import Cancel
 from countersign.policy.facts import facts_of
-from countersign.policy.limits import FLAPPING_WITHIN, cooled_down_at
+from countersign.policy.requirements.limits import FLAPPING_WITHIN, cooled_down_at
 from tests.support.builders import (
     UID,
     after,

@@ -12,8 +12,8 @@ from countersign.i18n.language import ENGLISH, Language, Locale
 from countersign.incidents.firing_label import FIRING, label_at
 from countersign.incidents.status import is_rated_low, resolved, without_repair
 from countersign.incidents.trust import record_of, trust_by_record
-from countersign.notifications.content import result_lines
-from countersign.notifications.payload import headline
+from countersign.notifications.text.content import result_lines
+from countersign.notifications.text.payload import headline
 from countersign.schema.models import format_time
 from countersign.view.request import view_of
 from tests.support.builders import incident, roll_out, workload

@@ -1,0 +1,1 @@
+"""The keys, users and kubeconfigs of the cluster."""

@@ -1,0 +1,1 @@
+"""Builds or downloads the programs of the cluster, at pinned versions."""

@@ -1,0 +1,1 @@
+"""Processes, ports, signals and tools of the local machine."""

@@ -1,0 +1,193 @@
+"""The service accounts and role bindings that ``setup`` creates, and an agent's configuration."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import os
+import re
+import shlex
+from collections.abc import Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from countersign.cli.plugin import formats
+from countersign.cli.plugin.options import ClusterOptions
+from countersign.client.errors import ClientError
+from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
+from countersign.cluster.objects import ALLOWED_OPERATIONS, allowed_operations, listed
+from countersign.errors import ApiError
+
+if TYPE_CHECKING:
+    from countersign.client.api import Client
+    from countersign.operations.model.operation import Operation
+
+_RBAC = "rbac.authorization.k8s.io"
+PROPOSER = "countersign-proposer"
+_DAY = 24 * 60 * 60
+"""Seconds."""
+
+
+def executor(
+    namespace: str, chosen: Sequence[type[Operation]], live: JsonObject | None = None
+) -> list[JsonObject]:
+    """The service account that actions run as, and its role bindings.
+
+    ``live`` is the current service account. The operations that it allows stay allowed.
+    """
+    from countersign.operations.model.roles import EXECUTOR
+
+    before = allowed_operations(live)
+    labels = _labels("executor")
+    metadata: JsonObject = {"name": EXECUTOR, "namespace": namespace, "labels": labels}
+    if live is None or before is not None:  # Without the annotation, all are allowed.
+        names = [*(before or ()), *(of.__name__ for of in chosen)]
+        metadata["annotations"] = {ALLOWED_OPERATIONS: ", ".join(dict.fromkeys(names))}
+    account = {
+        "apiVersion": "v1",
+        "kind": "ServiceAccount",
+        "metadata": metadata,
+        # No pod uses the account; the operator impersonates it.
+        "automountServiceAccountToken": False,
+    }
+    bindings = []
+    for role in dict.fromkeys(of.role for of in chosen):
+        name = {"name": role.cluster_role, "namespace": namespace, "labels": labels}
+        if role.cluster_wide:
+            name = {"name": f"{role.cluster_role}.{namespace}", "labels": labels}
+        bindings.append(_binding(name, role.cluster_role, _subject(namespace, EXECUTOR)))
+    return [account, *bindings]
+
+
+def proposer(namespace: str, agent: str, *, view: bool = False) -> list[JsonObject]:
+    """The service account of an agent, and the bindings that let it propose and ``view``."""
+    metadata = {"name": agent, "namespace": namespace, "labels": _labels("agent")}
+    account = {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": metadata}
+    roles = {PROPOSER: PROPOSER} | ({"countersign-view": "view"} if view else {})
+    bindings = [
+        _binding({**metadata, "name": f"{prefix}.{agent}"}, role, _subject(namespace, agent))
+        for prefix, role in roles.items()
+    ]
+    return [account, *bindings]
+
+
+def group_binding(namespace: str, role: str, group: str) -> JsonObject:
+    """The RoleBinding that gives a group a ClusterRole. Each role and group has its own name."""
+    name = re.sub(r"[^A-Za-z0-9.:@_-]", "-", group)[:128]
+    if name != group:  # Groups such as /sre and -sre must not share a binding.
+        name += f"-{hashlib.sha256(group.encode(errors='replace')).hexdigest()[:8]}"
+    metadata = {"name": f"{role}:{name}", "namespace": namespace, "labels": _labels("group")}
+    return _binding(metadata, role, {"apiGroup": _RBAC, "kind": "Group", "name": group})
+
+
+def _labels(component: str) -> dict[str, str]:
+    return {"app.kubernetes.io/name": "countersign", "app.kubernetes.io/component": component}
+
+
+def _subject(namespace: str, account: str) -> JsonObject:
+    return {"kind": "ServiceAccount", "name": account, "namespace": namespace}
+
+
+def _binding(metadata: JsonObject, role: str, subject: JsonObject) -> JsonObject:
+    """Bind a ClusterRole: in a namespace if ``metadata`` has one."""
+    return {
+        "apiVersion": f"{_RBAC}/v1",
+        "kind": "RoleBinding" if "namespace" in metadata else "ClusterRoleBinding",
+        "metadata": metadata,
+        "roleRef": {"apiGroup": _RBAC, "kind": "ClusterRole", "name": role},
+        "subjects": [subject],
+    }
+
+
+def path_of(wanted: JsonObject) -> ObjectPath:
+    """The path of a service account or a role binding."""
+    metadata, plural = wanted["metadata"], f"{wanted['kind'].lower()}s"
+    return ObjectPath(wanted["apiVersion"], plural, metadata.get("namespace"), metadata["name"])
+
+
+async def apply(client: Client, wanted: JsonObject) -> str:
+    """Apply an object without overwriting fields of other managers. Returns what was done."""
+    from countersign.client.api import MANAGER, connection_options
+    from countersign.cluster.connection import Call
+
+    path = path_of(wanted)
+    query = (("fieldManager", MANAGER),)
+    try:
+        after = await client.connection.request(
+            Call("PATCH", path.url, wanted, PatchType.APPLY, query=query)
+        )
+    except ApiError as error:
+        if not error.conflict:
+            raise
+        live = await client.connection.request(Call("GET", path.url))
+        names = allowed_operations(wanted) or []
+        if not set(names) <= set(allowed_operations(live) or []):
+            raise ClientError(
+                f"{formats.named(live)} is managed by another program. Add the output of this "
+                f"command to its source: kubectl countersign setup -n {client.namespace} --allow "
+                f"{','.join(names)} --print{connection_options.get()}"
+            ) from error
+        if "subjects" in wanted and not binds_the_same(live, wanted):
+            raise ClientError(
+                f"{formats.named(live)} already exists with a different role or subject. Delete "
+                "it, or create the binding under another name (--print shows the YAML)."
+            ) from error
+        return f"{formats.named(wanted)} already exists"
+    return f"{formats.named(after)} applied"
+
+
+def binds_the_same(live: JsonObject, wanted: JsonObject) -> bool:
+    """Whether an existing role binding does the same as the wanted one."""
+    [subject] = wanted["subjects"]
+    # The default namespace of a subject is that of the RoleBinding.
+    default = {"namespace": wanted["metadata"].get("namespace")}
+    return bool(live.get("roleRef") == wanted["roleRef"]) and any(
+        subject.items() <= (default | each).items() for each in listed(live, "subjects")
+    )
+
+
+# --- The configuration of an agent ----------------------------------------------------------------
+
+
+def server_command(where: ClusterOptions, namespace: str, agent: str, file: Path | None) -> str:
+    """The command of the agent's MCP server. It contains no secret."""
+    # Some agents start it without most environment variables, and in another folder.
+    kubeconfig = where.kubeconfig or os.environ.get("KUBECONFIG", "")
+    several = os.pathsep in kubeconfig
+    options = {
+        "--kubeconfig": str(Path(kubeconfig).absolute()) if kubeconfig and not several else None,
+        "--context": where.context,
+        "--namespace": namespace,
+        "--as": f"system:serviceaccount:{namespace}:{agent}",
+    }
+    if file is not None:
+        options = {"--kubeconfig": str(file.absolute())}
+    words = [word for name, value in options.items() if value for word in (name, value)]
+    return shlex.join(["kubectl", "countersign", "mcp", *words])
+
+
+async def credentials(client: Client, agent: str, where: ClusterOptions) -> JsonObject:
+    """A kubeconfig with a new token of the agent."""
+    from countersign.cluster.connection import Call
+    from countersign.cluster.transport.kubeconfig import read_context, with_token
+
+    path = ObjectPath("v1", "serviceaccounts", client.namespace, agent)
+    review = {
+        "apiVersion": "authentication.k8s.io/v1",
+        "kind": "TokenRequest",
+        "spec": {"expirationSeconds": _DAY},
+    }
+    answer = await client.connection.request(Call("POST", f"{path.url}/token", review))
+    context = read_context(where.kubeconfig, where.context)
+    return with_token(context, client.namespace, agent, answer["status"]["token"])
+
+
+def save(file: Path, kubeconfig: JsonObject) -> None:
+    """Write a new file that only the user can read."""
+    try:
+        file.touch(mode=0o600, exist_ok=False)
+        file.write_text(json.dumps(kubeconfig, indent=4), "utf-8")  # YAML includes JSON.
+    except FileExistsError as error:
+        raise ClientError(f"{file} already exists. To renew it, delete it first.") from error
+    except OSError as error:
+        raise ClientError(f"{file} cannot be written: {error.strerror}.") from error

@@ -1,0 +1,70 @@
+"""Shell completion for ``kubectl-countersign`` and ``kubectl countersign``.
+
+For the latter, kubectl runs ``kubectl_complete-countersign`` with the words so far, of which the
+last one is to be completed. It expects one suggestion per line and a directive of Cobra at the end.
+"""
+
+from __future__ import annotations
+
+import io
+import os
+import shlex
+import sys
+from contextlib import redirect_stdout
+from typing import Annotated, Literal
+
+import typer
+
+from countersign.cli.plugin.app import PROGRAM, VARIABLE, invoke
+from countersign.cli.plugin.output.screen import Screen
+
+_NO_FILES = ":4"
+"""Cobra's directive for suggesting no file names."""
+
+
+def completion(
+    shell: Annotated[
+        Literal["bash", "zsh", "fish"],
+        typer.Argument(metavar="SHELL", help="The shell: bash, zsh or fish."),
+    ],
+) -> None:
+    """Print a completion script for a shell.
+
+    \b
+      source <(kubectl countersign completion bash)
+
+    The script completes kubectl-countersign. You do not need it for kubectl countersign: kubectl's
+    own completion uses kubectl_complete-countersign, which is installed with the plugin.
+    """
+    Screen().document(_run(f"source_{shell}", {}))
+
+
+def main() -> None:
+    """Entry point of ``kubectl_complete-countersign``."""
+    for suggestion in suggestions(sys.argv[1:]):
+        print(suggestion)
+    print(_NO_FILES)
+
+
+def suggestions(words: list[str]) -> list[str]:
+    """Return suggestions for the last word."""
+    words = words or [""]
+    variables = {
+        "COMP_WORDS": " ".join([PROGRAM, *map(shlex.quote, words[:-1]), words[-1]]),
+        "COMP_CWORD": str(len(words)),
+    }
+    return [each for each in _run("complete_bash", variables).splitlines() if each]
+
+
+def _run(instruction: str, variables: dict[str, str]) -> str:
+    """Run the program with the variables that a shell sets. Returns the output."""
+    output = io.StringIO()
+    before = dict(os.environ)
+    os.environ.update(variables | {VARIABLE: instruction})
+    try:
+        with redirect_stdout(output):
+            invoke([])
+    finally:
+        os.environ.clear()
+        os.environ.update(before)
+    return output.getvalue()

@@ -1,0 +1,321 @@
+"""The command ``history``."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Any, Literal
+
+import typer
+
+from countersign.api.phase import ENDED
+from countersign.cli.plugin import formats
+from countersign.cli.plugin.options import (
+    ClusterOptions,
+    Format,
+    NamespaceScope,
+    OutputOptions,
+    Phases,
+    command,
+    period,
+)
+from countersign.cli.plugin.output.lines import Line, Row, headed_columns, indented, phase
+from countersign.cli.plugin.output.screen import Screen
+from countersign.cli.plugin.output.tables import chosen_phases, described, fitted, place, summary
+from countersign.client.errors import UnreachableError
+from countersign.client.records.history import Latest, Selection
+from countersign.client.times import age
+from countersign.cluster.interface import JsonObject
+from countersign.stores.archive import ended_at
+
+if TYPE_CHECKING:
+    from countersign.api.approval_request import ApprovalRequest
+
+_COLUMNS = ("WHEN", "NAME", "PHASE", "REQUESTED-BY", "SIGNED-BY", "TOOK")
+_PEOPLE = ("REQUESTED-BY", "SIGNED-BY")
+"""Columns that become a line of their own if the terminal is too narrow."""
+_NAMED = 5
+"""The most executions without a request that are named."""
+_AUTOMATIC = "(automatic)"
+_SIGNED = {"-": "", _AUTOMATIC: ", approved automatically"}
+"""What that line says if no one has approved."""
+
+
+@dataclass(frozen=True)
+class HistoryFilters:
+    """Options that select past requests."""
+
+    target: Annotated[
+        str | None,
+        typer.Argument(
+            metavar="TARGET", help="Show only requests for this object, for example deployment/web."
+        ),
+    ] = None
+    mine: Annotated[bool, typer.Option("--mine", help="Show only requests that you proposed.")] = (
+        False
+    )
+    phase: Phases = None
+    since: Annotated[
+        str | None,
+        typer.Option(
+            metavar="WHEN",
+            help="Show only requests that ended within this time (12h, 7d, 1w), or on or "
+            "after this UTC date (2026-10-01).",
+        ),
+    ] = None
+    until: Annotated[
+        str | None,
+        typer.Option(
+            metavar="WHEN",
+            help="Show only requests that ended at least this long ago, or on or before "
+            "this UTC date.",
+        ),
+    ] = None
+    archive: Annotated[
+        Path | None,
+        typer.Option(
+            metavar="FILE", help="Also read this file, written by countersign archive --to."
+        ),
+    ] = None
+    limit: Annotated[
+        int,
+        typer.Option(
+            min=1,
+            metavar="N",
+            help="Maximum number of requests. With -o csv, there is no limit unless you set one.",
+        ),
+    ] = 20
+
+    @property
+    def dated(self) -> bool:
+        """Whether only a certain time is of interest."""
+        return self.since is not None or self.until is not None
+
+
+@dataclass(frozen=True)
+class HistoryOutput:
+    """The option for the output format, which can also be a table for auditors."""
+
+    output: Annotated[
+        Literal[Format, "csv"] | None,
+        typer.Option(
+            "--output",
+            "-o",
+            help="Output format. Use csv for an audit export (docs/guides/audit.md).",
+            show_choices=True,
+        ),
+    ] = None
+
+
+@command
+async def history(
+    choice: HistoryFilters,
+    scope: NamespaceScope,
+    where: ClusterOptions,
+    output: HistoryOutput,
+    invocation: typer.Context,
+    *,
+    timeline: Annotated[
+        bool, typer.Option("--timeline", help="Show the timeline of each request.")
+    ] = False,
+) -> None:
+    """List finished requests, newest first.
+
+    \b
+      kubectl countersign history deployment/web --since 1w
+      kubectl countersign history -A --since 2026-10-01 -o csv > quarter.csv
+
+    Shows each change, its requester, its approvers and its outcome. Archived requests are included
+    if COUNTERSIGN_STORE_URL is set to their database. Changes made without Countersign are not
+    listed; see kubectl countersign changes.
+
+    Besides the phase, the PHASE column can show:
+
+    \b
+      rolled back          the request failed and rolled back all its changes
+      partly rolled back   some changes could not be rolled back
+      rollback failed      a step of the rollback failed
+      reverted             the change was later reverted without a request
+      undone               another request undid the change
+      did not help         a later check found that the change did not help
+      planned only         the request was a dry run
+    """
+    screen = Screen()
+    if output.output == "csv":
+        from countersign.client.records import audit
+
+        source = invocation.get_parameter_source("limit")
+        limit = choice.limit if source and source.name == "COMMANDLINE" else None
+        rows = await _find(choice, scope, where, limit, lambda _, request: audit.row(request))
+        if rows.missing:  # The gap would not be visible in the file.
+            raise UnreachableError(rows.missing)
+        screen.spreadsheet([audit.COLUMNS, *rows.found])
+        if not rows.found and not rows.unlisted:
+            screen.info(nothing_ended(rows.selection, dated=choice.dated))
+        elif rows.selection.namespace:
+            screen.info(f"Showing namespace {rows.selection.namespace}. Use -A for all namespaces.")
+        _mention_others(screen, rows)
+        if rows.not_compared:
+            screen.info(f"Not checked for deleted requests: {rows.not_compared}")
+        return
+    items = await _find(choice, scope, where, choice.limit, lambda item, _: item)
+    shown = OutputOptions(output.output)
+    if shown.for_programs:
+        formats.write_list(screen, shown.output, items.found)
+    elif not items.found:
+        if not items.unlisted:
+            screen.info(nothing_ended(items.selection, dated=choice.dated))
+    elif timeline:
+        _show_timelines(screen, items.found)
+    else:
+        width = None if shown.output == "wide" else screen.width
+        now, namespaces = datetime.now(UTC), scope.all_namespaces
+        screen.print_lines(history_table(items.found, now, namespaces=namespaces, width=width))
+    _mention_others(screen, items)
+
+
+async def _find(
+    choice: HistoryFilters,
+    scope: NamespaceScope,
+    where: ClusterOptions,
+    limit: int | None,
+    keep: Callable[[JsonObject, ApprovalRequest], Any],
+) -> Latest[Any]:
+    from countersign.client.api import in_phases
+    from countersign.client.knowledge import archived
+    from countersign.client.records.unlisted import compare_with_knowledge_base
+
+    phases = chosen_phases(choice.phase, ENDED)
+    start, end = period(choice.since, choice.until, datetime.now(UTC))
+    async with where.connect() as client:
+        selection = Selection(
+            phases=phases,
+            start=start,
+            end=end,
+            namespace=None if scope.all_namespaces else client.namespace,
+            requester=(await client.who()).name if choice.mine else None,
+            target=choice.target,
+        )
+        latest = Latest(selection, keep, limit)
+        await latest.add(client.pages(selection.namespace, in_phases(phases)))
+        # After the cluster: what is archived meanwhile is in both.
+        try:
+            async with archived(choice.archive) as archive:
+                if archive is not None:
+                    await latest.add(archive.pages(selection.namespace, latest.start, end))
+        except UnreachableError as error:
+            if choice.archive is not None:
+                raise
+            latest.missing = str(error)
+        else:
+            await compare_with_knowledge_base(client, latest)
+    return latest
+
+
+def _mention_others(screen: Screen, latest: Latest[Any]) -> None:
+    if latest.has_more:
+        screen.info(f"Showing the latest {latest.limit}. Use --limit to see more.")
+    if latest.missing:
+        screen.info(f"Archived requests are not included: {latest.missing}")
+    if names := latest.unlisted:
+        more = f" and {len(names) - _NAMED} more" if len(names) > _NAMED else ""
+        screen.info(
+            "Executions that only the knowledge base has, because their requests were deleted or "
+            f"are in another archive: {', '.join(names[:_NAMED])}{more}. To read about them, use "
+            "kubectl countersign search."
+        )
+    if latest.unreadable:
+        screen.info(
+            f"Requests omitted because this version cannot read them: {latest.unreadable}. Use "
+            "the plugin version that matches the operator."
+        )
+
+
+def _show_timelines(screen: Screen, items: Iterable[JsonObject]) -> None:
+    from countersign.cli.plugin.output.details import event_lines
+    from countersign.client.api import read
+
+    for number, request in enumerate(map(read, items)):
+        if number:
+            screen.print()
+        screen.print((request.key, "bold"), "  ", phase(request))
+        screen.print_lines(event_lines(request.status.timeline))
+
+
+def nothing_ended(selection: Selection, *, dated: bool = False) -> str:
+    """The message of ``history`` if there is nothing to show; ``dated``: of a certain time."""
+    from countersign.parsing.kinds import is_built_in
+
+    target = selection.target or ""
+    about = f" about {target}" if target else ""
+    when = "in this period" if dated else "yet"
+    advice = " Use -A for all namespaces." if selection.namespace else ""
+    if dated:
+        advice += " To include archived requests, set COUNTERSIGN_STORE_URL or add --archive FILE."
+    kind = target.rpartition("/")[0]
+    if kind and not is_built_in(kind):
+        advice = f" {kind} is not a built-in Kubernetes kind; check its spelling."
+    return f"No request{about} has ended {when}{place(selection.namespace)}.{advice}"
+
+
+def history_table(
+    items: Sequence[JsonObject], now: datetime, *, namespaces: bool, width: int | None = None
+) -> list[Line]:
+    """Format past requests, each with what it was to change, and why it did not succeed."""
+    from countersign.client.api import read
+    from countersign.view.helped import no_help
+
+    requests = [read(each) for each in items]
+    times = [_when(ended_at(each), now) for each in items]
+    rows = [{"WHEN": when, **_row(each)} for when, each in zip(times, requests, strict=True)]
+    names = ["NAMESPACE", *_COLUMNS] if namespaces else [*_COLUMNS]
+    fitting, note = fitted(names, rows, width, (*_PEOPLE, "TOOK"))
+    is_narrow = any(each not in fitting for each in _PEOPLE)
+    if is_narrow:
+        names = [each for each in names if each not in _PEOPLE]
+        fitting, note = fitted(names, rows, 0, ("TOOK",))
+    heading, *lines = headed_columns(fitting, rows)
+    table = [heading]
+    for cells, row, request in zip(lines, rows, requests, strict=True):
+        table += [cells, summary(described(request))]
+        if is_narrow:
+            signed = _SIGNED.get(str(row["SIGNED-BY"]), f", signed by {row['SIGNED-BY']}")
+            table.append(indented("  ", f"requested by {row['REQUESTED-BY']}{signed}"))
+        if request.undone_by:
+            undone = "undone" if request.status.undone_by else "partly undone"
+            table.append(indented("  ", f"{undone} by {', '.join(request.undone_by)}"))
+        if not request.status.undone_by:
+            table += (indented("  ", each) for each in no_help(request))
+        if request.phase != "Succeeded" and request.status.message:
+            table.append(indented("  ", request.status.message))
+    return [*table, *note]
+
+
+def _when(moment: datetime, now: datetime) -> str:
+    """How long ago; after a day the date, in UTC."""
+    if now - moment < timedelta(days=1):
+        return f"{age(moment, now)} ago"
+    return f"{moment.astimezone(UTC):%Y-%m-%d}"
+
+
+def _row(request: ApprovalRequest) -> Row:
+    approval, result = request.status.approval, request.status.result
+    signers = [
+        each.signer if each.decision == "Approve" else f"{each.signer} (no)"
+        for each in request.spec.signatures
+    ]
+    nobody = _AUTOMATIC if approval and approval.mode == "Automatic" else "-"
+    return {
+        "NAMESPACE": request.metadata.namespace,
+        "NAME": request.metadata.name,
+        "PHASE": phase(request),
+        "REQUESTED-BY": request.spec.requested_by or "",
+        "SIGNED-BY": ", ".join(signers) or nobody,
+        "TOOK": _duration(result.duration_milliseconds) if result else "-",
+    }
+
+
+def _duration(milliseconds: int) -> str:
+    return f"{milliseconds}ms" if milliseconds < 1000 else f"{milliseconds / 1000:.1f}s"  # noqa: PLR2004 - a second

@@ -1,0 +1,199 @@
+"""The command ``list``."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from countersign.api.phase import OPEN
+from countersign.cli.plugin import formats
+from countersign.cli.plugin.options import (
+    ClusterOptions,
+    NamespaceScope,
+    OutputOptions,
+    Phases,
+    command,
+)
+from countersign.cli.plugin.output.screen import Screen
+from countersign.cli.plugin.output.tables import (
+    COLUMNS,
+    WIDE_COLUMNS,
+    Table,
+    chosen_phases,
+    phase_of,
+    place,
+)
+from countersign.client.errors import ClientError
+from countersign.cluster.interface import JsonObject
+
+if TYPE_CHECKING:
+    from countersign.client.api import Client, Person
+
+
+@dataclass(frozen=True)
+class ListFilters:
+    """Options that select requests."""
+
+    mine: Annotated[bool, typer.Option("--mine", help="Show only requests that you proposed.")] = (
+        False
+    )
+    to_sign: Annotated[
+        bool,
+        typer.Option("--to-sign", help="Show only requests that are waiting for your approval."),
+    ] = False
+    phase: Phases = None
+
+
+@command
+async def list_(
+    choice: ListFilters,
+    scope: NamespaceScope,
+    where: ClusterOptions,
+    output: OutputOptions,
+    *,
+    watch: Annotated[
+        bool,
+        typer.Option(
+            "--watch",
+            "-w",
+            help="After listing, watch for changes. With -o json, print an object for each change.",
+        ),
+    ] = False,
+) -> None:
+    """List open requests, newest first, and who can approve them.
+
+    \b
+      kubectl countersign list -A             # all open requests
+      kubectl countersign list --to-sign -A   # waiting for your approval
+
+    For finished requests, use kubectl countersign history.
+    """
+    phases, view = chosen_phases(choice.phase, OPEN), _View(choice, scope, output, watch=watch)
+    if choice.to_sign:
+        phases &= {"Pending"}
+        if not phases:
+            raise ClientError("--to-sign lists only Pending requests. Remove --phase.")
+    async with where.connect() as client:
+        namespace = None if scope.all_namespaces else client.namespace
+        me = await client.who() if choice.mine or choice.to_sign else None
+        selection = _Selection(client, choice, phases, me)
+        while True:
+            version = await client.version(namespace) if watch else ""
+            found = await client.requests(namespace, selection.matches, phases=phases)
+            selected = await selection.to_show(found)
+            view.show(selected[::-1])
+            view.hint(*_hints(choice, namespace, found, selected))
+            if not watch:
+                return
+            await _show_changes(view, selection, namespace, version, selected)
+
+
+@dataclass(frozen=True)
+class _Selection:
+    """Selects requests. ``me`` is the user, if the options ask for what is theirs."""
+
+    client: Client
+    choice: ListFilters
+    phases: Collection[str]
+    me: Person | None
+
+    def matches(self, item: JsonObject) -> bool:
+        mine = self.me is not None and item["spec"].get("requestedBy") == self.me.name
+        return phase_of(item) in self.phases and (mine or not self.choice.mine)
+
+    async def to_show(self, items: list[JsonObject]) -> list[JsonObject]:
+        """Those of the matching requests that the user can sign, if only these are wanted."""
+        if self.me is None or not self.choice.to_sign:
+            return items
+        from countersign.client.approvers import to_sign
+
+        return await to_sign(self.client, items, self.me)
+
+
+async def _show_changes(
+    view: _View,
+    selection: _Selection,
+    namespace: str | None,
+    version: str,
+    selected: Sequence[JsonObject],
+) -> None:
+    """Show what changes after a version of the list, until that is too old."""
+    from countersign.client.waiting import changes
+
+    shown = {each["metadata"]["uid"] for each in selected}
+    async for item in changes(selection.client, namespace, version):
+        # What is no longer selected, for example because it has ended, is shown once more.
+        uid = item["metadata"]["uid"]
+        is_selected = selection.matches(item) and await selection.to_show([item])
+        if is_selected or uid in shown:
+            view.show([item])
+        (shown.add if is_selected else shown.discard)(uid)
+
+
+def _hints(
+    choice: ListFilters,
+    namespace: str | None,
+    found: Sequence[JsonObject],
+    selected: Sequence[JsonObject],
+) -> Iterator[str]:
+    """What to say below the table: that it is empty, or that more requests may wait."""
+    from countersign.client.api import connection_options
+
+    if not selected:
+        nothing = "No open requests found"
+        if choice.to_sign:
+            nothing = "No requests are waiting for your approval"
+        elif choice.mine or choice.phase:
+            nothing = "No matching requests found"
+        yield f"{nothing}{place(namespace)}.{' Use -A for all namespaces.' if namespace else ''}"
+    elif namespace:
+        yield f"Showing namespace {namespace}. Use -A for all namespaces."
+    unsigned = [each for each in found if (each.get("status") or {}).get("missingSignatures")]
+    if choice.to_sign and (others := len(unsigned) - len(selected)) > 0:
+        where = f"{f'-n {namespace}' if namespace else '-A'}{connection_options.get()}"
+        command = f"kubectl countersign list {where}"
+        yield (
+            f"{others} more {'is' if others == 1 else 'are'} waiting for other approvers. To "
+            f"list all: {command}"
+        )
+
+
+# --- Output ---------------------------------------------------------------------------------------
+
+
+class _View:
+    """Prints requests as a table or, for programs, as objects."""
+
+    def __init__(
+        self, choice: ListFilters, scope: NamespaceScope, output: OutputOptions, *, watch: bool
+    ) -> None:
+        self._screen, self._output, self._watch = Screen(), output, watch
+        wide = output.output == "wide"
+        columns = [each for each in COLUMNS if each != "APPROVERS" or not choice.to_sign]
+        self._table = Table(
+            [
+                *(["NAMESPACE"] if scope.all_namespaces else []),
+                *columns,
+                *(WIDE_COLUMNS if wide else []),
+            ],
+            None if wide else self._screen.width,
+        )
+
+    def show(self, items: Sequence[JsonObject]) -> None:
+        if not self._output.for_programs:
+            self._screen.print_lines(self._table.add(items, datetime.now(UTC)))
+        elif not self._watch:
+            formats.write_list(self._screen, self._output.output, items)
+        else:
+            for each in items:
+                if self._output.output == "yaml":
+                    self._screen.document("---")
+                formats.write(self._screen, self._output.output, [each])
+
+    def hint(self, *texts: str) -> None:
+        for each in texts if not self._output.for_programs else ():
+            self._screen.info(each)

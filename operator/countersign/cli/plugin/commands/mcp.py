@@ -1,0 +1,130 @@
+"""The command ``mcp``."""
+
+from __future__ import annotations
+
+import asyncio
+import os
+import sys
+from collections.abc import Callable, Coroutine
+from contextlib import suppress
+from typing import TYPE_CHECKING, Annotated, Any
+
+import typer
+
+from countersign.cli.plugin.options import ClusterOptions, command
+from countersign.cli.plugin.output.screen import Screen
+from countersign.client.errors import ClientError
+from countersign.errors import libraries_of
+
+if TYPE_CHECKING:
+    from countersign.client.api import Client
+
+_FOR_AGENTS = (
+    "This MCP server is meant to be started by an AI agent (docs/guides/agents.md). Press "
+    "Ctrl-C to stop it."
+)
+
+
+@command
+async def mcp(
+    where: ClusterOptions,
+    web_page: Annotated[
+        str | None,
+        typer.Option(
+            metavar="URL",
+            help="URL of the web UI, for links to requests. For example, "
+            "https://approvals.example.com.",
+        ),
+    ] = None,
+) -> None:
+    """Run an MCP server that lets an AI agent propose changes.
+
+    The agent starts this command and communicates with it over standard input and output, using the
+    Model Context Protocol. The server has no tool that approves requests. See docs/guides/agents.md
+    for how to configure your agent.
+    """
+    try:
+        from countersign.mcp.tools import create_server
+    except ModuleNotFoundError as error:
+        raise ClientError(
+            "This command requires the MCP SDK: pipx inject countersign-operator "
+            f"{libraries_of('mcp')}, or pip install {libraries_of('mcp')} if you installed "
+            "Countersign with pip."
+        ) from error
+    _check_url(web_page)
+    async with where.connect() as client:
+
+        async def client_of(_: Any) -> Client:
+            return client
+
+        warning = await _warning(client)
+        server = create_server(client_of, web_page=web_page, warning=warning)
+        if not sys.stdin.isatty():
+            if warning:
+                Screen().info(warning)
+            await server.run_stdio_async()
+            return
+        Screen().info(_FOR_AGENTS)
+        with suppress(asyncio.CancelledError):  # Ctrl-C is how it ends.
+            await _serve_terminal(server.run_stdio_async)
+
+
+async def _serve_terminal(serve: Callable[[], Coroutine[Any, Any, None]]) -> None:
+    """Serve input from a terminal, until Ctrl-C.
+
+    The SDK reads in a thread, which ends only after it has read something. So it gets a pipe, which
+    is closed at Ctrl-C.
+    """
+    loop, terminal = asyncio.get_running_loop(), os.dup(sys.stdin.fileno())
+    reading, writing = os.pipe()
+    with os.fdopen(writing, "wb", buffering=0) as pipe:
+
+        def end() -> None:
+            loop.remove_reader(terminal)
+            pipe.close()
+
+        def forward() -> None:
+            if typed := os.read(terminal, 4096):
+                pipe.write(typed)
+            else:  # Ctrl-D.
+                end()
+
+        try:
+            loop.add_reader(terminal, forward)
+        except NotImplementedError:  # On Windows.
+            await serve()
+            return
+        os.dup2(reading, sys.stdin.fileno())
+        serving = asyncio.ensure_future(serve())
+        try:
+            await asyncio.shield(serving)
+        finally:
+            end()
+            await serving
+
+
+def _check_url(web_page: str | None) -> None:
+    """Raise ``ClientError`` for a URL that agents' programs could not open."""
+    from countersign.network.http import origin
+
+    try:
+        _ = web_page and origin(web_page)
+    except ValueError as error:
+        raise ClientError(
+            f"--web-page: {error}. Use a URL such as https://approvals.example.com."
+        ) from error
+
+
+async def _warning(client: Client) -> str:
+    """What to say if the agent's identity may approve requests; empty if it may not."""
+    from countersign.client.api import Tier, gather
+    from countersign.operations.model.risk import Risk
+
+    tiers = {Tier(each, client.namespace) for each in Risk}
+    allowed, me = await gather(client.may_sign(tiers), client.who())
+    if not allowed:
+        return ""
+    return (
+        f"Warning: {me.name} may approve requests, and an agent must not. Give the agent an "
+        "identity of its own: kubectl countersign setup --agent NAME."
+    )

@@ -1,0 +1,279 @@
+"""The command ``protect``."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from countersign.cli.plugin.options import ClusterOptions, command
+from countersign.cli.plugin.output.lines import Line, indented, line, sentences
+from countersign.cli.plugin.output.screen import Screen
+from countersign.client.errors import ClientError
+from countersign.errors import ApiError
+
+if TYPE_CHECKING:
+    from countersign.client.api import Client
+    from countersign.client.protection.granted import Subject
+    from countersign.client.protection.namespaces import ProtectionPlan
+    from countersign.client.protection.write_access import WriteAccess
+
+_DONE = {
+    "refuse": "Changes in namespace {} now require approval.",
+    "warn": "Unapproved changes in namespace {} now cause a warning.",
+    "audit": "Unapproved changes in namespace {} are now marked in the API server's audit log.",
+    None: "Namespace {} is no longer protected.",
+}
+_OLDER_POLICY = (
+    "The installed admission policy is older than this plugin. It rejects the control planes of "
+    "AKS, EKS and k3s, and writers named with user: or namespace:. Upgrade Countersign."
+)
+_UNVERIFIED = (
+    "Namespace {} has the label for mode {} now. It is not known whether that has an effect, "
+    "because you may not read admission policies and their bindings."
+)
+
+
+@dataclass(frozen=True)
+class ProtectionOptions:
+    """The mode and the writers."""
+
+    writer: Annotated[
+        list[str] | None,
+        typer.Option(
+            "--writer",
+            metavar="WRITER",
+            help="Allow direct changes by NAMESPACE/ACCOUNT (only from its pods), user:NAME or "
+            "namespace:NAME (all its service accounts); may be repeated.",
+        ),
+    ] = None
+    no_writer: Annotated[
+        list[str] | None, typer.Option(metavar="WRITER", help="Remove a writer. May be repeated.")
+    ] = None
+    warn: Annotated[
+        bool, typer.Option("--warn", help="Allow unapproved changes, but return a warning.")
+    ] = False
+    audit: Annotated[
+        bool,
+        typer.Option(
+            "--audit", help="Allow unapproved changes, but mark them in the API server's audit log."
+        ),
+    ] = False
+    off: Annotated[bool, typer.Option("--off", help="Turn off protection.")] = False
+
+
+@dataclass(frozen=True)
+class SafetyOptions:
+    """What to do about the checks."""
+
+    dry_run: Annotated[
+        bool,
+        typer.Option(
+            "--dry-run", help="List whose changes would be rejected, without changing anything."
+        ),
+    ] = False
+    yes: Annotated[
+        bool, typer.Option("--yes", "-y", help="Start rejecting even if programs may break.")
+    ] = False
+    force: Annotated[
+        bool, typer.Option("--force", help="Add a writer even if other users can act as it.")
+    ] = False
+
+
+@command
+async def protect(
+    where: ClusterOptions,
+    wanted: ProtectionOptions,
+    safety: SafetyOptions,
+    namespaces: Annotated[
+        list[str] | None, typer.Argument(metavar="NAMESPACE", help="The namespaces to protect.")
+    ] = None,
+) -> None:
+    """Reject unapproved changes in a namespace.
+
+    \b
+      kubectl countersign protect shop --dry-run
+      kubectl countersign protect shop --warn
+      kubectl countersign protect shop --writer flux-system/kustomize-controller
+      kubectl countersign protect shop --off
+
+    Lists whose changes are allowed and whose are rejected. Kubernetes itself keeps working; Argo CD
+    and other programs must be named as writers. If unnamed programs may write in the namespace, the
+    command stops before it changes anything.
+
+    Requires the get, patch and protect verbs on the namespace, which cluster administrators have.
+    """
+    from countersign.client.errors import lacks_right
+    from countersign.client.protection.namespaces import missing_permissions
+
+    if wanted.warn + wanted.audit + wanted.off > 1:
+        raise ClientError("Specify only one of --warn, --audit and --off.")
+    async with where.connect() as client:
+        chosen = [client.chosen_namespace] if client.chosen_namespace else []
+        names = list(dict.fromkeys(namespaces or chosen))
+        if not names:
+            raise ClientError("Specify a namespace: kubectl countersign protect NAMESPACE --warn.")
+        try:
+            objections = await _protect(client, names, wanted, safety)
+        except ApiError as error:
+            if lacks_right(error) and (missing := await missing_permissions(client, names)):
+                raise ClientError(" ".join(missing)) from error
+            raise
+        if objections:
+            # Advice to add --yes or --force does not help a user who lacks permission.
+            missing = [] if safety.dry_run else await missing_permissions(client, names)
+            raise ClientError(" ".join(["Nothing was changed.", *(missing or objections)]))
+
+
+async def _protect(
+    client: Client, names: list[str], wanted: ProtectionOptions, safety: SafetyOptions
+) -> list[str]:
+    """Plan, apply and report the change. Returns the objections, if any prevent it."""
+    from countersign.client.protection.namespaces import (
+        Protection,
+        apply_protection,
+        plan_protection,
+    )
+
+    milder = Protection.WARN if wanted.warn else Protection.AUDIT if wanted.audit else None
+    mode = None if wanted.off else milder or Protection.REFUSE
+    add, remove, screen = wanted.writer or (), wanted.no_writer or (), Screen()
+    plans = [await plan_protection(client, each, mode, add, remove) for each in names]
+    objections = [text for plan in plans for text in _objections(plan, safety)]
+    applies = not (objections or safety.dry_run)
+    for plan in plans:
+        if applies:
+            await apply_protection(client, plan)
+        screen.print_lines(_report(plan, applied=applies))
+    return objections
+
+
+def _objections(plan: ProtectionPlan, safety: SafetyOptions) -> Iterator[str]:
+    """The reasons not to apply a plan, except those that the user has overruled."""
+    if plan.access is None:
+        return
+    for writer, others in plan.new_broad_writers.items() if not safety.force else ():
+        if others:
+            yield (
+                f"These can act as {writer.text}, and could then write in namespace "
+                f"{plan.namespace} without an approval: {', '.join(map(str, others))}. Remove "
+                "that permission, or add --force."
+            )
+        elif plan.access.unseen:
+            yield f"It is not known who can act as {writer.text}. To accept that, add --force."
+    if not plan.starts_rejecting or safety.yes:
+        return
+    if plan.needs_upgrade:
+        rejected = ", ".join(map(str, plan.needs_upgrade))
+        yield f"The older policy would reject {rejected}. Upgrade Countersign first, or add --yes."
+    if plan.access.programs:
+        yield (
+            f"Programs that may write in namespace {plan.namespace} would be rejected. Name them "
+            "with --writer, start with --warn, or add --yes to reject their changes."
+        )
+    elif plan.access.unseen:
+        yield (
+            f"It is not known which programs write in namespace {plan.namespace}. Start with "
+            "--warn, or add --yes to protect it anyway."
+        )
+
+
+def _report(plan: ProtectionPlan, *, applied: bool) -> Iterator[Line]:
+    from countersign.client.api import connection_options
+
+    name, access, options = plan.namespace, plan.access, connection_options.get()
+    if not applied:
+        yield sentences((f"Namespace {name} is unchanged.", "bold"))
+        yield sentences(_modes(plan))
+    elif plan.mode is None or plan.is_verified:
+        yield sentences((_DONE[plan.mode].format(name), "bold"))
+    else:
+        yield sentences((_UNVERIFIED.format(name, plan.mode), "bold"))
+    if access is None or plan.mode is None:
+        return
+    if not access.has_executor:
+        setup = f"kubectl countersign setup -n {name} --allow restart,scale{options}"
+        yield sentences(("! ", "bold red"), f"Nothing can be approved there yet: {setup}")
+    if plan.needs_upgrade is not None:
+        yield sentences(("! ", "bold red"), _OLDER_POLICY)
+    enforced = applied and plan.is_verified and plan.mode == "refuse"
+    yield from _passing(access, name)
+    yield from _rejected(access, "are rejected" if enforced else "would be rejected")
+    yield line()
+    if access.unseen:
+        yield sentences(("! ", "bold red"), "These lists may be incomplete.")
+        yield from (indented("  ", each) for each in access.unseen)
+    yield sentences("Access that is granted outside RBAC, such as by cloud IAM, is not listed.")
+    if access.programs:
+        yield sentences(f"To name all these programs as writers: {_naming(plan, access)}{options}")
+    yield sentences(f"To see recent direct changes: kubectl countersign changes -n {name}{options}")
+
+
+def _modes(plan: ProtectionPlan) -> str:
+    """The current mode, and the one that the plan would set."""
+    from countersign.cluster.objects import strings
+    from countersign.schema.resources import PROTECTION_LABEL
+
+    before = strings(plan.live, "metadata", "labels").get(PROTECTION_LABEL) or "off"
+    after = plan.mode or "off"
+    if before == after:
+        return f"Its protection mode is already {before}."
+    return f"Its protection mode would change from {before} to {after}."
+
+
+def _passing(access: WriteAccess, namespace: str) -> Iterator[Line]:
+    yield from (line(), line("Can write without an approval:"))
+    yield line("  Kubernetes itself: control plane, kubelets and built-in controllers")
+    for subject, reason in access.passing.items():
+        yield from _entry(access, subject, reason.value)
+    elsewhere = [each for each in access.executors if each.namespace != namespace]
+    yield from _section(
+        "Can write for requests that are approved in their own namespace",
+        (line(f"  {each}") for each in elsewhere),
+    )
+
+
+def _rejected(access: WriteAccess, verdict: str) -> Iterator[Line]:
+    programs = access.programs.items()
+    yield from _section(
+        f"Programs whose changes {verdict}",
+        (text for each, evidence in programs for text in _entry(access, each, evidence)),
+    )
+    yield from _section(
+        f"Writers whose changes {verdict} unless they come from a pod",
+        (text for each in access.idle_writers for text in _entry(access, each, "no pod found")),
+    )
+    if access.idle_writers:
+        yield indented(
+            "  ", "For other credentials, name user:system:serviceaccount:NAMESPACE:NAME."
+        )
+    yield from _section(
+        f"Others whose changes {verdict}", (line(f"  {each}") for each in access.others)
+    )
+
+
+def _entry(access: WriteAccess, subject: Subject, remark: str) -> Iterator[Line]:
+    yield indented("  ", f"{subject} ({remark})")
+    if others := access.impersonators.get(subject):
+        yield indented("    ", f"Can act as it: {', '.join(map(str, others))}")
+
+
+def _section(heading: str, lines: Iterable[Line]) -> list[Line]:
+    found = list(lines)
+    return [line(), line(f"{heading}:"), *found] if found else []
+
+
+def _naming(plan: ProtectionPlan, access: WriteAccess) -> str:
+    """The same command, with the programs that are not writers yet."""
+    from countersign.client.protection.namespaces import named_writers
+    from countersign.client.protection.writers import writer_for
+
+    before = named_writers(plan.live)
+    wanted = dict.fromkeys((*plan.writers, *map(writer_for, access.programs)))
+    words = ["kubectl", "countersign", "protect", plan.namespace]
+    words += [] if plan.mode == "refuse" else [f"--{plan.mode}"]
+    words += [word for each in wanted if each not in before for word in ("--writer", each.text)]
+    return shlex.join(words)

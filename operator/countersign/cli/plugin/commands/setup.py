@@ -1,0 +1,268 @@
+"""The command ``setup``, which creates the service accounts and role bindings of a namespace."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Literal, get_args
+
+import typer
+
+from countersign.cli.plugin import formats
+from countersign.cli.plugin.commands import accounts
+from countersign.cli.plugin.options import ClusterOptions, command
+from countersign.cli.plugin.output.lines import line
+from countersign.cli.plugin.output.screen import Screen
+from countersign.client.errors import ClientError
+from countersign.cluster.interface import JsonObject, ObjectPath
+from countersign.cluster.objects import ALLOWED_OPERATIONS, allowed_operations
+from countersign.errors import ApiError
+
+if TYPE_CHECKING:
+    from countersign.client.api import Client
+    from countersign.operations.model.operation import Operation
+
+RiskName = Literal["low", "medium", "high", "critical"]
+"""The values of ``Risk``, whose module is too slow to import for ``--help``."""
+
+
+@dataclass(frozen=True)
+class AgentOptions:
+    """Options for the identity of an agent."""
+
+    agent: Annotated[
+        str | None,
+        typer.Option(metavar="NAME", help="Create a service account for an AI agent."),
+    ] = None
+    view: Annotated[
+        bool,
+        typer.Option(
+            "--view", help="With --agent: also let it read the namespace, except for Secrets."
+        ),
+    ] = False
+    save: Annotated[
+        Path | None,
+        typer.Option(
+            metavar="FILE", help="With --agent: also write a kubeconfig for it, valid for a day."
+        ),
+    ] = None
+
+
+@dataclass(frozen=True)
+class GroupOptions:
+    """Options for the groups that propose and approve."""
+
+    proposers: Annotated[
+        list[str] | None,
+        typer.Option(metavar="GROUP", help="Let this group propose. May be repeated."),
+    ] = None
+    approvers: Annotated[
+        list[str] | None,
+        typer.Option(metavar="GROUP", help="Let this group approve. May be repeated."),
+    ] = None
+    up_to: Annotated[
+        RiskName,
+        typer.Option(help="With --approvers: the highest risk that they can approve."),
+    ] = "medium"
+
+    @property
+    def names(self) -> list[str]:
+        return [*(self.proposers or ()), *(self.approvers or ())]
+
+    @property
+    def risks(self) -> tuple[str, ...]:
+        """The risks that the approvers can approve."""
+        every = get_args(RiskName)
+        return every[: every.index(self.up_to) + 1]
+
+
+@command
+async def setup(
+    where: ClusterOptions,
+    groups: GroupOptions,
+    identity: AgentOptions,
+    allow: Annotated[
+        list[str] | None,
+        typer.Option(
+            metavar="OPERATIONS",
+            help="The operations to allow, separated by commas, for example restart,scale.",
+        ),
+    ] = None,
+    *,
+    only_print: Annotated[
+        bool, typer.Option("--print", help="Print the YAML instead of applying it.")
+    ] = False,
+) -> None:
+    """Set up a namespace's operations, requesters and approvers.
+
+    \b
+      kubectl countersign setup -n shop --allow restart,scale
+      kubectl countersign setup -n shop --proposers dev
+      kubectl countersign setup -n shop --approvers sre --up-to high
+      kubectl countersign setup -n shop --agent claude --view
+
+    --allow creates the service account countersign-executor, lists the allowed operations in its
+    annotation countersign.dev/operations, and binds the built-in ClusterRoles that they need. No
+    other operation can be approved in that namespace. Name operations as kubectl does (restart,
+    scale, undo, image, cordon), by their type (RollbackRollout), or as all operations of a role:
+
+    \b
+      restart-and-scale, rollouts, pods, jobs, exec, objects, flux, argo-cd,
+      argo-rollouts
+      nodes  in the whole cluster
+
+    --proposers and --approvers create RoleBindings in the namespace. --agent creates a service
+    account that can propose there but not approve, and prints the command of its MCP server
+    (docs/guides/agents.md).
+
+    You can run setup again to add more. It never removes a permission, and neither does the output
+    of --print. To remove one, delete its RoleBinding. Service accounts and bindings that other
+    programs manage are left unchanged.
+
+    As with kubectl, you can grant only permissions that you have. In a protected namespace, setup
+    also requires the protect verb.
+    """
+    screen, agent = Screen(), identity.agent
+    if agent and (allow or groups.names):
+        other = "--allow" if allow else "--proposers" if groups.proposers else "--approvers"
+        raise ClientError(f"{other} cannot be combined with --agent. Run setup once for each.")
+    if identity.save and only_print:
+        raise ClientError("--save cannot be combined with --print.")
+    if not all(name.strip() for name in groups.names):
+        raise ClientError("--proposers and --approvers require the name of a group.")
+    chosen = [] if agent or (groups.names and not allow) else operations(allow or [])
+    async with where.connect() as client:
+        if not agent:
+            await _prepare(screen, client, chosen, groups, only_print=only_print)
+            return
+        wanted = accounts.proposer(client.namespace, agent, view=identity.view)
+        await _apply(screen, client, wanted, only_print=only_print)
+        if only_print:
+            return
+        if identity.save is not None:
+            accounts.save(identity.save, await accounts.credentials(client, agent, where))
+        screen.info(_agent_summary(client.namespace, identity))
+        command_ = accounts.server_command(where, client.namespace, agent, identity.save)
+        screen.print_lines([line(command_)])  # Whole, to be copied.
+
+
+async def _prepare(
+    screen: Screen,
+    client: Client,
+    chosen: Sequence[type[Operation]],
+    groups: GroupOptions,
+    *,
+    only_print: bool,
+) -> None:
+    """Allow operations, and let groups propose and approve."""
+    from countersign.operations.model.roles import EXECUTOR
+
+    namespace, when = client.namespace, "once this is applied" if only_print else "now"
+    wanted, summary = [], []
+    if chosen:
+        live = await _existing(client, ObjectPath("v1", "serviceaccounts", namespace, EXECUTOR))
+        wanted += accounts.executor(namespace, chosen, live)
+        summary.append(_allowed(namespace, wanted[0], when))
+    for group in dict.fromkeys(groups.proposers or ()):
+        wanted.append(accounts.group_binding(namespace, accounts.PROPOSER, group))
+        summary.append(f"Group {group} can propose in namespace {namespace} {when}.")
+    for group in dict.fromkeys(groups.approvers or ()):
+        wanted += [_approver(namespace, group, risk) for risk in groups.risks]
+        risks = ", ".join(groups.risks)
+        summary.append(f"Group {group} can approve in namespace {namespace} {when}: {risks} risk.")
+        summary += [] if only_print else await _higher_risks(client, group, groups.risks)
+    await _apply(screen, client, wanted, only_print=only_print)
+    for each in summary:
+        screen.info(each)
+
+
+def _approver(namespace: str, group: str, risk: str) -> JsonObject:
+    from countersign.client.approvers import APPROVER_ROLE
+
+    return accounts.group_binding(namespace, f"{APPROVER_ROLE}{risk}", group)
+
+
+async def _higher_risks(client: Client, group: str, risks: Sequence[str]) -> list[str]:
+    """A sentence for each binding of an earlier run that a lower ``--up-to`` leaves in place."""
+    from countersign.client.api import connection_options
+
+    found = []
+    for risk in get_args(RiskName)[len(risks) :]:
+        path = accounts.path_of(_approver(client.namespace, group, risk))
+        if await _existing(client, path):
+            found.append(
+                f"It can still approve {risk} risk. To remove that permission: kubectl delete "
+                f"rolebinding {path.name} -n {client.namespace}{connection_options.get()}"
+            )
+    return found
+
+
+def _agent_summary(namespace: str, identity: AgentOptions) -> str:
+    can = "propose and read" if identity.view else "propose"
+    offer = "" if identity.view else " To let it read pods, logs and other objects, add --view."
+    return (
+        f"{identity.agent} may {can} in namespace {namespace} now.{offer} The command of its MCP "
+        "server (docs/guides/agents.md):"
+    )
+
+
+async def _apply(
+    screen: Screen, client: Client, wanted: Sequence[JsonObject], *, only_print: bool
+) -> None:
+    if only_print:
+        formats.write(screen, "yaml", wanted)
+        return
+    for each in wanted:
+        screen.print(await accounts.apply(client, each))
+
+
+def _allowed(namespace: str, account: JsonObject, when: str) -> str:
+    """What the account allows, which includes earlier operations."""
+    names = allowed_operations(account)
+    if names is None:
+        return f"Allowed in namespace {namespace} {when}: all that the account's roles permit."
+    return (
+        f"Allowed in namespace {namespace} {when}: {', '.join(names)}. To forbid one again, remove "
+        f"it from the account's annotation {ALLOWED_OPERATIONS}."
+    )
+
+
+def operation_names() -> dict[str, list[type[Operation]]]:
+    """The names that --allow accepts, each with its operations."""
+    from countersign.operations.model.operation import OPERATIONS
+
+    known: dict[str, list[type[Operation]]] = {}
+    for of in OPERATIONS.values():
+        names = {of.__name__.lower(), of.role.name}
+        is_built_in = "." not in "".join(of.kinds or ())  # "restart" must not grant Argo's role.
+        if of.command is not None and of.command.program == "kubectl" and is_built_in:
+            names.add(of.command.verb.split()[-1])
+        for name in names:
+            known.setdefault(name, []).append(of)
+    return known
+
+
+def operations(allow: Sequence[str]) -> list[type[Operation]]:
+    """The operations that --allow names. Raises ``ClientError``."""
+    known = operation_names()
+    words = [word.strip().lower() for each in allow for word in each.split(",") if word.strip()]
+    there_are = f"Valid operations and roles: {', '.join(sorted(known))}."
+    if not words:
+        raise ClientError(f"Specify what to allow, for example --allow restart,scale. {there_are}")
+    for word in words:
+        if word not in known:
+            raise ClientError(f"--allow {word!r}: there is no such operation. {there_are}")
+    return list({of.__name__: of for word in words for of in known[word]}.values())
+
+
+async def _existing(client: Client, path: ObjectPath) -> JsonObject | None:
+    """The object, if there is one."""
+    from countersign.cluster.connection import Call
+
+    try:
+        return await client.connection.request(Call("GET", path.url))
+    except ApiError as error:
+        if error.not_found:
+            return None
+        raise

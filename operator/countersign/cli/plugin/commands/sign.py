@@ -1,0 +1,284 @@
+"""The commands ``approve``, ``deny``, ``withdraw`` and ``cancel``."""
+
+from __future__ import annotations
+
+import sys
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from itertools import chain
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from countersign.cli.plugin import formats
+from countersign.cli.plugin.commands.wait import write_latest
+from countersign.cli.plugin.options import ClusterOptions, Name, OutputOptions, command
+from countersign.cli.plugin.output.lines import line
+from countersign.cli.plugin.output.screen import Screen
+from countersign.client.errors import ClientError
+
+if TYPE_CHECKING:
+    from countersign.api.approval_request import ApprovalRequest
+    from countersign.client.api import Client, Person
+    from countersign.client.signing import Decision
+    from countersign.cluster.interface import JsonObject
+
+_QUESTIONS = {
+    "Approve": "Approve this plan?",
+    "Deny": "Deny this request permanently?",
+    "BreakGlass": "Approve in an emergency (break-glass), without other approvers?",
+}
+
+
+Message = Annotated[
+    str | None,
+    typer.Option("--message", "-m", metavar="TEXT", help="A comment to store in the request."),
+]
+
+
+@dataclass(frozen=True)
+class SigningOptions:
+    """Options of ``approve`` and ``deny``."""
+
+    message: Message = None
+    yes: Annotated[bool, typer.Option("--yes", "-y", help="Skip the confirmation prompt.")] = False
+    plan: Annotated[
+        str | None,
+        typer.Option(
+            metavar="DIGEST", help="Proceed only if the plan has this digest (status.plan.digest)."
+        ),
+    ] = None
+
+
+@command
+async def approve(
+    name: Name,
+    options: SigningOptions,
+    where: ClusterOptions,
+    output: OutputOptions,
+    *,
+    break_glass: Annotated[
+        bool,
+        typer.Option(
+            "--break-glass",
+            help="In an emergency, approve without other approvers, if a policy allows "
+            "one of your groups to. Requires -m, and sends a break-glass "
+            "notification.",
+        ),
+    ] = False,
+) -> None:
+    """Approve a request's plan.
+
+    Shows the plan and asks for confirmation, then adds your entry to spec.signatures with the
+    digest of that plan. If the plan changes in between, your approval is rejected. If the target
+    has changed, the command exits with status 2, and there is a new plan to approve.
+
+    The command reports the result of your approval, or after 30 seconds that no operator has
+    counted it. -m is required if a policy requires comments. The plugin fills in your groups and
+    the digest itself, so it also works on Kubernetes versions before 1.36.
+    """
+    from countersign.client.signing import Decision
+
+    if break_glass and not (options.message or "").strip():
+        raise ClientError(
+            "--break-glass requires a reason, which is included in notifications. Add -m TEXT."
+        )
+    await _sign(
+        name, Decision.BREAK_GLASS if break_glass else Decision.APPROVE, options, where, output
+    )
+
+
+@command
+async def deny(
+    name: Name, options: SigningOptions, where: ClusterOptions, output: OutputOptions
+) -> None:
+    """Deny a request.
+
+    Shows the plan and asks for confirmation. One denial by an authorized approver ends the request
+    permanently. Give a reason with -m.
+    """
+    from countersign.client.signing import Decision
+
+    await _sign(name, Decision.DENY, options, where, output)
+
+
+async def _sign(
+    name: str,
+    decision: Decision,
+    options: SigningOptions,
+    where: ClusterOptions,
+    output: OutputOptions,
+) -> None:
+    from countersign.client import api, signing
+
+    screen, comment, changed = Screen(), options.message, None
+    async with where.connect() as client:
+        item, me = await api.gather(client.get(name), client.who())
+        request = api.read(item)
+        digest = signing.digest_to_sign(request, me, options.plan)
+        if signing.is_signed(request, me, decision, digest, comment):
+            screen.info(
+                f"You have already submitted your decision on {request.key}: "
+                f"{decision.field_value}."
+            )
+            await _show_signed(screen, client, item, me, output)
+            return
+        if not options.yes:
+            await _check_right(client, request, me, decision, where)
+            if decision is not signing.Decision.DENY:
+                changed = await _check_target(client, request)
+        if await signing.lacks_comment(client, request, decision, comment, datetime.now(UTC)):
+            raise ClientError(
+                f"A policy requires a comment for {request.key}: add -m TEXT. Without it, your "
+                "approval would not count."
+            )
+        if not options.yes:
+            await _confirm(screen, client, request, decision, changed, comment)
+        signed = await signing.sign(client, request, me, decision, digest, comment)
+        if not output.for_programs:
+            done = "Denied" if decision is signing.Decision.DENY else "Approval submitted"
+            screen.print(f"{done}: ", (request.key, "bold"), ".")
+        await _show_signed(screen, client, signed, me, output)
+    if decision is not signing.Decision.DENY and not output.for_programs:
+        follow = f"kubectl countersign wait {api.command_name(request)}"
+        screen.info("Follow it with: ", (follow, "cyan"))
+
+
+async def _check_right(
+    client: Client,
+    request: ApprovalRequest,
+    me: Person,
+    decision: Decision,
+    where: ClusterOptions,
+) -> None:
+    """Raise ``ClientError`` if the user lacks the permission to sign."""
+    from countersign.client import api, signing
+    from countersign.client.approvers import missing_role, tier_of
+
+    tier, approvers, who = tier_of(request), request.status.approvers, "Ask a user who has it"
+    if not await client.may_sign({tier}):
+        why = await missing_role(client, tier)
+        if approvers is not None and approvers.described:
+            who = f"Who can: {' or '.join(approvers.described)}"
+    elif decision is signing.Decision.BREAK_GLASS and not await client.may_break_glass(tier):
+        why = "you may not approve alone; that requires the role countersign-break-glass"
+    else:
+        return
+    advice = api.add_groups(where.user, where.groups or ())
+    raise ClientError(
+        f"You ({me.name}) cannot approve or deny {request.key}: {why}. {who}.{advice}"
+    )
+
+
+async def _check_target(client: Client, request: ApprovalRequest) -> str | None:
+    """What approvers should know first. Raises ``ClientError`` if its target is gone."""
+    from countersign.client.api import command_name
+    from countersign.client.approvers import TARGET_DELETED, look_at_targets, notice
+
+    targets = await look_at_targets(client, request)
+    if targets.deleted:
+        raise ClientError(
+            f"{request.key} cannot be executed: {TARGET_DELETED}. To end the request: kubectl "
+            f"countersign cancel {command_name(request)}."
+        )
+    return await notice(client, request, targets)
+
+
+async def _show_signed(
+    screen: Screen, client: Client, item: JsonObject, me: Person, output: OutputOptions
+) -> None:
+    """Show what the operator makes of a signature. Raises ``ClientError`` if it does not count."""
+    from countersign.cli.plugin.output.details import summary
+    from countersign.client import api, signing, waiting
+
+    signed = api.read(item)
+    with screen.waiting() as show:
+        show(f"{signed.key} has your decision. Waiting for the operator to count it")
+        request = await waiting.reaction(client, signed)
+    objection, approved = signing.outdated(request, me), waiting.counted(request, signed)
+    if output.for_programs:
+        await write_latest(client, item, screen, output)
+    elif objection is not None:
+        screen.print_lines([line(), *summary(request, datetime.now(UTC)), line()])
+    elif approved is None:
+        look = f"kubectl countersign status{api.connection_options.get()}"
+        screen.info("No operator has counted it. To see why: ", (look, "cyan"))
+    else:
+        screen.print(approved.message)
+    if objection is not None:
+        again = f"kubectl countersign approve {api.command_name(request)}"
+        raise ClientError(f"{objection} To approve it: {again}.")
+
+
+async def _confirm(
+    screen: Screen,
+    client: Client,
+    request: ApprovalRequest,
+    decision: Decision,
+    changed: str | None,
+    comment: str | None,
+) -> None:
+    """Show the request and ask. Raises ``ClientError`` if the answer is not yes."""
+    from countersign.cli.plugin.output.details import notice, signatures, summary
+    from countersign.client.targets import old_values
+
+    old = await old_values.read(client, request)
+    # Where the question is: standard output may go into a file.
+    shown = (
+        summary(request, datetime.now(UTC), old_values=old),
+        notice(changed),
+        signatures(request),
+    )
+    Screen(sys.stderr).print_lines(chain(*shown))
+    if not screen.is_terminal:
+        raise ClientError(
+            "Cannot ask for confirmation without a terminal. Review the plan, then add -y, and "
+            "--plan DIGEST to accept only that plan."
+        )
+    screen.info()
+    question = _QUESTIONS[decision]
+    if decision == "Deny" and not comment:
+        question = f"{question[:-1]}, without a reason (-m)?"
+    if not await screen.ask(question):
+        raise ClientError("Nothing was submitted.")
+
+
+@command
+async def withdraw(name: Name, where: ClusterOptions, output: OutputOptions) -> None:
+    """Withdraw your approval of a Pending request."""
+    from countersign.client import api, signing
+
+    async with where.connect() as client:
+        item = await signing.withdraw(client, name)
+    if output.for_programs:
+        formats.write(Screen(), output.output, [item])
+    else:
+        key = api.read(item).key
+        Screen().print("Withdrawn: ", (key, "bold"), " no longer has your approval.")
+
+
+@command
+async def cancel(
+    name: Name, where: ClusterOptions, output: OutputOptions, *, message: Message = None
+) -> None:
+    """Cancel a request, or stop its execution.
+
+    The requester and anyone who can approve the request can cancel it. Cancellation is permanent.
+    Changes that were already made remain; to revert them, use kubectl countersign undo.
+    """
+    from countersign.api.phase import MOVING
+    from countersign.client import api, proposals
+
+    async with where.connect() as client:
+        item = await proposals.cancel(client, name, message)
+    screen = Screen()
+    if output.for_programs:
+        formats.write(screen, output.output, [item])
+        return
+    request = api.read(item)
+    if request.phase not in MOVING:
+        screen.print((request.key, "bold"), " is cancelled.")
+        return
+    screen.print((request.key, "bold"), " is being stopped.")
+    follow = f"kubectl countersign wait {api.command_name(request)}"
+    screen.info("To see what it has done: ", (follow, "cyan"))

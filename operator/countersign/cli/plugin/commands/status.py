@@ -1,0 +1,105 @@
+"""The command ``status``."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import TYPE_CHECKING
+
+import typer
+
+from countersign.cli.plugin import formats
+from countersign.cli.plugin.exits import Exit
+from countersign.cli.plugin.options import ClusterOptions, OperatorNamespace, OutputOptions, command
+from countersign.cli.plugin.output.lines import Line, columns, indented, line
+from countersign.cli.plugin.output.screen import Screen
+from countersign.client.errors import ClientError
+from countersign.schema.resources import INSTALL_COMMAND
+
+if TYPE_CHECKING:
+    from countersign.client.installation import Installation, Versions
+
+_NAMESPACES = 10
+
+
+@command
+async def status(
+    where: ClusterOptions,
+    output: OutputOptions,
+    operator_namespace: OperatorNamespace = "countersign-system",
+) -> None:
+    """Check the health of the Countersign installation.
+
+    Checks the admission policies, the operator and its pods, writes to the knowledge base,
+    requests, approval policies, executor service accounts, approvers and versions, in all
+    namespaces unless you add -n. Each problem comes with a command that fixes it or shows more.
+    Anything that you lack permission to read is listed as unknown. Exits with status 1 if something
+    needs attention.
+    """
+    from countersign.client.api import connection_options
+    from countersign.client.installation import inspect
+
+    if output.output == "name":
+        raise ClientError("-o name is not supported by this command. Use -o json or -o yaml.")
+    async with where.connect() as client:
+        found = await inspect(client, operator_namespace)
+    if output.for_programs:
+        formats.write(Screen(), output.output, [found.to_json()])
+    else:
+        Screen().print_lines(_lines(found, connection_options.get()))
+    if not found.healthy:
+        raise typer.Exit(Exit.UNSUCCESSFUL)
+
+
+def _lines(found: Installation, options: str) -> Iterator[Line]:
+    """The problems, each with its command, and then what is known; ``options`` are the user's."""
+    for each in found.problems:
+        yield indented(("! ", "bold red"), each.message)
+        programs = each.command.split(" | ") if each.command == INSTALL_COMMAND else [each.command]
+        yield line("  ", (" | ".join(f"{program}{options}" for program in programs), "cyan"))
+        yield line()
+    if found.healthy:
+        yield line(
+            (
+                "No problems found."
+                if not found.unseen
+                else "No problems found in what you can read.",
+                "green",
+            )
+        )
+    facts = {
+        "Versions": _versions(found.versions),
+        "Approvers": _approvers(found),
+        "Actions in": _shortened(found.namespaces),
+        "Protected": _protected(found),
+    }
+    for row in columns([[name, text] for name, text in facts.items() if text]):
+        yield indented(*row.spans)
+    for text in (*found.missing_features, *found.unseen):
+        yield line((text, "dim"))
+
+
+def _protected(found: Installation) -> str:
+    """Like ``shop; test (warn only)``."""
+    text = "; ".join(
+        f"{_shortened(names)}{'' if mode == 'refuse' else f' ({mode} only)'}"
+        for mode, names in found.protected.items()
+    )
+    return f"unknown; labeled: {text}" if text and found.admission == "unknown" else text
+
+
+def _shortened(names: Sequence[str]) -> str:
+    others = names[_NAMESPACES:]
+    return ", ".join(names[:_NAMESPACES]) + (f" and {len(others)} more" if others else "")
+
+
+def _versions(found: Versions) -> str:
+    names = {"plugin": found.plugin, "operator": found.operator, "manifests": found.manifests}
+    return ", ".join(f"{name} {number or 'unknown'}" for name, number in names.items())
+
+
+def _approvers(found: Installation) -> str:
+    """Like ``low and medium: group sre; high: group leads``."""
+    risks: dict[tuple[str, ...], list[str]] = {}
+    for risk, names in found.approvers.items():
+        risks.setdefault(names, []).append(risk)
+    return "; ".join(f"{' and '.join(each)}: {', '.join(names)}" for names, each in risks.items())

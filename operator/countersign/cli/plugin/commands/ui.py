@@ -1,0 +1,65 @@
+"""The command ``ui``."""
+
+from __future__ import annotations
+
+import asyncio
+import os
+import signal
+import sys
+import webbrowser
+from contextlib import suppress
+from typing import Annotated
+
+import typer
+
+from countersign.cli.plugin.options import ClusterOptions, command
+from countersign.cli.plugin.output.screen import Screen
+
+
+@command
+async def ui(
+    where: ClusterOptions,
+    port: Annotated[
+        int,
+        typer.Option(min=0, max=65535, help="The local port to listen on. 0 selects a free port."),
+    ] = 0,
+    *,
+    browser: Annotated[
+        bool, typer.Option("--browser/--no-browser", help="Open the web UI in your browser.")
+    ] = True,
+) -> None:
+    """Review and approve requests in a local web UI.
+
+    The web UI uses your kubeconfig and your permissions, and runs until you press Ctrl-C. Its link
+    works once, and only on this machine. To use it from other devices, run it in the cluster
+    (docs/guides/web-ui.md).
+    """
+    from countersign.server.local import serve
+
+    screen = Screen()
+    async with where.connect() as client, serve(client, port, _context_name(where)) as url:
+        screen.print("Web UI: ", (url, "cyan"))
+        screen.info("Press Ctrl-C to stop it.")
+        # End as after Ctrl-C: a killed process would leave temporary files of the kubeconfig.
+        stop, loop = asyncio.Event(), asyncio.get_running_loop()
+        signal.signal(signal.SIGTERM, lambda *_: loop.call_soon_threadsafe(stop.set))
+        if browser and _has_display():
+            await asyncio.to_thread(webbrowser.open, url)
+        with suppress(asyncio.CancelledError):  # Ctrl-C is how it ends.
+            await stop.wait()
+
+
+def _context_name(where: ClusterOptions) -> str:
+    """The name of the context, by which users know the cluster; empty if it has none."""
+    from countersign.cluster.transport.kubeconfig import KubeconfigError, read_context
+
+    try:
+        return read_context(where.kubeconfig, where.context).name
+    except KubeconfigError:
+        return ""
+
+
+def _has_display() -> bool:
+    """Whether there can be a browser with a window. Others would take over the terminal."""
+    variables = ("BROWSER", "DISPLAY", "WAYLAND_DISPLAY")
+    return sys.platform in ("darwin", "win32") or any(map(os.environ.get, variables))

@@ -1,0 +1,129 @@
+"""The command ``wait``, which ``propose --wait`` uses as well."""
+
+from __future__ import annotations
+
+import asyncio
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from countersign.cli.plugin import formats
+from countersign.cli.plugin.options import (
+    ClusterOptions,
+    Name,
+    OutputOptions,
+    TimeoutOptions,
+    command,
+)
+from countersign.cli.plugin.output.lines import phase
+from countersign.cli.plugin.output.screen import Screen
+from countersign.client.errors import ClientError, UnsuccessfulError
+from countersign.client.goal import Goal
+from countersign.cluster.interface import JsonObject
+from countersign.errors import ApiError
+
+if TYPE_CHECKING:
+    from countersign.api.approval_request import ApprovalRequest
+    from countersign.client.api import Client
+
+_LAST_READ_SECONDS = 5.0
+
+
+@dataclass(frozen=True)
+class WaitOptions(TimeoutOptions):
+    """Options of ``wait``."""
+
+    goal: Annotated[Goal, typer.Option("--for", help="The stage to wait for.")] = Goal.END
+
+
+@command
+async def wait(
+    name: Name, until: WaitOptions, where: ClusterOptions, output: OutputOptions
+) -> None:
+    """Wait for a request to reach a stage.
+
+    \b
+      planned    the request has a plan
+      approved   the request is approved
+      executed   the change has been made
+      end        the request has finished (the default)
+
+    If the request has steps, their results are written to standard error as they come in.
+
+    Exits with status 1 if the request ends without reaching the stage or, with --for end, in a
+    phase other than Succeeded. Exits with status 3 on timeout.
+    """
+    screen, seconds = Screen(), until.seconds
+    async with where.connect() as client:
+        item = await client.get(name)
+        request = await wait_for(client, item, until.goal, seconds, screen, output)
+        if output.for_programs:
+            return
+        message = f" {request.status.message}" if request.status.message else ""
+        screen.print((request.key, "bold"), " is ", phase(request), f".{message}")
+        await _show_draft(client, request, screen)
+
+
+async def _show_draft(client: Client, request: ApprovalRequest, screen: Screen) -> None:
+    """Say whether the repair has become a playbook that waits for approval."""
+    from countersign.api.tasks import PLAYBOOK
+
+    if PLAYBOOK not in request.status.effects:
+        return
+    from countersign.cli.plugin.output.details import draft_line
+    from countersign.client import playbooks, waiting
+
+    await waiting.followed_up(client, request, PLAYBOOK)
+    latest = await client.request(request.key)
+    if draft := (await playbooks.read_links(client, latest)).draft:
+        screen.print_lines([draft_line(draft)])
+
+
+async def write_latest(
+    client: Client, item: JsonObject, screen: Screen, output: OutputOptions
+) -> None:
+    """Write the latest version of a request, or ``item`` if that cannot be read now."""
+    from countersign.client import api
+
+    with suppress(ApiError, ClientError, TimeoutError):
+        async with asyncio.timeout(_LAST_READ_SECONDS):
+            item = await client.get(api.read(item).key)
+    formats.write(screen, output.output, [item])
+
+
+async def wait_for(
+    client: Client,
+    item: JsonObject,
+    goal: Goal,
+    seconds: float | None,
+    screen: Screen,
+    output: OutputOptions,
+) -> ApprovalRequest:
+    """Wait, and write the request if programs read the output, however the wait ends.
+
+    Raises ``UnsuccessfulError`` if the request ends without reaching the goal.
+    """
+    from countersign.cli.plugin.output.progress import ProgressLog
+    from countersign.client import api, waiting
+
+    log = ProgressLog(screen)
+
+    async def progress(request: ApprovalRequest) -> None:
+        log.update(request)
+        message, stop = waiting.message_of(request), waiting.how_to_stop(request)
+        show(f"{request.key} {request.phase} (until {goal}): {message}{stop}")
+
+    request = api.read(item)
+    try:
+        with screen.waiting() as show:
+            request = await waiting.wait(client, request, goal, seconds, progress)
+        log.update(request)
+    finally:
+        if output.for_programs:
+            await write_latest(client, item, screen, output)
+    if not waiting.has_reached(request, goal):
+        reason = request.status.message or "no reason was reported."
+        raise UnsuccessfulError(f"{request.key} is {request.phase}: {reason}")
+    return request

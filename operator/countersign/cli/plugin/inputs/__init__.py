@@ -1,0 +1,1 @@
+"""Reads what users propose: texts, options and files."""

@@ -1,0 +1,1 @@
+"""Lays out requests for the terminal, and writes them."""

@@ -1,0 +1,215 @@
+"""Writes to the terminal. All output of the plugin goes through ``Screen``."""
+
+from __future__ import annotations
+
+import asyncio
+import codecs
+import csv
+import io
+import re
+import sys
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager, suppress
+from functools import cached_property
+from typing import TYPE_CHECKING, TextIO
+
+from countersign.cli.plugin.output.lines import Line, Span, escape_document, line, sentences
+from countersign.text.commands import command_spans
+from countersign.text.untrusted import escape
+
+if TYPE_CHECKING:
+    from rich.console import Console
+    from rich.text import Text
+
+_SHOWN_AFTER = 2.0
+"""Seconds before the progress of a wait is shown."""
+
+
+class Screen:
+    """Standard output and standard error.
+
+    Colors are for terminals only, and not if NO_COLOR is set or the terminal is dumb.
+    """
+
+    def __init__(self, out: TextIO | None = None, err: TextIO | None = None) -> None:
+        self._out = out or sys.stdout
+        self._err = err or sys.stderr
+
+    def print_lines(self, lines: Iterable[Line]) -> None:
+        """Write lines to standard output."""
+        _write(self._console, lines)
+
+    def print(self, *parts: str | Span) -> None:
+        """Write sentences to standard output."""
+        self.print_lines([sentences(*parts)])
+
+    def info(self, *parts: str | Span) -> None:
+        """Write sentences to standard error: hints, and whatever is not the result."""
+        _write(self._error_console, [sentences(*parts)])
+
+    def error(self, message: str) -> None:
+        """Write an error to standard error, in a pipe as one line."""
+        self.info(("error:", "bold red"), f" {' '.join(message.split())}")
+
+    @property
+    def is_unicode(self) -> bool:
+        """Whether standard output has every character. In a pipe on Windows, it often does not."""
+        return codecs.lookup(self._out.encoding or "utf-8").name.startswith("utf")
+
+    def document(self, text: str) -> None:
+        """Write JSON or YAML to standard output."""
+        self._out.write(escape_document(text.rstrip("\n")) + "\n")
+        self._out.flush()  # A program that reads a watch from a pipe is waiting for it.
+
+    def spreadsheet(self, rows: Iterable[Sequence[str]]) -> None:
+        """Write CSV to standard output, always in UTF-8, with the mark by which Excel knows it."""
+        if isinstance(self._out, io.TextIOWrapper):
+            encoding = "utf-8" if self._out.isatty() else "utf-8-sig"
+            self._out.reconfigure(encoding=encoding, newline="")
+        csv.writer(self._out, quoting=csv.QUOTE_ALL).writerows(rows)
+        self._out.flush()
+
+    def markdown(self, text: str) -> None:
+        """Write Markdown: rendered on a terminal, unchanged in a pipe."""
+        if not self._console.is_terminal:
+            self.document(text)
+            return
+        from rich.markdown import Markdown
+        from rich.segment import Segment, Segments
+
+        # Links could show one address and open another.
+        rendered = Markdown(escape_document(text), hyperlinks=False)
+        # Escape again, because Markdown renders `&#27;` as an escape character.
+        parts = (
+            Segment(escape_document(each.text), each.style)
+            for each in self._console.render(rendered)
+            if not each.control
+        )
+        self._console.print(Segments(parts), end="")
+
+    @property
+    def width(self) -> int | None:
+        """The width of the terminal in columns; None if the output is no terminal."""
+        return self._console.width if self._console.is_terminal else None
+
+    @property
+    def is_terminal(self) -> bool:
+        """Whether the user can be asked."""
+        return sys.stdin.isatty() and self._err.isatty()
+
+    async def ask(self, question: str) -> bool:
+        """Ask a yes-no question. The default is no."""
+        self._err.write(f"{escape(question)} [y/N] ")
+        self._err.flush()
+        try:
+            await _input()
+            answer = sys.stdin.readline()
+            await asyncio.sleep(0)  # Here, Ctrl-C during the read takes effect.
+        except asyncio.CancelledError:
+            self._err.write("\n")  # The next output starts on a new line.
+            raise
+        if not answer.endswith("\n"):
+            self._err.write("\n")  # The same after Ctrl-D.
+        return answer.strip().lower() in ("y", "yes")
+
+    @contextmanager
+    def waiting(self) -> Iterator[Callable[[str], None]]:
+        """Yield a function that shows the progress of a wait, if it takes long, on a terminal."""
+        if not self._error_console.is_terminal:
+            yield lambda _: None
+            return
+        status = self._error_console.status("")
+        start = asyncio.get_running_loop().call_later(_SHOWN_AFTER, status.start)
+        try:
+            yield lambda text: status.update(_text(line(text)))
+        finally:
+            start.cancel()
+            status.stop()
+
+    @cached_property
+    def _console(self) -> Console:
+        return _console_on(self._out)
+
+    @cached_property
+    def _error_console(self) -> Console:
+        return _console_on(self._err)
+
+
+async def _input() -> None:
+    """Wait for input. Ctrl-C cancels this, while it can be missed by a blocking read."""
+    loop, is_there = asyncio.get_running_loop(), asyncio.Event()
+    with suppress(NotImplementedError):  # On Windows, the read has to block.
+        loop.add_reader(sys.stdin, is_there.set)
+        try:
+            await is_there.wait()
+        finally:
+            loop.remove_reader(sys.stdin)
+
+
+def _console_on(stream: TextIO) -> Console:
+    from rich.console import Console
+
+    return Console(
+        file=stream,
+        # Ignore FORCE_COLOR: programs read what is written to a pipe.
+        force_terminal=stream.isatty(),
+        highlight=False,
+        markup=False,
+        emoji=False,
+    )
+
+
+def _text(line_: Line) -> Text:
+    from rich.text import Text
+
+    text = Text()
+    for part, style in line_.spans:
+        text.append(escape(part), style)
+    text.rstrip()
+    return text
+
+
+def _write(console: Console, lines: Iterable[Line]) -> None:
+    for each in lines:
+        text = _text(each)
+        if not console.is_terminal or text.cell_len <= console.width:
+            console.print(text, soft_wrap=True)
+        elif each.says:
+            _write_sentences(console, text)
+        elif each.hang and console.width > 2 * each.hang:
+            _write_wrapped(console, text, each.hang)
+        else:
+            console.print(text, soft_wrap=True)
+
+
+def _write_wrapped(console: Console, text: Text, hang: int) -> None:
+    from rich.text import Text
+
+    head, rest = text.divide([hang])
+    for number, part in enumerate(rest.wrap(console, console.width - hang)):
+        part.rstrip()
+        console.print((Text(" " * hang) if number else head) + part, soft_wrap=True)
+
+
+def _write_sentences(console: Console, text: Text) -> None:
+    """Wrap text between words, and write each command whole on a line of its own."""
+    ends = [end for span in command_spans(text.plain) for end in span]
+    for number, part in enumerate(text.divide(ends)):
+        if number % 2:
+            console.print(part, soft_wrap=True)
+        elif rest := part.plain.lstrip(".,; " if number else ""):
+            for each in _between_words(part[len(part) - len(rest) :], console.width):
+                each.rstrip()
+                console.print(each, soft_wrap=True)
+
+
+def _between_words(text: Text, width: int) -> Iterator[Text]:
+    """Unlike rich, leave longer words whole, so that paths and digests can be copied."""
+    from rich.cells import cell_len
+
+    start = 0
+    for word in re.finditer(r"\S+", text.plain):
+        if word.start() > start and cell_len(text.plain[start : word.end()]) > width:
+            yield text[start : word.start()]
+            start = word.start()
+    yield text[start:]

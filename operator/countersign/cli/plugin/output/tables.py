@@ -1,0 +1,176 @@
+"""Tables of requests that fit the terminal.
+
+That of ``list`` is made of JSON, because the models are slow to import.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from datetime import datetime
+from typing import TYPE_CHECKING
+
+from countersign.cli.plugin.output.lines import (
+    PHASES,
+    RISKS,
+    Line,
+    Row,
+    headed_columns,
+    indented,
+    line,
+)
+from countersign.client.errors import ClientError
+from countersign.client.times import age
+from countersign.cluster.interface import JsonObject
+from countersign.cluster.objects import part
+from countersign.schema.resources import SIGNATURES_MISSING
+
+if TYPE_CHECKING:
+    from countersign.api.approval_request import ApprovalRequest
+
+
+COLUMNS = ("NAME", "PHASE", "RISK", "SIGNED", "APPROVERS", "REQUESTED-BY", "AGE")
+WIDE_COLUMNS = ("EXPIRES",)
+_OPTIONAL = ("SIGNED", "AGE", "REQUESTED-BY", "PHASE")
+"""Columns that are left out if the terminal is too narrow, the most important ones first."""
+_APPROVERS_SHOWN = 2
+
+
+def phase_of(item: JsonObject) -> str:
+    """The phase of a request; Pending if the operator has not processed it yet."""
+    return (item.get("status") or {}).get("phase") or "Pending"
+
+
+def chosen_phases(words: Iterable[str] | None, default: Iterable[str]) -> set[str]:
+    """The phases that --phase names, in any case and also separated by commas."""
+    known = {each.lower(): each for each in PHASES}
+    wanted = [word.strip() for each in words or [] for word in each.split(",")]
+    for each in filter(None, wanted):
+        if each.lower() not in known:
+            raise ClientError(f"--phase {each!r}: expected one of {', '.join(known.values())}.")
+    return {known[each.lower()] for each in wanted if each} or set(default)
+
+
+def described(request: ApprovalRequest) -> str:
+    """The plan in one sentence, or the action if there is no plan."""
+    from countersign.parsing.render import action_text
+
+    plan = request.status.plan
+    return plan.summary if plan is not None else action_text(request)
+
+
+def summary(text: str) -> Line:
+    """The line with what a request does."""
+    return indented("  ", (text, "cyan"))
+
+
+def place(namespace: str | None) -> str:
+    """Where requests were looked for, for messages: `` in namespace shop``, or nothing."""
+    return f" in namespace {namespace}" if namespace else ""
+
+
+def fitted(
+    names: Sequence[str], rows: Sequence[Row], width: int | None, optional: Collection[str]
+) -> tuple[list[str], list[Line]]:
+    """Leave out columns that do not fit the width. The first of the optional ones matter most.
+
+    Returns the names of the others, and a line that says what was left out, if anything.
+    """
+    fitting = [name for name in names if name not in optional]
+    for each in optional:
+        more = [name for name in names if name == each or name in fitting]
+        if width is None or _width(headed_columns(more, rows)) <= width:
+            fitting = more
+    left_out = ", ".join(name for name in names if name not in fitting)
+    note = f"Columns omitted: {left_out}. Use -o wide to see them."
+    return fitting, [line((note, "dim"))] if left_out else []
+
+
+def _width(lines: Iterable[Line]) -> int:
+    from rich.cells import cell_len
+
+    return max(cell_len(each.plain) for each in lines)
+
+
+# --- The table of ``list`` ------------------------------------------------------------------------
+
+
+class Table:
+    """A table of requests. More rows can be added, which have the same columns."""
+
+    def __init__(self, columns: Sequence[str] = COLUMNS, width: int | None = None) -> None:
+        """``width`` is the width of the terminal, if columns may be left out to fit it."""
+        self._columns, self._width = columns, width
+        self._first_rows: list[Row] = []
+
+    def add(self, items: Sequence[JsonObject], now: datetime) -> list[Line]:
+        """Format more requests, the first ones with a heading."""
+        rows = [_row(each, now) for each in items]
+        if not rows:
+            return []
+        note: list[Line] = []
+        if not self._first_rows:
+            self._columns, note = fitted(self._columns, rows, self._width, _OPTIONAL)
+        heading, *lines = headed_columns(self._columns, [*self._first_rows, *rows])
+        table = [] if self._first_rows else [heading]
+        for row, item in zip(lines[-len(rows) :], items, strict=True):
+            table += [row, *_about(item)]
+        self._first_rows = self._first_rows or rows
+        return [*table, *note]
+
+
+def _about(item: JsonObject) -> Iterator[Line]:
+    """What a request does, and what it waits for, unless that is only signatures."""
+    status, approved = part(item, "status"), _condition(item, "Approved")
+    is_counted = approved.get("observedGeneration") == item["metadata"].get("generation")
+    is_known = phase_of(item) != "Pending" or is_counted
+    text, message = part(status, "plan").get("summary"), status.get("message")
+    if not (text and message and is_known):  # Few are like this, and the models are slow.
+        from countersign.client.api import read_or_none
+        from countersign.client.waiting import message_of
+
+        request = read_or_none(item)
+        if request is None:
+            yield indented("  ", ("(written by another version; see kubectl get -o yaml)", "dim"))
+            return
+        text, message = described(request), message_of(request)
+    yield summary(text)
+    if approved.get("reason") != SIGNATURES_MISSING or not is_counted:
+        yield indented("  ", message)
+
+
+def _condition(item: JsonObject, kind: str) -> JsonObject:
+    conditions = part(item, "status").get("conditions") or ()
+    return next((each for each in conditions if each.get("type") == kind), {})
+
+
+def _row(item: JsonObject, now: datetime) -> Row:
+    metadata, status, phase = item["metadata"], part(item, "status"), phase_of(item)
+    if _condition(item, "Reverted"):
+        phase = f"{phase}, reverted"
+    elif part(status, "helped").get("answer") == "No":
+        phase = f"{phase}, did not help"
+    risk, expires = status.get("riskLevel") or "", "-"
+    if ends := status.get("expiresAt"):
+        end = datetime.fromisoformat(ends)
+        expires = age(end, now) + (" ago" if end <= now else "")
+    return {
+        "NAMESPACE": str(metadata.get("namespace")),
+        "NAME": metadata["name"],
+        "PHASE": (phase, PHASES.get(phase, "yellow")),
+        "RISK": (risk, RISKS.get(risk, "")),
+        "SIGNED": status.get("signed") or "",
+        "APPROVERS": _approvers(status),
+        "REQUESTED-BY": item["spec"].get("requestedBy") or "",
+        "AGE": age(datetime.fromisoformat(metadata["creationTimestamp"]), now),
+        "EXPIRES": expires,
+    }
+
+
+def _approvers(status: JsonObject) -> str:
+    """Who can approve a request: ``sre, owners``; empty if no one has to or no one is known."""
+    found = status.get("approvers")
+    if not status.get("missingSignatures") or found is None:
+        return ""
+    names = (*(found.get("groups") or ()), *(found.get("users") or ())) or ("nobody",)
+    more = f" +{len(names) - _APPROVERS_SHOWN}" if len(names) > _APPROVERS_SHOWN else ""
+    return ", ".join(names[:_APPROVERS_SHOWN]) + more

@@ -1,0 +1,1 @@
+"""Checks policy files, and replays past requests against them."""

@@ -1,0 +1,133 @@
+"""Checks an object against the schema of its CRD, as the API server does when it is applied.
+
+Users who may not write an object cannot ask the API server, not even for a dry run.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Callable, Iterator, Mapping
+from datetime import datetime
+from difflib import get_close_matches
+from typing import Any
+
+from countersign.client.policy_test.crd_rules import holds
+from countersign.text.untrusted import clip
+
+Schema = Mapping[str, Any]
+_TYPES: Mapping[str, tuple[type, ...]] = {
+    "object": (dict,),
+    "array": (list,),
+    "string": (str,),
+    "boolean": (bool,),
+    "integer": (int,),
+    "number": (int, float),
+}
+_CHECKS: Mapping[str, tuple[Callable[[Any, Any], bool], str]] = {
+    "enum": (lambda value, allowed: value in allowed, "is not one of {}"),
+    "pattern": (lambda value, pattern: _matches(pattern, value), "does not match {}"),
+    "format": (
+        lambda value, name: name != "date-time" or _is_time(value),
+        "is not a {} such as 2026-12-24T18:00:00Z",
+    ),
+    "minimum": (lambda value, least: value >= least, "is less than {}"),
+    "maximum": (lambda value, most: value <= most, "is more than {}"),
+    "minLength": (lambda value, least: len(value) >= least, "is shorter than {}"),
+    "maxLength": (lambda value, most: len(value) <= most, "is longer than {} characters"),
+    "minItems": (lambda value, least: len(value) >= least, "has fewer items than {}"),
+    "maxItems": (lambda value, most: len(value) <= most, "has more items than {}"),
+    "maxProperties": (lambda value, most: len(value) <= most, "has more entries than {}"),
+}
+_TIME = re.compile(r"\d{4}-\d\d-\d\dT([01]\d|2[0-3]):\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)", re.ASCII)
+_SHOWN = 60
+"""The most characters of a wrong value in a message."""
+
+
+def problems_of(value: Any, schema: Schema, path: str = "") -> Iterator[str]:
+    """What the API server would reject, each with the path of the field.
+
+    The content of a value is only checked if its type and size are valid. Rules are only evaluated
+    if everything else is valid, because they rely on that.
+    """
+    kind = schema["type"]
+    if not isinstance(value, _TYPES[kind]) or (isinstance(value, bool) and kind != "boolean"):
+        yield f"{path}: {_shown(value)} is not of type {kind}"
+        return
+    for check in (_of_limits, _of_fields, _of_items, _of_duplicates, _of_rules):
+        problems = check(value, schema, path)
+        if first := next(problems, None):
+            yield first
+            yield from problems
+            return
+
+
+def _of_limits(value: Any, schema: Schema, path: str) -> Iterator[str]:
+    for name, (is_valid, message) in _CHECKS.items():
+        if name in schema and not is_valid(value, schema[name]):
+            yield f"{path}: {_shown(value)} {message.format(_listed(schema[name]))}"
+
+
+def _of_fields(value: Any, schema: Schema, path: str) -> Iterator[str]:
+    if not isinstance(value, dict):
+        return
+    known, others = schema.get("properties", {}), schema.get("additionalProperties")
+    for name in schema.get("required", ()):
+        if name not in value:
+            yield f"{_joined(path, name)} is missing"
+    for name, each in value.items():
+        if others or name in known:
+            yield from problems_of(each, others or known[name], _joined(path, name))
+        elif known:  # The metadata have no schema here.
+            meant = get_close_matches(str(name)[:_SHOWN], known)
+            hint = f"did you mean {meant[0]}?" if meant else f"valid fields: {', '.join(known)}"
+            yield f"{_joined(path, name)}: unknown field ({hint})"
+
+
+def _of_items(value: Any, schema: Schema, path: str) -> Iterator[str]:
+    for number, each in enumerate(value if isinstance(value, list) else ()):
+        yield from problems_of(each, schema["items"], f"{path}[{number}]")
+
+
+def _of_duplicates(value: Any, schema: Schema, path: str) -> Iterator[str]:
+    keys = schema.get("x-kubernetes-list-map-keys")
+    if keys or schema.get("x-kubernetes-list-type") == "set":
+        names = [[each.get(key) for key in keys] if keys else each for each in value]
+        for number, name in enumerate(names):
+            if name in names[:number]:
+                yield f"{path}[{number}]: {_shown(name)} is a duplicate"
+
+
+def _of_rules(value: Any, schema: Schema, path: str) -> Iterator[str]:
+    for rule in schema.get("x-kubernetes-validations", ()):
+        if not holds(rule["rule"], value):
+            yield f"{path or 'metadata.name'}: {rule['message'].rstrip('.')}"
+
+
+def _is_time(value: str) -> bool:
+    """Whether a text is a date and a time with a zone, as in RFC 3339."""
+    try:
+        datetime.fromisoformat(value.upper())
+    except ValueError:
+        return False
+    return _TIME.fullmatch(value.upper()) is not None
+
+
+def _matches(pattern: str, value: str) -> bool:
+    # In Python, $ also matches before a line break at the end.
+    return re.search(pattern, value) is not None and not value.endswith("\n")
+
+
+def _joined(path: str, name: object) -> str:
+    shown = clip(str(name), _SHOWN)
+    return f"{path}.{shown}" if path else shown
+
+
+def _listed(limit: Any) -> str:
+    return ", ".join(limit) if isinstance(limit, list) else str(limit)
+
+
+def _shown(value: Any) -> str:
+    """A wrong value, as it would stand in JSON."""
+    text = json.dumps(value, ensure_ascii=False, default=str)
+    return text if len(text) <= _SHOWN else f"{text[:_SHOWN]}…"

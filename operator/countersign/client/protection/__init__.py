@@ -1,0 +1,1 @@
+"""Protected namespaces: their mode, their writers, and the changes made without approval."""

@@ -1,0 +1,1 @@
+"""Finds, exports and archives past requests."""

@@ -1,0 +1,117 @@
+"""Finds past requests, the latest first."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Callable, Collection, Iterable
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import TYPE_CHECKING, Generic, TypeVar
+
+from countersign.client.transport.decoding import read_or_none
+from countersign.cluster.interface import JsonObject
+from countersign.stores.archive import ended_at
+
+if TYPE_CHECKING:
+    from countersign.api.approval_request import ApprovalRequest
+
+Kept = TypeVar("Kept")
+
+
+@dataclass(frozen=True)
+class Selection:
+    """Which requests are wanted. ``start`` and ``end`` are about when they ended."""
+
+    phases: Collection[str]
+    start: datetime
+    end: datetime
+    namespace: str | None = None
+    """None for all."""
+    requester: str | None = None
+    target: str | None = None
+    """An object such as ``deploy/web``, or ``web`` of any kind."""
+
+    def may_have(self, item: JsonObject) -> bool:
+        """Whether a request is wanted, as far as can be said without its model."""
+        return (
+            (item.get("status") or {}).get("phase") in self.phases
+            and self.namespace in (None, item["metadata"]["namespace"])
+            and self.requester in (None, item["spec"].get("requestedBy"))
+            and self.start <= ended_at(item) <= self.end
+        )
+
+    def has(self, request: ApprovalRequest) -> bool:
+        steps = request.status.plan.steps if request.status.plan else ()
+        return self.is_about((each.target.kind, each.target.name) for each in steps)
+
+    def is_about(self, objects: Iterable[tuple[str, str]]) -> bool:
+        """Whether one of these kinds and names is the wanted target, if there is one."""
+        if self.target is None:
+            return True
+        from countersign.parsing.kinds import may_name_kind
+
+        word, _, wanted = self.target.rpartition("/")
+        return any(
+            name == wanted and (not word or may_name_kind(word, kind)) for kind, name in objects
+        )
+
+
+@dataclass
+class Latest(Generic[Kept]):
+    """Collects the latest of the wanted requests, at most ``limit``.
+
+    Memory never holds more than what ``keep`` makes of these, one page, and the UIDs of all.
+    """
+
+    selection: Selection
+    keep: Callable[[JsonObject, ApprovalRequest], Kept]
+    limit: int | None
+    unreadable: int = 0
+    """How many requests this version cannot read."""
+    missing: str = ""
+    """Why there are no archived requests, if that is an error."""
+    unlisted: list[str] = field(default_factory=list)
+    """``namespace/name`` of the executions that only the knowledge base has, the latest first."""
+    not_compared: str = ""
+    """Why these are not known, if the knowledge base cannot be read."""
+    seen: set[str] = field(default_factory=set)
+    """The UIDs of all requests that were read, wanted or not."""
+    _found: dict[str, tuple[datetime, str, int, Kept]] = field(default_factory=dict)
+    """By UID, because a request can be in the cluster and in the archive."""
+
+    async def add(self, pages: AsyncIterator[list[JsonObject]]) -> None:
+        async for page in pages:
+            self.seen.update(item["metadata"]["uid"] for item in page)
+            for item in filter(self.selection.may_have, page):
+                self._add(item)
+            if self.limit is not None:
+                self._found = dict(self._sorted()[: self.limit + 1])
+
+    def _add(self, item: JsonObject) -> None:
+        request = read_or_none(item)
+        if request is None:
+            self.unreadable += 1
+            return
+        uid, version = request.metadata.uid, request.metadata.version
+        known = self._found.get(uid)
+        if self.selection.has(request) and (known is None or known[2] < version):
+            self._found[uid] = (ended_at(item), request.key, version, self.keep(item, request))
+
+    def _sorted(self) -> list[tuple[str, tuple[datetime, str, int, Kept]]]:
+        return sorted(self._found.items(), key=lambda each: each[1][:2], reverse=True)
+
+    @property
+    def start(self) -> datetime:
+        """What ended before this is not wanted any more."""
+        if self.limit is None or len(self._found) <= self.limit:
+            return self.selection.start
+        return min(ended for ended, *_ in self._found.values())
+
+    @property
+    def found(self) -> list[Kept]:
+        """The latest first."""
+        return [kept for _, (*_, kept) in self._sorted()[: self.limit]]
+
+    @property
+    def has_more(self) -> bool:
+        """Whether there are more than the limit."""
+        return self.limit is not None and len(self._found) > self.limit

@@ -1,0 +1,1 @@
+"""Reads the targets of requests with the user's own permissions."""

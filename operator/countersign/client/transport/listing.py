@@ -1,0 +1,108 @@
+"""Reads long lists page by page, and finds a name that does not exist in other places."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Callable, Coroutine
+from dataclasses import replace
+from difflib import get_close_matches
+from typing import Any
+
+from countersign.client.errors import NotFoundError
+from countersign.client.transport.gather import gather
+from countersign.cluster.connection import Call, Connection
+from countersign.cluster.interface import JsonObject, ObjectPath
+from countersign.errors import ApiError
+from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL, PLAYBOOK_PLURAL, PLURAL
+
+METADATA_ONLY = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"
+_LIMIT = (("limit", "500"),)
+"""The most objects in a response, as kubectl requests them."""
+_SUGGESTIONS = 3
+
+
+async def pages(
+    connection: Connection, call: Call, *, managed_fields: bool = False
+) -> AsyncIterator[list[JsonObject]]:
+    """The objects that a call lists, without ``managedFields`` unless they are asked for."""
+    query = _LIMIT + call.query
+    while True:
+        answer = await connection.request(replace(call, query=query))
+        items = list(answer.get("items") or [])
+        for each in items if not managed_fields else ():  # Saves a quarter of the memory.
+            each["metadata"].pop("managedFields", None)
+        yield items
+        token = (answer.get("metadata") or {}).get("continue") or ""
+        if not token:
+            return
+        query = (*_LIMIT, *call.query, ("continue", token))
+
+
+async def newest(
+    found: AsyncIterator[list[JsonObject]],
+    wanted: Callable[[JsonObject], bool],
+    number: int | None,
+    order: Callable[[JsonObject], Any] | None = None,
+) -> list[JsonObject]:
+    """The newest of the wanted objects, oldest first, or the last ones in another order.
+
+    Memory never holds more than these and one page.
+    """
+    kept: list[JsonObject] = []
+    async for page in found:
+        kept += filter(wanted, page)
+        kept.sort(key=order or _created)
+        del kept[: -number if number else 0]
+    return kept
+
+
+def _created(item: JsonObject) -> tuple[str, str]:
+    metadata = item.get("metadata") or {}
+    return str(metadata.get("creationTimestamp")), str(metadata.get("name"))
+
+
+# --- Names ----------------------------------------------------------------------------------------
+
+
+async def names(connection: Connection, plural: str, namespace: str) -> list[str]:
+    """The names of all objects of a kind in a namespace, oldest first."""
+    url = ObjectPath(API_VERSION, plural, namespace).url
+    call = Call("GET", url, accept=METADATA_ONLY)
+    found = await newest(pages(connection, call), lambda _: True, None)
+    return [str(each["metadata"]["name"]) for each in found]
+
+
+async def no_such_request(connection: Connection, namespace: str, name: str) -> NotFoundError:
+    """An error that suggests the same name in other namespaces or similar ones in this one."""
+    same, others, incidents, playbooks = await gather(
+        _if_allowed(_namespaces_with(connection, name)),
+        *(
+            _if_allowed(names(connection, each, namespace))
+            for each in (PLURAL, INCIDENT_PLURAL, PLAYBOOK_PLURAL)
+        ),
+    )
+    if same:
+        places = [f"{each}/{name}" for each in same[:_SUGGESTIONS]]
+        advice = f"Did you mean {' or '.join(places)}?"
+    elif (other := name.lower()) in (*incidents, *playbooks):
+        kind = "incident" if other in incidents else "playbook"
+        advice = f"To see the {kind}: kubectl describe {kind} {other} -n {namespace}."
+    elif similar := get_close_matches(name, others, _SUGGESTIONS):
+        advice = f"Did you mean {' or '.join(similar)}?"
+    else:
+        advice = "To list requests: kubectl get approvals -A."
+    return NotFoundError(f"There is no request {name} in namespace {namespace}. {advice}")
+
+
+async def _namespaces_with(connection: Connection, name: str) -> list[str]:
+    """The namespaces with a request of this name."""
+    query = (*_LIMIT, ("fieldSelector", f"metadata.name={name}"))
+    url = ObjectPath(API_VERSION, PLURAL, None).url
+    answer = await connection.request(Call("GET", url, query=query, accept=METADATA_ONLY))
+    return [str(each["metadata"]["namespace"]) for each in answer.get("items") or []]
+
+
+async def _if_allowed(names: Coroutine[Any, Any, list[str]]) -> list[str]:
+    try:
+        return await names
+    except ApiError:
+        return []

@@ -1,0 +1,1 @@
+"""Connections to the API server, directly or through kubectl, and their credentials."""

@@ -1,0 +1,182 @@
+"""Makes credentials for HTTPS connections: of a pod's service account, or of a kubeconfig.
+
+The official client's errors can quote the user's whole entry, with the token. So they are replaced.
+"""
+
+from __future__ import annotations
+
+import base64
+import json
+import os
+import time
+from collections.abc import Awaitable, Callable
+from contextlib import suppress
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+from kubernetes.aio import config as kubernetes_config
+from kubernetes.aio.client import Configuration
+
+from countersign.cluster.transport.kubeconfig import (
+    Context,
+    KubeconfigError,
+    kubeconfigs,
+    read_context,
+)
+from countersign.cluster.transport.login_plugin import LoginPlugin
+from countersign.errors import ConfigError
+from countersign.network.proxies import proxy_for
+
+_FILES = ("certificate-authority", "client-certificate", "client-key")
+_INVALID = (OSError, ValueError, LookupError, TypeError, AttributeError)
+_POD_NAMESPACE = Path("/var/run/secrets/kubernetes.io/serviceaccount/namespace")
+
+
+@dataclass(frozen=True)
+class KubeContext:
+    """A context: the official client's configuration and the default namespace."""
+
+    configuration: Configuration
+    namespace: str
+
+
+async def load_configuration() -> Configuration:
+    """Load the operator's credentials: the pod's service account, or else the kubeconfig.
+
+    Raises ``ConfigError``.
+    """
+    configuration = Configuration()
+    with suppress(kubernetes_config.ConfigException):
+        kubernetes_config.load_incluster_config(client_configuration=configuration)
+        return configuration
+    try:
+        return (await load_context()).configuration
+    except KubeconfigError as error:
+        raise ConfigError(f"Cannot connect to a cluster: not running in a pod. {error}") from error
+
+
+async def load_context(kubeconfig: str | None = None, context: str | None = None) -> KubeContext:
+    """Load a context of the kubeconfig, by default the current one. Raises ``KubeconfigError``.
+
+    In a pod without a kubeconfig, the pod's service account is used.
+    """
+    if kubeconfig is None and context is None and is_pod_without_kubeconfig():
+        return _in_pod()
+    found = read_context(kubeconfig, context)
+    return KubeContext(await _configuration(found), found.namespace)
+
+
+def is_pod_without_kubeconfig() -> bool:
+    return "KUBERNETES_SERVICE_HOST" in os.environ and not any(
+        each.is_file() for each in kubeconfigs()
+    )
+
+
+def _in_pod() -> KubeContext:
+    configuration = Configuration()
+    try:
+        kubernetes_config.load_incluster_config(client_configuration=configuration)
+        namespace = _POD_NAMESPACE.read_text().strip()
+    except (kubernetes_config.ConfigException, OSError):
+        raise KubeconfigError(
+            "There is no kubeconfig, and this pod has no service account token."
+        ) from None
+    return KubeContext(configuration, namespace or "default")
+
+
+async def _configuration(context: Context) -> Configuration:
+    """Create the official client's configuration. Runs the context's credential plugin, if any."""
+    user, refresh = await _user(context)
+    proxy = _proxy(context)
+    cluster = context.cluster | ({"proxy-url": proxy} if proxy else {})
+    config = {
+        "contexts": [{"name": "it", "context": {"cluster": "it", "user": "it"}}],
+        "clusters": [{"name": "it", "cluster": cluster}],
+        "users": [{"name": "it", "user": user}],
+    }
+    configuration = Configuration()
+    try:
+        await kubernetes_config.load_kube_config_from_dict(
+            config, context="it", client_configuration=configuration
+        )
+    except (*_INVALID, kubernetes_config.ConfigException) as error:
+        why = _missing_file(context) or type(error).__name__
+        raise KubeconfigError(
+            f"The credentials of context {context.name!r} cannot be read: {why}. Does kubectl work "
+            "with it?"
+        ) from None
+    configuration.refresh_api_key_hook = refresh  # type: ignore[assignment]
+    return configuration
+
+
+def _missing_file(context: Context) -> str | None:
+    for key, path in (context.cluster | context.user).items():
+        if key in _FILES and not Path(str(path)).is_file():
+            return f"there is no file {path}"
+    return None
+
+
+Refresh = Callable[[Configuration], Awaitable[None] | None]
+"""Called before each request, to replace the token."""
+
+
+async def _user(context: Context) -> tuple[dict[str, Any], Refresh | None]:
+    """The user with credentials that need no program, and what renews them."""
+    user = context.user
+    if {"as", "as-uid"} & user.keys():
+        raise _needs_kubectl(context, "its user impersonates another user (`as`)")
+    if "auth-provider" in user:
+        return {"token": _id_token(context)}, None
+    if "tokenFile" in user:
+        file = Path(user["tokenFile"])
+
+        def read_again(configuration: Configuration) -> None:
+            with suppress(OSError):
+                token = file.read_text().strip()
+                configuration.api_key["BearerToken"] = f"Bearer {token}"
+
+        return user, read_again
+    if "exec" not in user:
+        return user, None
+    plugin = LoginPlugin(context)
+
+    async def log_in_again(configuration: Configuration) -> None:
+        with suppress(KubeconfigError):  # The API server rejects the old token.
+            if token := (await plugin.credentials()).get("token"):
+                configuration.api_key["BearerToken"] = f"Bearer {token}"
+
+    return await plugin.credentials(), log_in_again
+
+
+def _id_token(context: Context) -> str:
+    """The token of an ``auth-provider``. Only kubectl can renew it and save the new one."""
+    config = context.user["auth-provider"].get("config") or {}
+    token = str(config.get("id-token") or config.get("access-token") or "")
+    try:
+        payload = token.split(".")[1]
+        claims = json.loads(base64.urlsafe_b64decode(f"{payload}=="))
+        is_valid = claims["exp"] > time.time()
+    except (LookupError, ValueError, TypeError):
+        is_valid = False
+    if not is_valid:
+        raise KubeconfigError(
+            f"The login of context {context.name!r} has expired, and only kubectl can renew it. "
+            "Run kubectl version, then try again."
+        )
+    return token
+
+
+def _proxy(context: Context) -> str | None:
+    """The proxy of the context or, as for kubectl, that of the environment."""
+    proxy: str | None = context.cluster.get("proxy-url") or proxy_for(context.cluster["server"])
+    if proxy and not proxy.startswith(("http://", "https://")) and "://" in proxy:
+        raise _needs_kubectl(context, f"its proxy is {proxy.partition('://')[0]}")
+    return proxy
+
+
+def _needs_kubectl(context: Context, why: str) -> KubeconfigError:
+    return KubeconfigError(
+        f"Context {context.name!r} works only together with kubectl, and not on Windows: {why}. "
+        "Install kubectl, or choose another --context."
+    )

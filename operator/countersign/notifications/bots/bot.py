@@ -1,0 +1,112 @@
+"""The interface of a chat service. Each service implements ``Bot`` in one file."""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Protocol
+
+from countersign.errors import CountersignError
+from countersign.i18n.language import Language
+from countersign.i18n.phrase import Phrase
+from countersign.notifications.bots.ticket import ChatDecision, Ticket
+from countersign.notifications.config import BotConfig
+from countersign.notifications.text.layout import ChatMessage
+
+LABELS: dict[ChatDecision, Phrase] = {"Approve": Phrase("Approve"), "Deny": Phrase("Deny")}
+NOT_A_MEMBER = Phrase("Only full members can decide in chat, not guests or bots.")
+
+
+class ChatError(CountersignError):
+    """A call has failed. The message contains no secrets; ``retry_after`` is in seconds."""
+
+    def __init__(self, message: str, retry_after: float = 0.0) -> None:
+        super().__init__(message)
+        self.retry_after = retry_after
+
+
+class MessageGoneError(ChatError):
+    """The message was deleted, or can no longer be edited."""
+
+
+class ContentError(ChatError):
+    """The service rejects the content of the message."""
+
+
+@dataclass(frozen=True)
+class Card:
+    """A message. ``uid`` is that of its request, and ``mentions`` come from the configuration."""
+
+    text: ChatMessage
+    tickets: tuple[Ticket, ...] = ()
+    mentions: tuple[str, ...] = ()
+    uid: str = ""
+
+    @classmethod
+    def saying(cls, headline: str, *lines: str, mentions: tuple[str, ...] = ()) -> Card:
+        """A short message. Only ``lines`` may contain untrusted text."""
+        return cls(ChatMessage(headline, "", "", "", lines=lines), mentions=mentions)
+
+    @property
+    def title(self) -> str:
+        return " · ".join(filter(None, (self.text.headline, self.text.cluster)))
+
+    @property
+    def body(self) -> tuple[str, ...]:
+        return tuple(filter(None, (self.text.subject, self.text.outcome, *self.text.lines)))
+
+
+class Desk(Protocol):
+    """Answers users. ``account`` is the ID of a full member. No method raises ``ApiError``."""
+
+    async def link(self, account: str, code: str) -> Card:
+        """Link an account with a one-time code."""
+
+    async def review(self, account: str, ticket: Ticket) -> Card:
+        """Return the request with the ticket to confirm, or without one the reason."""
+
+    async def decide(self, account: str, ticket: Ticket, comment: str | None) -> Card:
+        """Record a confirmed decision. Returns what has happened."""
+
+
+class Bot(ABC):
+    """A bot in one chat. Its methods raise ``ChatError``, and read the token for each call."""
+
+    limit: int
+    """The size of a message's body, for ``ChatFormat``."""
+    takes_comments: bool
+
+    def __init__(self, config: BotConfig, language: Language) -> None:
+        self.config = config
+        self.language = language
+
+    @abstractmethod
+    async def name(self) -> str:
+        """Check the token, and return the name of the bot."""
+
+    @abstractmethod
+    async def post(self, card: Card, reply_to: str | None = None) -> str:
+        """Send a message, and return its ID."""
+
+    @abstractmethod
+    async def edit(self, message: str, card: Card) -> None:
+        """Replace the content of a message."""
+
+    async def find(self, uid: str, since: datetime) -> str | None:
+        """The ID of the bot's message about a request; None if it cannot be found."""
+        del uid, since
+        return None
+
+    @abstractmethod
+    async def check_listening(self) -> None:
+        """Check what ``listen`` needs, without taking clicks from the relay."""
+
+    @abstractmethod
+    async def listen(self, desk: Desk, connected: Callable[[], None]) -> None:
+        """Pass clicks and private messages to ``desk`` until the connection fails."""
+
+    @abstractmethod
+    async def close(self) -> None:
+        """Close all connections."""

@@ -1,0 +1,24 @@
+"""Creates the bots of a configuration."""
+
+from __future__ import annotations
+
+from countersign.errors import ConfigError
+from countersign.i18n.language import Language
+from countersign.notifications.bots.bot import Bot
+from countersign.notifications.bots.telegram import TelegramBot
+from countersign.notifications.config import BotConfig
+
+
+def create_bot(name: str, config: BotConfig, language: Language) -> Bot:
+    """Raises ``ConfigError`` if its token or its library is missing."""
+    try:
+        config.token.read()
+    except ConfigError as error:
+        raise ConfigError(f"bots.{name}: {error}.") from None
+    if config.service == "telegram":
+        return TelegramBot(config, language)
+    try:
+        from countersign.notifications.bots.slack import SlackBot
+    except ImportError:
+        raise ConfigError(f"bots.{name}: Slack requires pip install '.[slack]'.") from None
+    return SlackBot(config, language)

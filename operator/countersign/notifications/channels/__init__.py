@@ -1,0 +1,1 @@
+"""The channels that send messages, one module for each type, and their queue."""

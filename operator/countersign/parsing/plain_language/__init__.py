@@ -1,0 +1,1 @@
+"""Parses plain sentences in English and Chinese."""

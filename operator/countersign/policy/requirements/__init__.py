@@ -1,0 +1,1 @@
+"""What a policy can require: one module for each subject of ``spec.require``."""

@@ -1,0 +1,140 @@
+"""The requirement that metrics stay within thresholds after a change."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from math import ceil
+from typing import Any
+
+from pydantic import Field, ValidationInfo, field_validator, model_validator
+
+from countersign.api.duration import Duration
+from countersign.operations.model.checks import PlannedCheck
+from countersign.operations.model.safeguards import Safeguards, in_order
+from countersign.policy.facts import RequestFacts, TargetRef
+from countersign.policy.requirement import Requirement, with_rules
+from countersign.policy.requirements.promql import filled, placeholders
+from countersign.schema.models import LeanModel, rule, schema
+
+_INITIAL_DELAY, _DURATION, _INTERVAL = (timedelta(seconds=each) for each in (60, 300, 15))
+_SHORTEST = {"initial_delay": 0, "duration": 1, "interval": 1}
+"""Seconds."""
+_LONGEST = timedelta(hours=1)
+
+
+def _limits(name: str) -> dict[str, Any]:
+    least = f"{_SHORTEST[name]}s"
+    within = f"duration(self) >= duration('{least}') && duration(self) <= duration('1h')"
+    return schema(validations=[rule(within, f"The time must be from {least} to 1h.")])
+
+
+class MetricCheck(LeanModel):
+    """A PromQL query and its threshold. Set atLeast, atMost or both."""
+
+    model_config = with_rules(
+        rule("has(self.atLeast) || has(self.atMost)", "Set atLeast, atMost or both."),
+        rule(
+            "!has(self.atLeast) || !has(self.atMost) || self.atLeast <= self.atMost",
+            "atLeast must not be greater than atMost.",
+        ),
+    )
+
+    name: str = Field(
+        description="The name that plans and results show, for example error-rate.",
+        pattern=r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$",
+        max_length=63,
+    )
+    query: str = Field(
+        description="A PromQL query that returns a scalar or an instant vector. In the quoted "
+        "value of a label matcher, $(namespace) and $(name) stand for each target that the policy "
+        "matches.",
+        min_length=1,
+        max_length=2048,
+    )
+    at_least: float | None = Field(
+        default=None, description="The lowest value that passes.", allow_inf_nan=False
+    )
+    at_most: float | None = Field(
+        default=None, description="The highest value that passes.", allow_inf_nan=False
+    )
+    initial_delay: Duration | None = Field(
+        default=None,
+        description="The time from the end of the last step to the first measurement. The default "
+        "is 1m, and the maximum is 1h.",
+        json_schema_extra=_limits("initial_delay"),
+    )
+    duration: Duration | None = Field(
+        default=None,
+        description="How long the values must stay within the threshold, from 1s to 1h. The "
+        "default is 5m.",
+        json_schema_extra=_limits("duration"),
+    )
+    interval: Duration | None = Field(
+        default=None,
+        description="The time between two measurements, from 1s to 1h. The default is 15s.",
+        json_schema_extra=_limits("interval"),
+    )
+
+    @field_validator("query")
+    @classmethod
+    def _placeholders_are_allowed(cls, query: str) -> str:
+        placeholders(query)
+        if not filled(query, {"namespace": "", "name": ""}):
+            raise ValueError("the query is empty")
+        return query
+
+    @field_validator(*_SHORTEST)
+    @classmethod
+    def _within_limits(cls, time: timedelta | None, info: ValidationInfo) -> timedelta | None:
+        least = _SHORTEST[info.field_name or ""]
+        if time is not None and not timedelta(seconds=least) <= time <= _LONGEST:
+            raise ValueError(f"the time must be from {least}s to 1h")
+        return time
+
+    @model_validator(mode="after")
+    def _has_a_threshold(self) -> MetricCheck:
+        if self.at_least is None and self.at_most is None:
+            raise ValueError("set atLeast, atMost or both")
+        if self.at_least is not None and self.at_most is not None and self.at_least > self.at_most:
+            raise ValueError("atLeast must not be greater than atMost")
+        return self
+
+    def planned(self, target: TargetRef) -> PlannedCheck:
+        """The check for one target. It is equal for all targets that give the same query."""
+        namespace, used = target.in_namespace or "", placeholders(self.query)
+        about = None
+        if "name" in used:
+            about = f"{target.kind} {'/'.join(filter(None, (target.namespace, target.name)))}"
+        elif used and namespace:
+            about = f"Namespace {namespace}"
+        return PlannedCheck(
+            name=self.name,
+            target=about,
+            query=filled(self.query, {"namespace": namespace, "name": target.name}),
+            at_least=self.at_least,
+            at_most=self.at_most,
+            initial_delay_seconds=_seconds(self.initial_delay, _INITIAL_DELAY),
+            duration_seconds=_seconds(self.duration, _DURATION),
+            interval_seconds=_seconds(self.interval, _INTERVAL),
+        )
+
+
+def _seconds(time: timedelta | None, default: timedelta) -> int:
+    return ceil((default if time is None else time).total_seconds())
+
+
+class RequiredChecks(Requirement):
+    """Plans include checks on metrics."""
+
+    checks: tuple[MetricCheck, ...] = Field(
+        default=(),
+        description="Prometheus queries that must stay within their thresholds after the last "
+        "step. A value outside a threshold fails the request, and triggers the rollback if the "
+        "plan has one. Missing data fails it without a rollback.",
+        max_length=8,
+        json_schema_extra={"minItems": 1, **schema(list_type="map", list_map_keys=["name"])},
+    )
+
+    def safeguards(self, facts: RequestFacts) -> Safeguards:
+        planned = (check.planned(each) for check in self.checks for each in facts.targets)
+        return Safeguards(checks=in_order(planned))

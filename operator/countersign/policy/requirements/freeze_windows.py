@@ -1,0 +1,52 @@
+"""Freeze windows: times in which no request begins."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import datetime
+
+from pydantic import Field
+
+from countersign.policy.requirement import GROUP_NAME, MAX_GROUPS, Delay, Requirement, Review
+from countersign.policy.requirements.time_windows import TimeWindow, in_zone
+from countersign.schema.models import format_seconds, schema
+
+
+class FreezeWindow(TimeWindow):
+    """A time in which requests that the policy matches do not begin."""
+
+    override_groups: tuple[str, ...] = Field(
+        default=(),
+        description="Groups whose members can override the freeze window with a valid approval.",
+        max_length=MAX_GROUPS,
+        json_schema_extra={"items": GROUP_NAME},
+    )
+
+
+class FreezeWindows(Requirement):
+    """Approved requests wait until freeze windows end, unless an approval overrides them."""
+
+    freeze_windows: tuple[FreezeWindow, ...] = Field(
+        default=(),
+        description="Time windows in which no request starts.",
+        max_length=16,
+        json_schema_extra=schema(list_type="map", list_map_keys=["name"]),
+    )
+
+    def delays(self, review: Review) -> Iterator[Delay]:
+        groups = {group for signature in review.approvals for group in signature.groups}
+        for window in self.freeze_windows:
+            until = window.active_until(review.now)
+            if until is None or not groups.isdisjoint(window.override_groups):
+                continue
+            lifts = " or ".join(window.override_groups)
+            instead = f"; an approval from {lifts} overrides it" if lifts else ""
+            message = (
+                f"waits until {format_seconds(until)}{in_zone(until, window.time_zone)} (freeze "
+                f"window {window.name} of policy {review.policy}{instead})"
+            )
+            yield Delay(reason="FreezeWindow", message=message, until=until)
+
+    def next_start(self, now: datetime) -> datetime | None:
+        begins = (window.next_start(now) for window in self.freeze_windows)
+        return min((each for each in begins if each is not None), default=None)

@@ -1,0 +1,1 @@
+"""Login with OpenID Connect, and the sessions of the web UI."""

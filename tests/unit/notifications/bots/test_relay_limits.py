@@ -1,0 +1,79 @@
+"""The limits of approval in chat that depend on time and on policies."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import Any
+
+from countersign.api.chat_link import ChatLink, hash_of
+from countersign.api.signature import Signature
+from countersign.i18n.language import ENGLISH
+from countersign.notifications.bots.cards import present, replies
+from countersign.notifications.config import NotificationConfig
+from countersign.operations.model.operation import OPERATIONS
+from countersign.policy.assessment import PolicyContext, assess
+from countersign.policy.requirements.chat import (
+    CHAT_OPERATIONS,
+    ChatOperations,
+    against_link,
+    barred_operation,
+)
+from tests.support.builders import plan, planned, request
+from tests.support.for_each import for_each
+from tests.support.virtual_time import START
+
+ENTRY = Signature(signer="alice", chat_link="slack-a", recorded_by="relay", plan=plan().digest)
+
+
+def link(**status: str) -> ChatLink:
+    spec = {"user": "alice", "service": "slack", "codeHash": hash_of("code", "alice")}
+    about = {"name": "slack-a", "creationTimestamp": START}
+    return ChatLink.model_validate({"metadata": about, "spec": spec, "status": status})
+
+
+def test_a_link_lasts_30_days_and_its_code_10_minutes() -> None:
+    assert against_link(ENTRY, link(account="U1"), START + timedelta(days=29)) is None
+    assert against_link(ENTRY, link(account="U1"), START + timedelta(days=30)) is not None
+    assert against_link(ENTRY, link(), START) is not None
+    assert [link().has_ended(START + timedelta(minutes=each)) for each in (9, 10)] == [False, True]
+
+
+def test_a_relayed_entry_counts_only_after_the_operator_has_checked_it() -> None:
+    signed = planned(request(signatures=[ENTRY.to_json()]))
+    for relayed, counts in ((None, False), ({}, False), ({"alice": None}, True)):
+        found = assess(signed, plan(), PolicyContext((), relayed=relayed), START)
+        assert bool(found.quorum.approvals) is counts
+
+
+def test_the_operations_that_need_no_policy_exist() -> None:
+    assert CHAT_OPERATIONS.issubset(each.__name__ for each in OPERATIONS.values())
+
+
+@for_each(
+    ("policies", "barred"),
+    [
+        ([], True),
+        ([(["Scale"], False), (None, False)], False),
+        ([(["Scale"], True)], True),
+        ([(["Scale"], False), ([], True)], True),
+    ],
+)
+def test_the_strictest_policy_decides_on_other_operations(
+    policies: Any, barred: bool, monkeypatch: Any
+) -> None:
+    monkeypatch.setattr("countersign.policy.requirements.chat.CHAT_OPERATIONS", frozenset())
+    stated = [(ChatOperations(chat_operations=names), partial) for names, partial in policies]
+    assert (barred_operation(plan(), stated) is not None) is barred
+
+
+def test_only_a_request_that_waits_for_approval_has_a_reminder() -> None:
+    bot = {"service": "slack", "chat": "C0SRE", "token": {"env": "T"}}
+    route = {"channels": ["sre"], "remindAfter": "15m", "mention": ["S0SRE"]}
+    config = NotificationConfig.model_validate({"bots": {"sre": bot}, "routes": [route]})
+    waiting = planned(request())
+    for phase in type(waiting.phase):
+        now = waiting.with_status(waiting.status.model_copy(update={"phase": phase}))
+        message = present(now, config, "", START)
+        assert message is not None
+        due = [each.due for each in replies(message, "sre", config, ENGLISH) if each.card.mentions]
+        assert due == ([message.created_at + timedelta(minutes=15)] if phase == "Pending" else [])
