@@ -14,8 +14,8 @@ from hypothesis import HealthCheck, settings
 
 from devcluster import Cluster, OperatorProcess, Options, start
 from devcluster.system.tools import find_tool
-from tests.support.audit_trail import AuditTrail
-from tests.support.team import Team
+from tests.support.cluster.audit_trail import AuditTrail
+from tests.support.cluster.team import Team
 
 # A busy machine is no defect. ``max_examples``: percent of what a property asks for. Only "random"
 # tries other examples each time: a change is not to fail for what was wrong before.

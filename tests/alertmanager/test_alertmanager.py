@@ -15,11 +15,11 @@ from devcluster import Cluster
 from devcluster.programs.builder import build
 from devcluster.programs.pins import ALERTMANAGER_BUNDLE
 from devcluster.system.ports import free_port
-from tests.e2e.test_responding import approve_playbook, create_responder, opened
-from tests.support.callers import create_account, grant, token
+from tests.e2e.incidents.test_responding import approve_playbook, create_responder, opened
+from tests.support.cluster.server_clients import create_account, grant, token
+from tests.support.cluster.server_process import start_server
+from tests.support.cluster.team import JsonObject, Team
 from tests.support.eventually import eventually
-from tests.support.server_process import start_server
-from tests.support.team import JsonObject, Team
 
 REPORTER = "countersign-incident-reporter"
 DOCUMENTED = "https://approvals.example.com/alerts"

@@ -10,8 +10,8 @@ import pytest
 
 from devcluster import Cluster, OperatorProcess
 from devcluster.argocd import ArgoCD
-from tests.support.gitops import Application, Repository
-from tests.support.team import Team
+from tests.support.cluster.team import Team
+from tests.support.services.gitops import Application, Repository
 
 # What Argo CD may do in a team's namespace besides ApprovalRequests is for the team to say.
 CONFIG_MAPS = {

@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from tests.support.gitops import Application, Repository, operation_of
-from tests.support.people import RBAC
-from tests.support.team import JsonObject, Team
+from tests.support.cluster.team import JsonObject, Team
+from tests.support.cluster.users import RBAC
+from tests.support.services.gitops import Application, Repository, operation_of
 
 _CONFIG_MAPS = {"apiGroups": [""], "resources": ["configmaps"], "verbs": ["*"]}
 

@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 
 from devcluster.argocd import ArgoCD
-from tests.support.gitops import request_in_git
-from tests.support.team import Team
+from tests.support.cluster.team import Team
+from tests.support.services.gitops import request_in_git
 
 CONFIG_MAP = Path("manifests/argocd/argocd-cm.yaml").absolute()
 

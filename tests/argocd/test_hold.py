@@ -10,11 +10,11 @@ import pytest
 
 from countersign.schema.models import format_seconds
 from countersign.schema.resources import PROTECTION_LABEL, WRITERS_ANNOTATION
-from tests.support.caller import FORMS, Caller, place
+from tests.support.cluster.caller import FORMS, Caller, place
+from tests.support.cluster.holds import HELD, HOLD, HOLD_ENDED, held, in_git, lines, outcome, values
+from tests.support.cluster.team import EXECUTOR, JsonObject, Team
 from tests.support.eventually import eventually
-from tests.support.gitops import Application, Repository, operation_of
-from tests.support.holds import HELD, HOLD, HOLD_ENDED, held, in_git, lines, outcome, values
-from tests.support.team import EXECUTOR, JsonObject, Team
+from tests.support.services.gitops import Application, Repository, operation_of
 
 V1, V2 = "example/web:1", "example/web:2"
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from tests.support.cluster.team import JsonObject, Team
 from tests.support.eventually import eventually
-from tests.support.gitops import Application, Repository, operation_of, request_in_git
-from tests.support.team import JsonObject, Team
+from tests.support.services.gitops import Application, Repository, operation_of, request_in_git
 
 Follow = Callable[..., Application]
 

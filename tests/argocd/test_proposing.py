@@ -7,7 +7,8 @@ from collections.abc import Callable
 
 import pytest
 
-from tests.support.gitops import (
+from tests.support.cluster.team import JsonObject, Team
+from tests.support.services.gitops import (
     Application,
     Repository,
     last_synced,
@@ -16,7 +17,6 @@ from tests.support.gitops import (
     request_in_git,
     resource,
 )
-from tests.support.team import JsonObject, Team
 
 Follow = Callable[..., Application]
 SETTINGS: JsonObject = {

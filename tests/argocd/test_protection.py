@@ -12,12 +12,12 @@ import pytest
 from countersign.schema.resources import PROTECTION_LABEL, WRITERS_ANNOTATION
 from devcluster import Cluster
 from devcluster.argocd.installation import NAMESPACE, SERVICE_ACCOUNT
-from tests.support.audit_trail import now
+from tests.support.cluster.audit_trail import now
+from tests.support.cluster.pod_accounts import let_edit, run_as_pod, with_token
+from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
-from tests.support.gitops import Application, Repository
-from tests.support.pod_accounts import let_edit, run_as_pod, with_token
-from tests.support.team import Team
-from tests.support.workloads import autoscaler, config_map, cron_job, workload
+from tests.support.objects.workloads import autoscaler, config_map, cron_job, workload
+from tests.support.services.gitops import Application, Repository
 
 _PEOPLE = ("admin", "alice")
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from tests.support.gitops import Application, Repository
-from tests.support.team import Team, condition
+from tests.support.cluster.team import Team, condition
+from tests.support.services.gitops import Application, Repository
 
 
 def test_a_change_that_self_heal_reverts_is_predicted_and_fails(

@@ -6,9 +6,9 @@ from collections.abc import Callable
 
 import pytest
 
+from tests.support.cluster.team import JsonObject, Team
 from tests.support.eventually import eventually
-from tests.support.gitops import Application, Repository, merged, request_in_git
-from tests.support.team import JsonObject, Team
+from tests.support.services.gitops import Application, Repository, merged, request_in_git
 
 Follow = Callable[..., Application]
 APPLY = pytest.mark.parametrize("server_side", [True, False], ids=["server-side", "client-side"])

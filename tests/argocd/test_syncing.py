@@ -13,10 +13,10 @@ import pytest
 from devcluster import Cluster, OperatorProcess
 from devcluster.argocd import ArgoCD
 from tests.argocd.syncing import ManualSync, settings
-from tests.support.caller import OWN
-from tests.support.gitops import Repository
-from tests.support.people import RBAC
-from tests.support.team import Team, condition
+from tests.support.cluster.caller import OWN
+from tests.support.cluster.team import Team, condition
+from tests.support.cluster.users import RBAC
+from tests.support.services.gitops import Repository
 
 PLUGIN = str(Path(sys.executable).with_name("kubectl-countersign"))
 

@@ -12,12 +12,12 @@ from pathlib import Path
 from devcluster import Cluster, OperatorProcess
 from devcluster.argocd import ArgoCD
 from tests.argocd.syncing import ManualSync, settings
-from tests.support.effect_proxy import EffectProxy, is_effect, is_final_status, of
+from tests.support.cluster.own_operators import kill, without_operator
+from tests.support.cluster.team import STAMP, Team
 from tests.support.eventually import eventually
-from tests.support.fault_proxy import Fault, refused
-from tests.support.gitops import Repository
-from tests.support.own_operators import kill, without_operator
-from tests.support.team import STAMP, Team
+from tests.support.network.effect_proxy import EffectProxy, is_effect, is_final_status, of
+from tests.support.network.fault_proxy import Fault, refused
+from tests.support.services.gitops import Repository
 
 BOUNDARIES = ("before-the-effect", "after-the-effect", "in-verification", "in-a-retry-delay")
 ENV = {"COUNTERSIGN_REQUEST_TIMEOUT": "90", "COUNTERSIGN_PARALLEL": "64"}

@@ -17,13 +17,13 @@ from devcluster.argocd import ArgoCD
 from devcluster.argocd.installation import NAMESPACE, SERVICE_ACCOUNT
 from devcluster.programs.builder import build
 from devcluster.programs.pins import HELM_BUNDLE
-from tests.support.caller import Caller
+from tests.support.cluster.caller import Caller
+from tests.support.cluster.pod_accounts import run_as_pod
+from tests.support.cluster.team import EXECUTOR, JsonObject, Team
 from tests.support.eventually import eventually
-from tests.support.gitops import Application, Repository
-from tests.support.helm import CHART
-from tests.support.pod_accounts import run_as_pod
-from tests.support.team import EXECUTOR, JsonObject, Team
-from tests.support.workloads import config_map
+from tests.support.objects.workloads import config_map
+from tests.support.services.gitops import Application, Repository
+from tests.support.services.helm import CHART
 
 GUIDE = (CHART.parents[1] / "docs/guides/teams.md").read_text("utf-8")
 RESTART = "kubectl rollout restart deployment/web"

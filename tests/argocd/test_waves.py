@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from tests.support.gitops import (
+from tests.support.cluster.team import JsonObject, Team
+from tests.support.services.gitops import (
     Application,
     Repository,
     last_synced,
@@ -13,7 +14,6 @@ from tests.support.gitops import (
     request_in_git,
     said,
 )
-from tests.support.team import JsonObject, Team
 
 Follow = Callable[..., Application]
 WAVE = "argocd.argoproj.io/sync-wave"

@@ -14,8 +14,8 @@ import pytest
 from playwright.sync_api import Browser, Page, expect, sync_playwright
 
 from devcluster import Cluster, OperatorProcess, Options, start
-from tests.support.oidc_provider import OidcProvider
-from tests.support.team import Team
+from tests.support.cluster.team import Team
+from tests.support.services.oidc_provider import OidcProvider
 
 PHONE = {"width": 360, "height": 740}
 DESK = {"width": 1100, "height": 900}

@@ -14,7 +14,7 @@ from playwright.sync_api import Page, expect
 from devcluster import Cluster, OperatorProcess
 from tests.browser.conftest import DESK, PHONE
 from tests.browser.test_approving import RESTART, Open, show
-from tests.support.team import Team
+from tests.support.cluster.team import Team
 
 SCREENSHOTS = os.environ.get("COUNTERSIGN_SCREENSHOTS")
 """A folder for screenshots: ``docs/images`` for those of the documentation."""

@@ -8,8 +8,8 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import PHONE
-from tests.support.policies import apply_policy, delete_policies
-from tests.support.team import Team
+from tests.support.cluster.policies import apply_policy, delete_policies
+from tests.support.cluster.team import Team
 
 RESTART = "kubectl rollout restart deployment/web"
 Open = Callable[..., Page]

@@ -11,7 +11,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import DESK, PHONE
 from tests.browser.test_accessibility import check
 from tests.browser.test_approving import RESTART, Open, approve, show
-from tests.support.team import Team
+from tests.support.cluster.team import Team
 
 LONG = "It leaks memory. " * 60
 """With this description, the page is longer than a phone's screen."""

@@ -16,10 +16,10 @@ from typing import Any
 import pytest
 
 from devcluster.system.ports import free_port
-from tests.support.agents import other_calls, report
-from tests.support.callers import create_account
-from tests.support.server_process import start_server
-from tests.support.team import JsonObject, Team
+from tests.support.cluster.agents import other_calls, report
+from tests.support.cluster.server_clients import create_account
+from tests.support.cluster.server_process import start_server
+from tests.support.cluster.team import JsonObject, Team
 
 INSPECTOR = "@modelcontextprotocol/inspector@2.12.0"
 RESTART = "kubectl rollout restart deployment/web"

@@ -12,8 +12,8 @@ from authlib.oauth2.rfc7636 import create_s256_code_challenge
 from playwright.sync_api import Browser
 
 from devcluster import Cluster
-from tests.support.caller import client
-from tests.support.oidc_provider import CLIENT, OidcProvider, log_in
+from tests.support.cluster.caller import client
+from tests.support.services.oidc_provider import CLIENT, OidcProvider, log_in
 
 CALLBACK = "http://127.0.0.1:8080/callback"
 

@@ -15,8 +15,8 @@ from devcluster import Cluster, OperatorProcess
 from tests.browser.conftest import PHONE, Site
 from tests.browser.test_accessibility import incident
 from tests.browser.test_approving import RESTART, Open, approve, show
-from tests.support.policies import apply_policy, delete_policies
-from tests.support.team import Team
+from tests.support.cluster.policies import apply_policy, delete_policies
+from tests.support.cluster.team import Team
 
 STUCK = "kubectl set resources deployment/web --requests=memory=70000Gi"
 

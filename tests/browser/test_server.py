@@ -14,13 +14,13 @@ from playwright.sync_api import Browser, Page, expect
 from devcluster import Cluster
 from devcluster.system.ports import free_port
 from tests.browser.test_approving import RESTART, approve
+from tests.support.cluster.kubernetes import HAS_CONSTRAINED_IMPERSONATION
+from tests.support.cluster.server_process import start_server
+from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
-from tests.support.kubernetes import HAS_CONSTRAINED_IMPERSONATION
-from tests.support.oidc_provider import CLIENT, OidcProvider, log_in
-from tests.support.server_process import start_server
-from tests.support.strict_provider import CLIENT as STRICT_CLIENT
-from tests.support.strict_provider import SECRET, strict_provider
-from tests.support.team import Team
+from tests.support.services.oidc_provider import CLIENT, OidcProvider, log_in
+from tests.support.services.strict_provider import CLIENT as STRICT_CLIENT
+from tests.support.services.strict_provider import SECRET, strict_provider
 
 ACCOUNT = "system:serviceaccount:countersign-system:countersign-server"
 IMPERSONATION = {

@@ -7,8 +7,8 @@ from playwright.sync_api import expect
 from devcluster import Cluster, OperatorProcess
 from tests.browser.test_accessibility import check
 from tests.browser.test_approving import Open, show
-from tests.support.steps import UNSCHEDULABLE, steps
-from tests.support.team import Team
+from tests.support.cluster.steps import UNSCHEDULABLE, steps
+from tests.support.cluster.team import Team
 
 
 def test_the_page_follows_the_steps_and_their_rollback(

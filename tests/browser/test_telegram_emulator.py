@@ -19,8 +19,8 @@ from countersign.notifications.bots.cards import card_of
 from countersign.notifications.bots.telegram import TelegramBot
 from countersign.notifications.config import BotConfig
 from devcluster.system.ports import free_port
-from tests.support.chat_services import buttons
-from tests.support.messages import wanted
+from tests.support.objects.messages import wanted
+from tests.support.services.chat_services import buttons
 
 TOKEN = "42:token"
 _PROGRAM = """

@@ -9,7 +9,7 @@ from typing import Protocol
 import pytest
 
 from devcluster import Cluster, OperatorProcess
-from tests.support.own_operators import without_operator
+from tests.support.cluster.own_operators import without_operator
 
 SETTINGS = {"COUNTERSIGN_SWEEP_SECONDS": "5"}
 """With the Lease of 15 seconds that people have: a busy machine loses shorter ones."""

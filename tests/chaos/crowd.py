@@ -12,9 +12,9 @@ from typing import Any, cast
 import httpx
 
 from devcluster import Cluster
+from tests.support.cluster.team import TERMINAL, Team, condition
 from tests.support.eventually import eventually
-from tests.support.store_records import entries_about
-from tests.support.team import TERMINAL, Team, condition
+from tests.support.objects.store_records import entries_about
 
 JsonObject = dict[str, Any]
 Meanwhile = Callable[[], object]

@@ -8,7 +8,7 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-from tests.support.audit_trail import OPERATOR
+from tests.support.cluster.audit_trail import OPERATOR
 
 PLANNING, CARRYING_OUT = 4, 6
 """The fewest requests to the API server that either takes."""

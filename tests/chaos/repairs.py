@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from typing import Self
 
 from devcluster import Cluster
+from tests.support.cluster.team import JsonObject, Team
 from tests.support.eventually import eventually
-from tests.support.team import JsonObject, Team
 
 SCALE = "kubectl scale deployment/web --replicas=2"
 SYSTEM = "countersign-system"

@@ -8,8 +8,8 @@ from dataclasses import dataclass, field
 from devcluster import Cluster
 from tests.chaos.repairs import SYSTEM
 from tests.support.cases import CASES, ONE_OF_EACH, Case, state_of
-from tests.support.store_records import entries_about
-from tests.support.team import JsonObject, Team
+from tests.support.cluster.team import JsonObject, Team
+from tests.support.objects.store_records import entries_about
 
 REQUEST = "do-it"
 REMOVED = ("delete-ConfigMap", "delete-Pod", "evict-Pod")

@@ -18,11 +18,11 @@ from devcluster import Cluster, OperatorProcess
 from tests.chaos.conftest import SETTINGS
 from tests.chaos.stays import EXEC, OPERATIONS, REPEATABLE, REQUEST, Stay, named, wait_for_the_end
 from tests.support.cases import Case, state_of
-from tests.support.effect_proxy import EffectProxy, is_effect, is_final_status, is_watch, of
+from tests.support.cluster.own_operators import kill
+from tests.support.cluster.team import TERMINAL, Team, condition
 from tests.support.eventually import eventually
-from tests.support.fault_proxy import Fault, refused
-from tests.support.own_operators import kill
-from tests.support.team import TERMINAL, Team, condition
+from tests.support.network.effect_proxy import EffectProxy, is_effect, is_final_status, is_watch, of
+from tests.support.network.fault_proxy import Fault, refused
 
 RETRY = {"limit": 2, "delay": "3s"}
 BOUNDARIES = ("before-the-effect", "after-the-effect", "in-verification", "in-a-retry-delay")

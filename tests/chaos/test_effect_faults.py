@@ -18,8 +18,16 @@ from devcluster import Cluster, OperatorProcess
 from tests.chaos.conftest import SETTINGS
 from tests.chaos.stays import EXEC, OPERATIONS, Stay, wait_for_the_end
 from tests.support.cases import Case
-from tests.support.effect_proxy import EffectProxy, Fits, is_effect, is_watch, late_command, of
-from tests.support.fault_proxy import (
+from tests.support.cluster.team import Team, condition
+from tests.support.network.effect_proxy import (
+    EffectProxy,
+    Fits,
+    is_effect,
+    is_watch,
+    late_command,
+    of,
+)
+from tests.support.network.fault_proxy import (
     Fault,
     Happening,
     refused,
@@ -28,7 +36,6 @@ from tests.support.fault_proxy import (
     silence,
     slow,
 )
-from tests.support.team import Team, condition
 
 RETRY = {"limit": 2, "delay": "100ms"}
 REQUEST_TIMEOUT = 20.0

@@ -10,8 +10,9 @@ import pytest
 
 from devcluster import Cluster, OperatorProcess
 from tests.chaos.crowd import Crowd
+from tests.support.cluster.team import condition
 from tests.support.eventually import eventually
-from tests.support.fault_proxy import (
+from tests.support.network.fault_proxy import (
     Asked,
     Fault,
     FaultProxy,
@@ -24,7 +25,6 @@ from tests.support.fault_proxy import (
     silence,
     slow,
 )
-from tests.support.team import condition
 
 LATER, STORE_DOWN = "plan-met-an-error", "store-down"
 """Tried again half a minute later; their tests come last, so that nobody waits for that."""

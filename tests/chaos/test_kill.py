@@ -12,7 +12,7 @@ from tests.chaos.conftest import SETTINGS, StartOperator
 from tests.chaos.crowd import Crowd, is_over, is_planned, numbered
 from tests.chaos.history import APPROVALS, History, is_a_life
 from tests.chaos.moments import CARRYING_OUT, PLANNING, Footsteps, chance, steps_to_next
-from tests.support.own_operators import kill
+from tests.support.cluster.own_operators import kill
 
 KILLS, TOGETHER, HELD_BACK = 20, 50, 5
 

@@ -8,8 +8,8 @@ from typing import Any
 import yaml
 
 from devcluster import Cluster, Options, start
+from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
-from tests.support.team import Team
 
 
 def install(cluster: Cluster, objects: list[dict[str, Any]], *, served: bool) -> None:

@@ -11,10 +11,10 @@ from typing import Any
 from devcluster import Cluster
 from tests.chaos.conftest import SETTINGS, StartOperator
 from tests.chaos.repairs import SYSTEM, Repair
+from tests.support.cluster.own_operators import kill
+from tests.support.cluster.team import JsonObject, condition
 from tests.support.eventually import eventually
-from tests.support.http_receivers import Hook
-from tests.support.own_operators import kill
-from tests.support.team import JsonObject, condition
+from tests.support.services.http_receivers import Hook
 
 
 def _role(cluster: Cluster) -> JsonObject:

@@ -18,12 +18,12 @@ import pytest
 from devcluster import Cluster, OperatorProcess
 from tests.chaos.conftest import SETTINGS
 from tests.chaos.repairs import SYSTEM, Repair
-from tests.support.effect_proxy import is_final_status
+from tests.support.cluster.own_operators import kill
 from tests.support.eventually import eventually
-from tests.support.fault_proxy import Answer, Asked, Exchange, Fault, FaultProxy
-from tests.support.http_receivers import Hook
-from tests.support.own_operators import kill
-from tests.support.store_records import entries_about
+from tests.support.network.effect_proxy import is_final_status
+from tests.support.network.fault_proxy import Answer, Asked, Exchange, Fault, FaultProxy
+from tests.support.objects.store_records import entries_about
+from tests.support.services.http_receivers import Hook
 
 ENV = {**SETTINGS, "COUNTERSIGN_REQUEST_TIMEOUT": "90"}
 """What is held is not to time out."""

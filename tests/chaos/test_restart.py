@@ -18,12 +18,12 @@ from devcluster import Cluster, OperatorProcess
 from tests.chaos.conftest import SETTINGS, StartOperator
 from tests.chaos.crowd import Crowd, numbered
 from tests.chaos.webhook import cut_off_writes, open_writes
-from tests.support.audit_trail import AuditTrail, now
-from tests.support.caller import place
+from tests.support.cluster.audit_trail import AuditTrail, now
+from tests.support.cluster.caller import place
+from tests.support.cluster.own_operators import kill
+from tests.support.cluster.policies import delete_policies, name_of, policy_object
+from tests.support.cluster.team import Team, condition
 from tests.support.eventually import eventually
-from tests.support.own_operators import kill
-from tests.support.policies import delete_policies, name_of, policy_object
-from tests.support.team import Team, condition
 
 JsonObject = dict[str, Any]
 

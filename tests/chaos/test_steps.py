@@ -18,13 +18,13 @@ import pytest
 from devcluster import Cluster
 from tests.chaos.conftest import SETTINGS
 from tests.chaos.twins import leads, open_second_namespace
-from tests.support.effect_proxy import EffectProxy, is_effect, is_final_status, of
+from tests.support.cluster.own_operators import kill
+from tests.support.cluster.steps import env_of, states, steps
+from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import eventually
-from tests.support.fault_proxy import Answer, Asked, Exchange, Fault, refused, reset_after
-from tests.support.own_operators import kill
-from tests.support.steps import env_of, states, steps
-from tests.support.team import JsonObject, Team, condition
-from tests.support.workloads import config_map, pod, workload
+from tests.support.network.effect_proxy import EffectProxy, is_effect, is_final_status, of
+from tests.support.network.fault_proxy import Answer, Asked, Exchange, Fault, refused, reset_after
+from tests.support.objects.workloads import config_map, pod, workload
 
 pytestmark = pytest.mark.timeout(900)  # The first test sets up all requests.
 SCALE = "kubectl scale deployment/web --replicas=2"

@@ -8,7 +8,7 @@ from devcluster import Cluster
 from tests.chaos.conftest import StartOperator
 from tests.chaos.crowd import Crowd
 from tests.support.eventually import eventually
-from tests.support.fault_proxy import (
+from tests.support.network.fault_proxy import (
     Asked,
     Fault,
     FaultProxy,

@@ -11,8 +11,8 @@ import pytest
 
 from devcluster import Cluster, OperatorProcess
 from tests.chaos.conftest import SETTINGS, StartOperator
-from tests.support.policies import apply_policy, delete_policies
-from tests.support.team import Team
+from tests.support.cluster.policies import apply_policy, delete_policies
+from tests.support.cluster.team import Team
 
 _SOURCE = """
 #define _GNU_SOURCE

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
-from tests.support.team import Team
 
 
 def cut_off_writes(team: Team, name: str) -> None:

@@ -22,12 +22,12 @@ from devcluster import Cluster
 from devcluster.programs.builder import build
 from devcluster.programs.pins import PROMETHEUS_BUNDLE
 from devcluster.system.ports import free_port
+from tests.support.cluster.own_operators import kill
+from tests.support.cluster.policies import apply_policy
+from tests.support.cluster.team import TERMINAL, JsonObject, Team, condition
 from tests.support.eventually import eventually
-from tests.support.helm import RELEASE, Helm
-from tests.support.old_authority import old_authority
-from tests.support.own_operators import kill
-from tests.support.policies import apply_policy
-from tests.support.team import TERMINAL, JsonObject, Team, condition
+from tests.support.services.helm import RELEASE, Helm
+from tests.support.services.old_authority import old_authority
 
 USER, PASSWORD = "countersign", "s3cr3t"
 HASH = "$2b$04$abcdefghijklmnopqrstuu35fBIWlNgF8BcAW/t2cO158N8svSFHy"

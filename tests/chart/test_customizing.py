@@ -11,8 +11,8 @@ import pytest
 import yaml
 
 from countersign.notifications.config import ChannelType
-from tests.support.helm import CHART, NAMESPACE, RELEASE, Helm, JsonObject
-from tests.support.manifests import MANIFESTS, documents
+from tests.support.objects.manifests import MANIFESTS, documents
+from tests.support.services.helm import CHART, NAMESPACE, RELEASE, Helm, JsonObject
 
 SCHEMA = json.loads((CHART / "values.schema.json").read_text("utf-8"))
 HOST = "approvals.example.com"

@@ -13,11 +13,11 @@ import pytest
 
 from devcluster import Cluster, OperatorProcess, Options, start
 from devcluster.install import USERS_MANIFEST
-from tests.support import released
+from tests.support.cluster.policies import apply_policy
+from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
-from tests.support.helm import CHART, NAMESPACE, RELEASE, Helm, JsonObject
-from tests.support.policies import apply_policy
-from tests.support.team import Team
+from tests.support.releases import released
+from tests.support.services.helm import CHART, NAMESPACE, RELEASE, Helm, JsonObject
 
 DOCS = CHART.parents[1] / "docs"
 INSTALL = (DOCS / "getting-started/install.md").read_text("utf-8")

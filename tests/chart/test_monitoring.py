@@ -18,10 +18,10 @@ from devcluster import Cluster
 from devcluster.programs.builder import build
 from devcluster.programs.pins import PROMETHEUS_BUNDLE
 from devcluster.system.ports import free_port
+from tests.support.cluster.team import Team
 from tests.support.eventually import answers, eventually
-from tests.support.http_receivers import Hook
-from tests.support.manifests import MANIFESTS, documents
-from tests.support.team import Team
+from tests.support.objects.manifests import MANIFESTS, documents
+from tests.support.services.http_receivers import Hook
 
 JsonObject = dict[str, Any]
 [_, RULES] = documents(MANIFESTS / "samples" / "prometheus.yaml")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from countersign.notifications.config import parse_config
-from tests.support.helm import Helm
+from tests.support.services.helm import Helm
 
 BOT = {"service": "telegram", "chat": "-1001234567890", "token": {"env": "T"}, "approvals": True}
 

@@ -14,8 +14,8 @@ from countersign.cli.plugin.commands import accounts, setup
 from countersign.client.errors import ClientError
 from countersign.client.protection.writers import Writer
 from devcluster import Cluster
-from tests.support.helm import CHART, RELEASE, Helm, JsonObject
-from tests.support.team import Team
+from tests.support.cluster.team import Team
+from tests.support.services.helm import CHART, RELEASE, Helm, JsonObject
 
 GROUPS = ["/sre", "-sre", "oidc:On Call", "維運", "true", "a\nkind: {{ x }}", "g" * 200]
 

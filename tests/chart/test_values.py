@@ -13,8 +13,8 @@ import yaml
 from countersign.notifications.config import parse_config
 from countersign.settings import Settings
 from devcluster.system.tools import find_tool
-from tests.support.helm import CHART, Helm, JsonObject
-from tests.support.manifests import MANIFESTS, documents
+from tests.support.objects.manifests import MANIFESTS, documents
+from tests.support.services.helm import CHART, Helm, JsonObject
 
 
 @pytest.fixture

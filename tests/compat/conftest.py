@@ -6,10 +6,10 @@ import pytest
 
 from devcluster import Cluster
 from tests.conftest import OPERATOR_ENV
-from tests.support.caller import Caller
+from tests.support.cluster.caller import Caller
+from tests.support.cluster.team import JsonObject
 from tests.support.eventually import eventually
-from tests.support.stored import key_of, restore, stored
-from tests.support.team import JsonObject
+from tests.support.releases.stored import key_of, restore, stored
 
 
 @pytest.fixture(scope="session")

@@ -26,10 +26,11 @@ from devcluster.install import USERS_MANIFEST
 from devcluster.operator_process import NAMESPACE, SERVICE_ACCOUNT
 from tests.compat import scenario
 from tests.compat.scenario import Users
-from tests.support import databases, released
-from tests.support.fault_proxy import Answer, Exchange, Fault, FaultProxy
-from tests.support.stored import FOLDER
-from tests.support.team import TERMINAL, JsonObject, Team
+from tests.support.cluster.team import TERMINAL, JsonObject, Team
+from tests.support.network.fault_proxy import Answer, Exchange, Fault, FaultProxy
+from tests.support.releases import released
+from tests.support.releases.stored import FOLDER
+from tests.support.services import databases
 
 _NAMESPACES = (
     "done",
@@ -181,7 +182,7 @@ def _write(file: Path, documents: Iterable[JsonObject]) -> None:
 
 if __name__ == "__main__":
     if len(sys.argv) != 2 or sys.argv[1] not in released.RELEASES:
-        sys.exit("Name one release of RELEASES in tests/support/released.py.")
+        sys.exit("Name one release of RELEASES in tests/support/releases/released.py.")
     _folder = FOLDER / sys.argv[1]
     _folder.mkdir()  # What a release has stored is recorded once.
     with tempfile.TemporaryDirectory() as _scratch:

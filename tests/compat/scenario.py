@@ -13,15 +13,22 @@ from devcluster import Cluster
 from devcluster.controllers import NODE_NAME
 from devcluster.operator_process import NAMESPACE
 from devcluster.system.ports import free_port
-from tests.support import released
-from tests.support.caller import OWN
-from tests.support.chat_services import TOKENS, FakeSlack, FakeTelegram, bots
+from tests.support.cluster.caller import OWN
+from tests.support.cluster.holds import in_git
+from tests.support.cluster.pod_accounts import let_edit
+from tests.support.cluster.policies import apply_policy
+from tests.support.cluster.team import JsonObject, Team
 from tests.support.eventually import answers, eventually
-from tests.support.fault_proxy import Answer, Exchange, Fault, FaultProxy, Happening, refused
-from tests.support.holds import in_git
-from tests.support.pod_accounts import let_edit
-from tests.support.policies import apply_policy
-from tests.support.team import JsonObject, Team
+from tests.support.network.fault_proxy import (
+    Answer,
+    Exchange,
+    Fault,
+    FaultProxy,
+    Happening,
+    refused,
+)
+from tests.support.releases import released
+from tests.support.services.chat_services import TOKENS, FakeSlack, FakeTelegram, bots
 
 _ALWAYS = 1_000_000
 _LONG = "A value that is too long for the changes of a plan. " * 25

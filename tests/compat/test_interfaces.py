@@ -10,11 +10,11 @@ import pytest
 
 from devcluster import Cluster
 from devcluster.system.ports import free_port
+from tests.support.cluster.server_process import start_server
+from tests.support.cluster.team import Team
 from tests.support.for_each import for_each
-from tests.support.promises import broken_promises
-from tests.support.server_process import start_server
-from tests.support.stored import ROOT
-from tests.support.team import Team
+from tests.support.releases.promises import broken_promises
+from tests.support.releases.stored import ROOT
 
 
 def test_agents_have_the_same_tools() -> None:

@@ -11,10 +11,10 @@ from functools import partial
 import pytest
 
 from devcluster import Cluster
-from tests.support import released
+from tests.support.cluster.plugin import People
+from tests.support.cluster.team import TERMINAL, Team
 from tests.support.eventually import eventually
-from tests.support.team import TERMINAL, Team
-from tests.support.terminal_people import People
+from tests.support.releases import released
 
 SCALE = "kubectl scale deployment/web --replicas=2"
 

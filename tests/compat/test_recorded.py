@@ -18,18 +18,18 @@ import pytest
 from devcluster import Cluster, Options, start
 from tests.compat.scenario import install_relay
 from tests.conftest import OPERATOR_ENV
-from tests.support import databases
-from tests.support.caller import OWN, Answer, Caller, request_object
+from tests.support.cluster.caller import OWN, Answer, Caller, request_object
+from tests.support.cluster.holds import in_git, lines, outcome
+from tests.support.cluster.plugin import People
+from tests.support.cluster.pod_accounts import run_as_pod, with_token
+from tests.support.cluster.steps import states
+from tests.support.cluster.team import STAMP, TERMINAL, JsonObject, Team, condition
 from tests.support.eventually import eventually
 from tests.support.for_each import for_each
-from tests.support.holds import in_git, lines, outcome
-from tests.support.pod_accounts import run_as_pod, with_token
-from tests.support.promises import missing
-from tests.support.released import BEFORE_STEPS, ROOT
-from tests.support.steps import states
-from tests.support.stored import FOLDER, RECORDED, key_of, restore, stored
-from tests.support.team import STAMP, TERMINAL, JsonObject, Team, condition
-from tests.support.terminal_people import People
+from tests.support.releases.promises import missing
+from tests.support.releases.released import BEFORE_STEPS, ROOT
+from tests.support.releases.stored import FOLDER, RECORDED, key_of, restore, stored
+from tests.support.services import databases
 
 
 @dataclass(frozen=True)

@@ -10,14 +10,14 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.changes import status_changes
 from countersign.lifecycle.approval import transitions
 from devcluster import Cluster
-from tests.support import released
-from tests.support.audit_trail import OPERATOR
-from tests.support.builders import approval_of
-from tests.support.caller import FORMS, place
-from tests.support.policies import apply_policy, delete_policies
-from tests.support.steps import steps
-from tests.support.team import Team
-from tests.support.workloads import workload
+from tests.support.cluster.audit_trail import OPERATOR
+from tests.support.cluster.caller import FORMS, place
+from tests.support.cluster.policies import apply_policy, delete_policies
+from tests.support.cluster.steps import steps
+from tests.support.cluster.team import Team
+from tests.support.objects.builders import approval_of
+from tests.support.objects.workloads import workload
+from tests.support.releases import released
 
 SCALE = "kubectl scale deployment/web --replicas=2"
 QUEUE = "kubectl set env deployment/web QUEUE=orders"

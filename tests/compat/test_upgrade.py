@@ -5,13 +5,13 @@ from __future__ import annotations
 from typing import Any
 
 from devcluster import Cluster
-from tests.support.caller import OWN, Caller
+from tests.support.cluster.caller import OWN, Caller
+from tests.support.cluster.plugin import People
+from tests.support.cluster.team import TERMINAL, JsonObject, Team, condition
 from tests.support.eventually import eventually
 from tests.support.for_each import for_each
-from tests.support.promises import missing
-from tests.support.stored import key_of, stored
-from tests.support.team import TERMINAL, JsonObject, Team, condition
-from tests.support.terminal_people import People
+from tests.support.releases.promises import missing
+from tests.support.releases.stored import key_of, stored
 
 REQUESTS = {
     key_of(each).partition(" ")[2]: each

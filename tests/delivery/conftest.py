@@ -10,8 +10,8 @@ import pytest
 from devcluster import Cluster, OperatorProcess
 from devcluster.delivery import argo_rollouts, kustomize_controller
 from devcluster.system.processes import Process
-from tests.support.flux import Source, served, source_crd
-from tests.support.team import Team
+from tests.support.cluster.team import Team
+from tests.support.services.flux import Source, served, source_crd
 
 
 @pytest.fixture(scope="session")

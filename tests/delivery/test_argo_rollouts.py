@@ -10,10 +10,10 @@ from countersign.schema.resources import PROTECTION_LABEL, WRITERS_ANNOTATION
 from devcluster import Cluster, OperatorProcess
 from devcluster.delivery import ROLLOUTS_ACCOUNT
 from devcluster.system.processes import Process
-from tests.support.argo_rollouts import paused_canary, reaches, release, rollout
+from tests.support.cluster.steps import states, steps
+from tests.support.cluster.team import JsonObject, Team
 from tests.support.eventually import eventually
-from tests.support.steps import states, steps
-from tests.support.team import JsonObject, Team
+from tests.support.services.argo_rollouts import paused_canary, reaches, release, rollout
 
 PLUGIN = "kubectl argo rollouts"
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from tests.support.flux import Source
-from tests.support.steps import steps
-from tests.support.workloads import workload
+from tests.support.cluster.steps import steps
+from tests.support.objects.workloads import workload
+from tests.support.services.flux import Source
 
 
 def test_a_resume_and_a_reconciliation_end_when_flux_has_corrected_the_drift(

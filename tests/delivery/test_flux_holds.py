@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from tests.support.flux import Source
-from tests.support.holds import held, in_git, lines, outcome, values
+from tests.support.cluster.holds import held, in_git, lines, outcome, values
+from tests.support.services.flux import Source
 
 V1, V2 = "example/web:1", "example/web:2"
 

@@ -9,13 +9,13 @@ import pytest
 
 from devcluster import Cluster
 from devcluster.system.processes import Process
-from tests.support.argo_rollouts import paused_canary, reaches
-from tests.support.effect_proxy import EffectProxy, is_effect, is_final_status, is_watch, of
+from tests.support.cluster.own_operators import kill, without_operator
+from tests.support.cluster.steps import steps
+from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
-from tests.support.fault_proxy import Asked, Fault, refused
-from tests.support.own_operators import kill, without_operator
-from tests.support.steps import steps
-from tests.support.team import Team
+from tests.support.network.effect_proxy import EffectProxy, is_effect, is_final_status, is_watch, of
+from tests.support.network.fault_proxy import Asked, Fault, refused
+from tests.support.services.argo_rollouts import paused_canary, reaches
 
 REQUEST = "do-it"
 ENV = {"COUNTERSIGN_REQUEST_TIMEOUT": "200", "COUNTERSIGN_PARALLEL": "64"}

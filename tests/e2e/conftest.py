@@ -6,8 +6,8 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.support.policies import delete_policies
-from tests.support.team import Team
+from tests.support.cluster.policies import delete_policies
+from tests.support.cluster.team import Team
 
 
 @pytest.fixture

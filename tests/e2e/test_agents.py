@@ -12,10 +12,10 @@ import pytest
 from mcp import Client, StdioServerParameters
 
 from countersign.cli.plugin.exits import Exit
-from tests.support.agents import Agent, report
-from tests.support.policies import apply_policy, delete_policies
-from tests.support.team import Team, condition
-from tests.support.terminal_people import People
+from tests.support.cluster.agents import Agent, report
+from tests.support.cluster.plugin import People
+from tests.support.cluster.policies import apply_policy, delete_policies
+from tests.support.cluster.team import Team, condition
 
 SYSTEM = "countersign-system"
 RESTART = "kubectl rollout restart deployment/web"

@@ -10,9 +10,9 @@ import pytest
 
 from devcluster import Cluster, OperatorProcess
 from devcluster.errors import CommandError
-from tests.support.caller import RefusedError, request_object
+from tests.support.cluster.caller import RefusedError, request_object
+from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import eventually
-from tests.support.team import JsonObject, Team, condition
 
 RESTART = "kubectl rollout restart deployment/web"
 NOWHERE = {"template": {"spec": {"nodeSelector": {"no": "such-node"}}}}

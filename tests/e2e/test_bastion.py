@@ -10,11 +10,11 @@ from pathlib import Path
 import pytest
 
 from devcluster import Cluster, OperatorProcess
+from tests.support.cluster.plugin import People
+from tests.support.cluster.team import EXECUTOR, Team, condition
 from tests.support.eventually import eventually
-from tests.support.linked_incidents import report
-from tests.support.manifests import MANIFESTS, documents
-from tests.support.team import EXECUTOR, Team, condition
-from tests.support.terminal_people import People
+from tests.support.objects.linked_incidents import report
+from tests.support.objects.manifests import MANIFESTS, documents
 
 BASTION = MANIFESTS / "samples" / "bastion.yaml"
 COMMAND = "kubectl exec -n bastion bastion-0 -- ssh root@gitea-1 docker restart gitea"

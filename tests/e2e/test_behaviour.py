@@ -18,11 +18,11 @@ from typing import Any
 import pytest
 
 from devcluster import Cluster
-from tests.support.caller import Caller, request_object
+from tests.support.cluster.caller import Caller, request_object
+from tests.support.cluster.own_operators import without_operator
+from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import eventually
-from tests.support.http_receivers import KEY, Hook
-from tests.support.own_operators import without_operator
-from tests.support.team import JsonObject, Team, condition
+from tests.support.services.http_receivers import KEY, Hook
 
 RADIUS = {
     "affectedPods": 7,

@@ -17,12 +17,20 @@ from countersign.notifications.bots.ticket import Ticket
 from devcluster import Cluster, OperatorProcess
 from devcluster.system.ports import free_port
 from devcluster.system.processes import Process
-from tests.support.caller import OWN, Answer, Caller, request_object
-from tests.support.chat_services import TOKENS, FakeSlack, FakeTelegram, bots, buttons, nodes, words
+from tests.support.cluster.caller import OWN, Answer, Caller, request_object
+from tests.support.cluster.own_operators import kill, without_operator
+from tests.support.cluster.team import Team
+from tests.support.cluster.users import RBAC
 from tests.support.eventually import answers, eventually
-from tests.support.own_operators import kill, without_operator
-from tests.support.people import RBAC
-from tests.support.team import Team
+from tests.support.services.chat_services import (
+    TOKENS,
+    FakeSlack,
+    FakeTelegram,
+    bots,
+    buttons,
+    nodes,
+    words,
+)
 
 pytestmark = pytest.mark.oldest
 LINKS = f"/apis/{OWN}/chatlinks"

@@ -15,8 +15,15 @@ from countersign.stores.configmap.store import ConfigMapStore
 from countersign.stores.records import ExecutionFilter, Frequency
 from countersign.stores.search import Query
 from devcluster import Cluster
-from tests.support.builders import after
-from tests.support.store_records import ANOMALY, entry, execution, happening, occurrence, uid
+from tests.support.objects.builders import after
+from tests.support.objects.store_records import (
+    ANOMALY,
+    entry,
+    execution,
+    happening,
+    occurrence,
+    uid,
+)
 
 
 @pytest.fixture

@@ -7,9 +7,9 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from tests.support.caller import RefusedError, request_object
+from tests.support.cluster.caller import RefusedError, request_object
+from tests.support.cluster.team import Team, condition
 from tests.support.eventually import eventually
-from tests.support.team import Team, condition
 
 RESTART = "kubectl rollout restart deployment/web"
 OTHER_PLAN = "sha256:" + "0" * 64

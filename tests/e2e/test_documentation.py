@@ -11,8 +11,8 @@ import pytest
 import yaml
 
 from countersign.notifications.config import parse_config
-from tests.support.caller import Caller
-from tests.support.team import Team
+from tests.support.cluster.caller import Caller
+from tests.support.cluster.team import Team
 
 ROOT = Path(__file__).parents[2]
 OWN = "countersign.dev/v1alpha1"

@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
+from tests.support.cluster.team import EXECUTOR, Team, condition
 from tests.support.eventually import eventually
-from tests.support.team import EXECUTOR, Team, condition
 
 RESTART = "kubectl rollout restart deployment/web"
 

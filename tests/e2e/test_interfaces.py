@@ -16,12 +16,18 @@ from countersign.notifications.message import message_of
 from countersign.parsing.request_secrets import public_action
 from countersign.server import request_page
 from countersign.view.request import view_of
-from tests.support.messages import CHATS
-from tests.support.pages import user_who_sees
-from tests.support.steps import UNSCHEDULABLE, steps
-from tests.support.team import Team
-from tests.support.terminals import plain
-from tests.support.workloads import autoscaler, config_map, cron_job, disruption_budget, workload
+from tests.support.cluster.steps import UNSCHEDULABLE, steps
+from tests.support.cluster.team import Team
+from tests.support.harnesses.pages import user_who_sees
+from tests.support.harnesses.terminals import plain
+from tests.support.objects.messages import CHATS
+from tests.support.objects.workloads import (
+    autoscaler,
+    config_map,
+    cron_job,
+    disruption_budget,
+    workload,
+)
 
 CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
 PRIVILEGED = {"name": "main", "securityContext": {"privileged": True}}

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.audit_trail import AuditTrail, assert_cost, now
+from tests.support.cluster.audit_trail import AuditTrail, assert_cost, now
+from tests.support.cluster.team import Team, condition
 from tests.support.eventually import eventually
-from tests.support.team import Team, condition
 
 pytestmark = pytest.mark.oldest
 

@@ -16,10 +16,10 @@ from mcp_types import ElicitRequestParams, ElicitResult
 
 from devcluster import Cluster
 from devcluster.system.ports import free_port
-from tests.support.agents import Agent, other_calls, report
-from tests.support.callers import create_account, token
-from tests.support.server_process import start_server
-from tests.support.team import Team
+from tests.support.cluster.agents import Agent, other_calls, report
+from tests.support.cluster.server_clients import create_account, token
+from tests.support.cluster.server_process import start_server
+from tests.support.cluster.team import Team
 
 PING = {"jsonrpc": "2.0", "id": 1, "method": "ping"}
 ACCEPT = {"Accept": "application/json, text/event-stream"}

@@ -18,9 +18,9 @@ from typer.testing import CliRunner
 
 from countersign.cli.app import app
 from devcluster import Cluster
+from tests.support.cluster.own_operators import without_operator
+from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
-from tests.support.own_operators import without_operator
-from tests.support.team import Team
 
 KEY = base64.b64encode(b"a key of this test's own").decode()
 

@@ -9,12 +9,12 @@ from typing import Any
 import pytest
 
 from devcluster import Cluster, OperatorProcess
-from tests.support.audit_trail import AuditTrail, assert_cost, now
-from tests.support.caller import Caller, RefusedError, request_object
+from tests.support.cluster.audit_trail import AuditTrail, assert_cost, now
+from tests.support.cluster.caller import Caller, RefusedError, request_object
+from tests.support.cluster.own_operators import kill
+from tests.support.cluster.policies import apply_policy, delete_policies, policy_object, verdict
+from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import eventually
-from tests.support.own_operators import kill
-from tests.support.policies import apply_policy, delete_policies, policy_object, verdict
-from tests.support.team import JsonObject, Team, condition
 
 RESTART = "kubectl rollout restart deployment/web"
 LABEL = "kubectl label deployment/web team=a"

@@ -8,10 +8,10 @@ from typing import Any
 import pytest
 
 from devcluster import Cluster
-from tests.support.caller import Caller
+from tests.support.cluster.caller import Caller
+from tests.support.cluster.policies import apply_policy, delete_policies, name_of, policy_object
+from tests.support.cluster.team import JsonObject, Team
 from tests.support.eventually import eventually
-from tests.support.policies import apply_policy, delete_policies, name_of, policy_object
-from tests.support.team import JsonObject, Team
 
 WEEKEND = {"days": ["Saturday", "Sunday"], "from": "00:00", "to": "24:00"}
 

@@ -6,10 +6,10 @@ import asyncio
 
 from mcp import Client, StdioServerParameters
 
-from tests.support.agents import Agent, report
-from tests.support.steps import steps
-from tests.support.team import JsonObject, Team
-from tests.support.terminal_people import People
+from tests.support.cluster.agents import Agent, report
+from tests.support.cluster.plugin import People
+from tests.support.cluster.steps import steps
+from tests.support.cluster.team import JsonObject, Team
 
 REPAIR = (
     "kubectl scale deployment/web --replicas=2 # INC-1\r\n"

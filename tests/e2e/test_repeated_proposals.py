@@ -8,11 +8,11 @@ import pytest
 from mcp import Client, StdioServerParameters
 
 from devcluster import OperatorProcess
-from tests.support.agents import Agent
-from tests.support.own_operators import kill
-from tests.support.policies import apply_policy
-from tests.support.team import Team, condition
-from tests.support.terminal_people import People
+from tests.support.cluster.agents import Agent
+from tests.support.cluster.own_operators import kill
+from tests.support.cluster.plugin import People
+from tests.support.cluster.policies import apply_policy
+from tests.support.cluster.team import Team, condition
 
 RESTART = "kubectl rollout restart deployment/web"
 REPEATED = "does the same. Cancel this request if it is a duplicate."

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.caller import request_object
-from tests.support.people import grant
-from tests.support.policies import apply_policy
-from tests.support.team import JsonObject, Team, condition
-from tests.support.terminal_people import People
+from tests.support.cluster.caller import request_object
+from tests.support.cluster.plugin import People
+from tests.support.cluster.policies import apply_policy
+from tests.support.cluster.team import JsonObject, Team, condition
+from tests.support.cluster.users import grant
 
 SCALE = "kubectl scale deployment/web --replicas=2"
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.images import build
+from tests.support.services.images import build
 
 
 @pytest.fixture(scope="session")

@@ -9,13 +9,13 @@ from pathlib import Path
 import httpx
 
 from devcluster import Cluster
+from tests.support.cluster.server_process import ACCOUNT, SYSTEM
+from tests.support.cluster.team import Team, condition
 from tests.support.eventually import eventually
 from tests.support.for_each import for_each
-from tests.support.http_receivers import Hook
-from tests.support.manifests import MANIFESTS
-from tests.support.pods import CONFINED, OPENSHIFT_USER, running
-from tests.support.server_process import ACCOUNT, SYSTEM
-from tests.support.team import Team, condition
+from tests.support.objects.manifests import MANIFESTS
+from tests.support.services.containers import CONFINED, OPENSHIFT_USER, running
+from tests.support.services.http_receivers import Hook
 
 IMAGE_USER = ""
 OPERATOR = MANIFESTS / "operator" / "deployment.yaml"

@@ -13,12 +13,12 @@ import pytest
 from devcluster import Cluster, Options, start
 from devcluster.controllers import NODE_NAME
 from devcluster.install import USERS_MANIFEST
+from tests.support.cluster.policies import apply_policy, name_of
+from tests.support.cluster.team import TERMINAL, JsonObject, Team, condition
 from tests.support.eventually import eventually
-from tests.support.images import build_released
-from tests.support.pods import Pod, running
-from tests.support.policies import apply_policy, name_of
-from tests.support.released import FIRST, LATEST, ROOT, check_out
-from tests.support.team import TERMINAL, JsonObject, Team, condition
+from tests.support.releases.released import FIRST, LATEST, ROOT, check_out
+from tests.support.services.containers import Pod, running
+from tests.support.services.images import build_released
 
 HALF_SIGNED, FROZEN, ROLLING, DONE = "half-signed", "frozen", "rolling", "done"
 OPEN = {HALF_SIGNED: "Pending", FROZEN: "Pending", ROLLING: "Executing"}

@@ -20,7 +20,8 @@ from countersign.incidents.repository import IncidentRepository
 from countersign.incidents.status import opened, resolved
 from countersign.stores.records import Frequency
 from devcluster import Cluster
-from tests.support.builders import (
+from tests.support.fakes.api_server.clients import FakeIncidentRepository
+from tests.support.objects.builders import (
     LABELS,
     RESTART_WEB,
     after,
@@ -30,7 +31,6 @@ from tests.support.builders import (
     plan,
     request,
 )
-from tests.support.fake_api_server.clients import FakeIncidentRepository
 from tests.support.virtual_time import START
 
 OPERATOR = ("countersign-system", "countersign-operator")

@@ -13,7 +13,7 @@ from typer.testing import CliRunner
 
 from countersign.cli.app import app
 from devcluster.system.tools import find_tool
-from tests.support.manifests import MANIFESTS
+from tests.support.objects.manifests import MANIFESTS
 
 IMAGE = ("--image", f"countersign:{version('countersign-operator')}")
 

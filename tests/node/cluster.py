@@ -20,7 +20,7 @@ from devcluster.programs.builder import build
 from devcluster.programs.pins import HELM_BUNDLE
 from devcluster.system.processes import Guard
 from tests.node import workloads
-from tests.support import images
+from tests.support.services import images
 
 
 def main(arguments: Sequence[str]) -> int:

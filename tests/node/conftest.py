@@ -8,7 +8,7 @@ from collections.abc import Iterator
 import pytest
 
 from devcluster import Cluster, Options, Source, start
-from tests.support.team import Team
+from tests.support.cluster.team import Team
 
 
 @pytest.fixture(scope="session")

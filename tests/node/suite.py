@@ -12,7 +12,7 @@ import pytest
 
 from devcluster import Cluster, Options, Source, start
 from devcluster.install import USERS_MANIFEST
-from tests.support.helm import NAMESPACE, RELEASE, Helm
+from tests.support.services.helm import NAMESPACE, RELEASE, Helm
 
 _DISRUPTIONS = "tests/node/test_disruptions.py"
 # The server contacts the identity provider only when a user logs in, which no test here does.

@@ -7,8 +7,8 @@ import json
 import pytest
 
 from tests.node.workloads import deployment
-from tests.support.team import Team
-from tests.support.workloads import cron_job
+from tests.support.cluster.team import Team
+from tests.support.objects.workloads import cron_job
 
 
 def test_a_command_runs_once_in_the_container_and_reports_its_output_and_status(team: Team) -> None:

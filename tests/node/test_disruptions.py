@@ -8,9 +8,9 @@ import pytest
 
 from devcluster import Cluster
 from tests.node.workloads import deployment
+from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import eventually
-from tests.support.team import JsonObject, Team, condition
-from tests.support.workloads import pod
+from tests.support.objects.workloads import pod
 
 _POLL = (
     "while :; do wget -q -O /dev/null http://$0/healthz && echo ok || echo lost; sleep 0.1; done"

@@ -1,7 +1,7 @@
 """A container that becomes ready, and crashes 30 seconds later."""
 
 from tests.node.workloads import deployment
-from tests.support.policies import apply_policy
+from tests.support.cluster.policies import apply_policy
 
 
 def answer(team, name, action):

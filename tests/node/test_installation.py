@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from tests.support.team import Team
-from tests.support.terminal_people import People
-from tests.support.workloads import is_ready
+from tests.support.cluster.plugin import People
+from tests.support.cluster.team import Team
+from tests.support.objects.workloads import is_ready
 
 
 def test_all_pods_of_the_chart_run_without_a_restart_and_status_finds_no_problem(

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from tests.node.workloads import deployment
+from tests.support.cluster.plugin import People
+from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
-from tests.support.images import IMAGE
-from tests.support.team import Team
-from tests.support.terminal_people import People
-from tests.support.workloads import config_map, pod
+from tests.support.objects.workloads import config_map, pod
+from tests.support.services.images import IMAGE
 
 _WRITE = """
 import json, os, ssl, sys, urllib.error, urllib.request

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from tests.node.workloads import deployment
-from tests.support.steps import states, steps
-from tests.support.team import Team
-from tests.support.workloads import is_ready
+from tests.support.cluster.steps import states, steps
+from tests.support.cluster.team import Team
+from tests.support.objects.workloads import is_ready
 
 
 def test_a_release_that_crashes_after_it_is_ready_is_rolled_back(team: Team) -> None:

@@ -7,8 +7,8 @@ import re
 import pytest
 
 from tests.node.workloads import deployment
-from tests.support.team import Team, condition
-from tests.support.workloads import is_ready
+from tests.support.cluster.team import Team, condition
+from tests.support.objects.workloads import is_ready
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,7 @@ import tarfile
 from pathlib import Path
 from typing import Any
 
-from tests.support.workloads import workload
+from tests.support.objects.workloads import workload
 
 JsonObject = dict[str, Any]
 _SERVE = "trap 'exit 0' TERM; sleep 2; httpd -f -p 8080 -h /bin & wait"

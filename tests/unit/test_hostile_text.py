@@ -23,7 +23,7 @@ from countersign.parsing.characters import MAX_TEXT, look_alike
 from countersign.parsing.render import action_text
 from countersign.parsing.request_secrets import exposed_secret
 from countersign.text.untrusted import clip, visible
-from tests.support.builders import request
+from tests.support.objects.builders import request
 
 LENGTH = MANIFEST_LIMIT // 4
 SECONDS = 0.4

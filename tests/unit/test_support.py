@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from tests.support.audit_trail import OPERATOR, AuditTrail
+from tests.support.cluster.audit_trail import OPERATOR, AuditTrail
 from tests.support.for_each import for_each
 
 

@@ -12,9 +12,9 @@ from collections.abc import Iterator
 import pytest
 
 from devcluster import Cluster
-from tests.support.admission import ACTION, Request, accepted, create
-from tests.support.caller import Caller
-from tests.support.own_operators import without_operator
+from tests.support.cluster.admission import ACTION, Request, accepted, create
+from tests.support.cluster.caller import Caller
+from tests.support.cluster.own_operators import without_operator
 
 
 def new_namespace(cluster: Cluster) -> str:

@@ -10,7 +10,7 @@ from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.operations.model.change import MAX_PLAN_BYTES
 from countersign.operations.model.plan import MAX_STEPS
 from devcluster import Cluster
-from tests.support.admission import (
+from tests.support.cluster.admission import (
     ACTION,
     DIGEST,
     OPERATION,

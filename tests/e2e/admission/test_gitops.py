@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from devcluster import Cluster
-from tests.support.admission import (
+from tests.support.cluster.admission import (
     ACTION,
     OTHER_DIGEST,
     Request,
@@ -12,8 +12,8 @@ from tests.support.admission import (
     forbidden,
     invalid,
 )
+from tests.support.cluster.users import grant
 from tests.support.eventually import eventually
-from tests.support.people import grant
 
 
 class TestGitOps:

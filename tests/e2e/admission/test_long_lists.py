@@ -19,9 +19,9 @@ from countersign.server import history, inbox
 from countersign.server.history import Filter
 from countersign.server.pages import User
 from devcluster import Cluster
-from tests.support.agents import Agent
-from tests.support.builders import item
-from tests.support.caller import Caller
+from tests.support.cluster.agents import Agent
+from tests.support.cluster.caller import Caller
+from tests.support.objects.builders import item
 
 NEWER = 510
 """The API server sends 500 at a time, the page shows 200, tools and history 20."""

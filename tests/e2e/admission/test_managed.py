@@ -8,8 +8,8 @@ import pytest
 
 from countersign.client.records.retention import is_managed
 from devcluster import Cluster
-from tests.support.admission import ACTION, Request, accepted, forbidden
-from tests.support.caller import Caller, request_object
+from tests.support.cluster.admission import ACTION, Request, accepted, forbidden
+from tests.support.cluster.caller import Caller, request_object
 
 pytestmark = pytest.mark.oldest
 

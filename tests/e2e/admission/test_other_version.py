@@ -7,9 +7,9 @@ from collections.abc import Iterator
 import pytest
 
 from devcluster import Cluster
-from tests.support.caller import request_object
+from tests.support.cluster.caller import request_object
+from tests.support.cluster.users import Person
 from tests.support.eventually import eventually
-from tests.support.people import Person
 
 OTHER = "v1alpha9"
 _CRD = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/approvalrequests.countersign.dev"

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from devcluster import Cluster
-from tests.support.admission import (
+from tests.support.cluster.admission import (
     ACTION,
     DIGEST,
     FORBIDDEN,
@@ -15,7 +15,7 @@ from tests.support.admission import (
     plan_of,
     refusal,
 )
-from tests.support.caller import Caller, request_object
+from tests.support.cluster.caller import Caller, request_object
 
 
 class TestProposing:

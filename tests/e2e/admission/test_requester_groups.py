@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from devcluster import Cluster
-from tests.support.admission import ACTION, accepted, create, forbidden
+from tests.support.cluster.admission import ACTION, accepted, create, forbidden
 
 pytestmark = pytest.mark.oldest
 

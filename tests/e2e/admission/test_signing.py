@@ -7,7 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from devcluster import Cluster
-from tests.support.admission import (
+from tests.support.cluster.admission import (
     ACTION,
     DIGEST,
     FORBIDDEN,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from devcluster import Cluster
-from tests.support.admission import (
+from tests.support.cluster.admission import (
     DIGEST,
     OTHER_DIGEST,
     Request,
@@ -12,8 +12,8 @@ from tests.support.admission import (
     invalid,
     warnings,
 )
-from tests.support.caller import Caller, request_object
-from tests.support.people import grant
+from tests.support.cluster.caller import Caller, request_object
+from tests.support.cluster.users import grant
 
 
 class TestWithdrawing:

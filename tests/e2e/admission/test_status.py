@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.admission import (
+from tests.support.cluster.admission import (
     FORBIDDEN,
     OTHER_DIGEST,
     Request,
@@ -13,9 +13,9 @@ from tests.support.admission import (
     invalid,
     refusal,
 )
-from tests.support.caller import place
+from tests.support.cluster.caller import place
+from tests.support.cluster.users import grant
 from tests.support.eventually import eventually
-from tests.support.people import grant
 
 OPERATOR = "system:serviceaccount:countersign-system:countersign-operator"
 

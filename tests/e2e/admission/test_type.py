@@ -8,10 +8,18 @@ import pytest
 
 from countersign.api.approval_request_spec import MUTABLE_SPEC_FIELDS
 from devcluster import Cluster
-from tests.support.admission import ACTION, OPERATION, Request, Spec, accepted, create, invalid
-from tests.support.caller import Caller, request_object
-from tests.support.hostile_urls import HOSTILE_URLS
-from tests.support.people import grant
+from tests.support.cluster.admission import (
+    ACTION,
+    OPERATION,
+    Request,
+    Spec,
+    accepted,
+    create,
+    invalid,
+)
+from tests.support.cluster.caller import Caller, request_object
+from tests.support.cluster.users import grant
+from tests.support.objects.hostile_urls import HOSTILE_URLS
 
 # Each field of the spec that is fixed at creation, with two values it may have.
 FIXED: dict[str, tuple[object, object]] = {

@@ -8,9 +8,9 @@ from collections.abc import Callable, Iterator
 import pytest
 
 from devcluster import Cluster, OperatorProcess
-from tests.support.people import JsonObject, Person
-from tests.support.team import Team
-from tests.support.workloads import workload
+from tests.support.cluster.team import Team
+from tests.support.cluster.users import JsonObject, Person
+from tests.support.objects.workloads import workload
 
 People = Callable[[str], Person]
 Propose = Callable[..., str]

@@ -13,10 +13,10 @@ import yaml
 
 from devcluster import Cluster, OperatorProcess
 from tests.e2e.attacks.conftest import LABEL, People
-from tests.support.caller import request_object
+from tests.support.cluster.caller import request_object
+from tests.support.cluster.team import EXECUTOR, JsonObject, Team, condition
 from tests.support.eventually import eventually
-from tests.support.team import EXECUTOR, JsonObject, Team, condition
-from tests.support.workloads import config_map, cron_job, pod, workload
+from tests.support.objects.workloads import config_map, cron_job, pod, workload
 
 SAMPLES = Path(__file__).parents[3] / "manifests" / "samples"
 RBAC = "rbac.authorization.k8s.io"

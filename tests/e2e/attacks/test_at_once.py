@@ -7,8 +7,8 @@ from concurrent.futures import ThreadPoolExecutor
 from threading import Barrier
 
 from tests.e2e.attacks.conftest import LABEL, People
-from tests.support.caller import Answer
-from tests.support.team import Team
+from tests.support.cluster.caller import Answer
+from tests.support.cluster.team import Team
 
 TIMES = 20
 

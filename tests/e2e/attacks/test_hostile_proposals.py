@@ -10,9 +10,9 @@ import pytest
 
 from countersign.operations.model.operation import OPERATIONS
 from devcluster import Cluster, OperatorProcess
-from tests.support.people import Person
-from tests.support.policies import apply_policy, delete_policies
-from tests.support.team import JsonObject, Team, condition
+from tests.support.cluster.policies import apply_policy, delete_policies
+from tests.support.cluster.team import JsonObject, Team, condition
+from tests.support.cluster.users import Person
 
 WEB = {"kind": "Deployment", "name": "web"}
 SETTINGS = {"kind": "ConfigMap", "name": "settings"}

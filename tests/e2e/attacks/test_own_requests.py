@@ -8,9 +8,9 @@ from collections.abc import Callable
 import pytest
 
 from tests.e2e.attacks.conftest import LABEL, People, Propose
+from tests.support.cluster.team import Team
+from tests.support.cluster.users import Person
 from tests.support.eventually import eventually
-from tests.support.people import Person
-from tests.support.team import Team
 
 pytestmark = pytest.mark.oldest
 

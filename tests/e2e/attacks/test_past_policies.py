@@ -8,10 +8,10 @@ import pytest
 
 from devcluster import Cluster, OperatorProcess
 from tests.e2e.attacks.conftest import People
+from tests.support.cluster.team import Team, condition
+from tests.support.cluster.users import JsonObject
 from tests.support.eventually import eventually
-from tests.support.people import JsonObject
-from tests.support.team import Team, condition
-from tests.support.workloads import workload
+from tests.support.objects.workloads import workload
 
 RESTART = {"type": "RestartRollout"}
 POD = {

@@ -8,10 +8,10 @@ from typing import Any
 import pytest
 
 from tests.e2e.attacks.conftest import LABEL, People
-from tests.support.audit_trail import AuditTrail
+from tests.support.cluster.audit_trail import AuditTrail
+from tests.support.cluster.team import STAMP, JsonObject, Team, condition
 from tests.support.eventually import eventually
-from tests.support.team import STAMP, JsonObject, Team, condition
-from tests.support.workloads import workload
+from tests.support.objects.workloads import workload
 
 NAME = "again"
 NOWHERE = {"nodeSelector": {"no": "such-node"}}

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from tests.e2e.attacks.conftest import LABEL, People, Propose, counted
-from tests.support.caller import request_object
+from tests.support.cluster.caller import request_object
+from tests.support.cluster.team import Team
+from tests.support.cluster.users import Person
 from tests.support.eventually import eventually
-from tests.support.people import Person
-from tests.support.team import Team
 
 NOBODY = "11111111-1111-1111-1111-111111111111"
 ORPHAN = {"apiVersion": "v1", "kind": "ConfigMap", "name": "gone", "uid": NOBODY}

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from tests.e2e.attacks.conftest import People, Propose, counted
-from tests.support.people import Person
-from tests.support.team import Team
+from tests.support.cluster.team import Team
+from tests.support.cluster.users import Person
 
 pytestmark = pytest.mark.oldest
 

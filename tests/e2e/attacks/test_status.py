@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from tests.e2e.attacks.conftest import People
+from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
-from tests.support.team import Team
 
 pytestmark = pytest.mark.oldest
 

@@ -10,9 +10,9 @@ import pytest
 
 from devcluster import OperatorProcess
 from tests.e2e.attacks.conftest import LABEL, People, Propose, counted
+from tests.support.cluster.team import Team, condition
+from tests.support.cluster.users import JsonObject
 from tests.support.eventually import eventually
-from tests.support.people import JsonObject
-from tests.support.team import Team, condition
 
 OTHER = {**LABEL, "label": {"set": {"tier": "none"}}}
 

@@ -8,9 +8,9 @@ import pytest
 
 from devcluster.credentials.users import PEOPLE, User
 from tests.e2e.attacks.conftest import People, Propose
-from tests.support.caller import Caller
+from tests.support.cluster.caller import Caller
+from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
-from tests.support.team import Team
 
 pytestmark = pytest.mark.oldest
 

@@ -8,8 +8,8 @@ import pytest
 
 from devcluster import Cluster, OperatorProcess
 from tests.support.cases import Case
-from tests.support.team import Team
-from tests.support.workloads import WIDGET_CRD
+from tests.support.cluster.team import Team
+from tests.support.objects.workloads import WIDGET_CRD
 
 
 @pytest.fixture(scope="session")

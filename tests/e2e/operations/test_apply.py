@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from tests.support.cases.objects import apply
-from tests.support.team import Team, condition
-from tests.support.workloads import config_map, workload
+from tests.support.cluster.team import Team, condition
+from tests.support.objects.workloads import config_map, workload
 
 REQUEST = "apply-it"
 

@@ -6,8 +6,8 @@ from collections.abc import Iterator
 
 import pytest
 
+from tests.support.cluster.team import JsonObject, Team
 from tests.support.for_each import for_each
-from tests.support.team import JsonObject, Team
 
 GROUP = "stable.example.com"
 INTEGER = {"type": "integer"}

@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from tests.support.team import JsonObject, Team, condition
-from tests.support.workloads import disruption_budget, node, on_node, pod, workload
+from tests.support.cluster.team import JsonObject, Team, condition
+from tests.support.objects.workloads import disruption_budget, node, on_node, pod, workload
 
 REQUEST = "drain-it"
 REPLICA_SET = {

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests.support.cases import ONE_OF_EACH, Case, add_objects, state_of
-from tests.support.team import TERMINAL, JsonObject, Team, condition
+from tests.support.cluster.team import TERMINAL, JsonObject, Team, condition
 
 EACH = {case.name.lower(): case for type_, case in ONE_OF_EACH.items() if type_ != "Exec"}
 """By the name of its request. A command in a pod leaves nothing to look at: ``test_exec.py``."""

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.team import Team, condition
-from tests.support.workloads import pod
+from tests.support.cluster.team import Team, condition
+from tests.support.objects.workloads import pod
 
 REQUEST = "do-it"
 POD = {"kind": "Pod", "name": "lone"}

@@ -8,7 +8,7 @@ import pytest
 
 from countersign.operations.flux import REQUESTED_AT
 from devcluster import Cluster, OperatorProcess
-from tests.support.team import JsonObject, Team
+from tests.support.cluster.team import JsonObject, Team
 
 REVISION = "main@sha1:5f2c7a"
 

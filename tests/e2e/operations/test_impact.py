@@ -5,9 +5,9 @@ from __future__ import annotations
 import json
 
 from tests.support.cases.objects import apply
+from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
-from tests.support.team import Team
-from tests.support.workloads import config_map, pod, workload
+from tests.support.objects.workloads import config_map, pod, workload
 
 CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests.support.cases import CASES, Case, state_of
-from tests.support.team import JsonObject, Team, condition
+from tests.support.cluster.team import JsonObject, Team, condition
 
 REQUEST, UNDO = "do-it", "undo-it"
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tests.support.team import Team, condition
+from tests.support.cluster.team import Team, condition
 
 
 def test_a_name_is_accepted_while_exactly_one_workload_has_it(team: Team) -> None:

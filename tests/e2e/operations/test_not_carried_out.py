@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.team import Team, condition
-from tests.support.workloads import autoscaler
+from tests.support.cluster.team import Team, condition
+from tests.support.objects.workloads import autoscaler
 
 REQUEST = "no"
 

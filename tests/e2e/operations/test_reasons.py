@@ -6,9 +6,9 @@ import json
 
 import pytest
 
+from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import eventually
-from tests.support.team import JsonObject, Team, condition
-from tests.support.workloads import cron_job, workload
+from tests.support.objects.workloads import cron_job, workload
 
 REQUEST = "do-it"
 NOWHERE = {"nodeSelector": {"no": "such-node"}}

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.audit_trail import AuditTrail, assert_cost, now
-from tests.support.team import JsonObject, Team, condition
-from tests.support.workloads import config_map, cron_job, disruption_budget, pod, workload
+from tests.support.cluster.audit_trail import AuditTrail, assert_cost, now
+from tests.support.cluster.team import JsonObject, Team, condition
+from tests.support.objects.workloads import config_map, cron_job, disruption_budget, pod, workload
 
 REQUEST = "remove-it"
 EVICT = "kubectl evict pod lone"

@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from tests.support.team import Team, condition
-from tests.support.workloads import autoscaler, workload
+from tests.support.cluster.team import Team, condition
+from tests.support.objects.workloads import autoscaler, workload
 
 
 def test_the_plan_warns_of_controllers_that_revert_a_change_and_the_status_names_them(

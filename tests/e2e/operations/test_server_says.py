@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from tests.support.cases.objects import apply
-from tests.support.team import Team, condition
-from tests.support.workloads import workload
+from tests.support.cluster.team import Team, condition
+from tests.support.objects.workloads import workload
 
 pytestmark = pytest.mark.oldest
 REQUEST = "reported"

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from tests.support.audit_trail import AuditTrail
 from tests.support.cases.rollouts import RESTARTED_AT
-from tests.support.team import JsonObject, Team, condition
-from tests.support.workloads import workload
+from tests.support.cluster.audit_trail import AuditTrail
+from tests.support.cluster.team import JsonObject, Team, condition
+from tests.support.objects.workloads import workload
 
 REQUEST = "do-them"
 RESTART_THREE = "kubectl rollout restart deployment/c deployment/a deployment/b"

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.team import Team
-from tests.support.terminal_people import People
+from tests.support.cluster.plugin import People
+from tests.support.cluster.team import Team
 
 
 @pytest.fixture

@@ -14,9 +14,9 @@ from countersign.cli.plugin.exits import Exit
 from countersign.operations.objects.differences import LAST_APPLIED
 from devcluster import Cluster, OperatorProcess
 from tests.support.cases.objects import apply
-from tests.support.team import Team, condition
-from tests.support.terminal_people import People
-from tests.support.workloads import config_map
+from tests.support.cluster.plugin import People
+from tests.support.cluster.team import Team, condition
+from tests.support.objects.workloads import config_map
 
 OLD = """\
 apiVersion: apps/v1

@@ -9,8 +9,8 @@ from typing import IO
 
 import pytest
 
-from tests.support.policies import apply_policy, delete_policies
-from tests.support.terminal_people import People, Said
+from tests.support.cluster.plugin import People, Said
+from tests.support.cluster.policies import apply_policy, delete_policies
 
 RESTART = "kubectl rollout restart deployment/web"
 

@@ -13,11 +13,11 @@ import yaml
 
 from countersign.cli.plugin.exits import Exit
 from devcluster import Cluster
-from tests.support.caller import place
+from tests.support.cluster.caller import place
+from tests.support.cluster.plugin import People, Said
+from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
-from tests.support.manifests import MANIFESTS
-from tests.support.team import Team
-from tests.support.terminal_people import People, Said
+from tests.support.objects.manifests import MANIFESTS
 
 RESTART = "kubectl rollout restart deployment/web"
 LONG_AGO = {"status": {"completedOn": "2026-01-01"}}

@@ -18,12 +18,12 @@ from countersign.cluster.interface import PatchType
 from countersign.cluster.transport.credentials import load_context
 from countersign.cluster.transport.https import HttpsConnection
 from countersign.errors import ApiError
-from tests.support.audit_trail import AuditTrail, now
-from tests.support.caller import request_object
+from tests.support.cluster.audit_trail import AuditTrail, now
+from tests.support.cluster.caller import request_object
+from tests.support.cluster.plugin import ESCAPE, People, Said, without_colours
+from tests.support.cluster.policies import apply_policy, delete_policies
+from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
-from tests.support.policies import apply_policy, delete_policies
-from tests.support.team import Team
-from tests.support.terminal_people import ESCAPE, People, Said, without_colours
 
 RESTART = "kubectl rollout restart deployment/web"
 SCALE = "kubectl scale deployment/web --replicas=5"

@@ -11,10 +11,10 @@ import pytest
 from countersign.cli.plugin.exits import Exit
 from countersign.client.errors import ClientError
 from countersign.client.policy_test.policy_files import policies_of
+from tests.support.cluster.plugin import People, without_colours
+from tests.support.cluster.policies import apply_policy, delete_policies, name_of, policy_object
+from tests.support.cluster.team import JsonObject, Team
 from tests.support.for_each import for_each
-from tests.support.policies import apply_policy, delete_policies, name_of, policy_object
-from tests.support.team import JsonObject, Team
-from tests.support.terminal_people import People, without_colours
 
 RESTART = "kubectl rollout restart deployment/web"
 LABEL = "kubectl label deployment/web team=a"

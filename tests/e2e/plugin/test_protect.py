@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from countersign.cli.plugin.exits import Exit
+from tests.support.cluster.plugin import People
 from tests.support.eventually import eventually
-from tests.support.terminal_people import People
 
 
 def test_protect_names_the_verbs_that_the_user_does_not_have(people: People) -> None:

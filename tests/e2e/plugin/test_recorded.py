@@ -13,7 +13,7 @@ from pathlib import Path
 
 import yaml
 
-from tests.support.terminal_people import People, without_colours
+from tests.support.cluster.plugin import People, without_colours
 
 PAGE = Path(__file__).parents[3] / "docs/guides/plugin.md"
 _BLOCK = re.compile(r"(<!-- recorded: \S+ -->\n```console\n)(.*?)(```\n)", re.DOTALL)

@@ -7,8 +7,8 @@ import io
 from datetime import UTC, datetime
 
 from countersign.cli.plugin.exits import Exit
-from tests.support.people import grant
-from tests.support.terminal_people import People, without_colours
+from tests.support.cluster.plugin import People, without_colours
+from tests.support.cluster.users import grant
 
 RESTART = "kubectl rollout restart deployment/web"
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 
 from countersign.cli.plugin.exits import Exit
+from tests.support.cluster.plugin import People
 from tests.support.for_each import for_each
-from tests.support.terminal_people import People
 
 FILE = """\
 apiVersion: countersign.dev/v1alpha1

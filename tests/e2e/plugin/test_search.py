@@ -11,9 +11,9 @@ import pytest
 import yaml
 
 from countersign.cli.plugin.exits import Exit
-from tests.support.caller import OWN
+from tests.support.cluster.caller import OWN
+from tests.support.cluster.plugin import People, without_colours
 from tests.support.eventually import eventually
-from tests.support.terminal_people import People, without_colours
 
 SYSTEM = "countersign-system"
 READER = "countersign-knowledge-reader"

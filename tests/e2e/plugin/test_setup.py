@@ -8,8 +8,8 @@ import pytest
 
 from countersign.cli.plugin.exits import Exit
 from countersign.operations.model.risk import Risk
+from tests.support.cluster.plugin import People
 from tests.support.eventually import eventually
-from tests.support.terminal_people import People
 
 pytestmark = pytest.mark.oldest
 

@@ -15,10 +15,10 @@ from countersign.cli.plugin.exits import Exit
 from countersign.client import waiting
 from countersign.client.installation import inventory
 from devcluster import OperatorProcess
+from tests.support.cluster.plugin import People
+from tests.support.cluster.policies import apply_policy, delete_policies
+from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
-from tests.support.policies import apply_policy, delete_policies
-from tests.support.team import Team
-from tests.support.terminal_people import People
 
 RESTART = "kubectl rollout restart deployment/web"
 SYSTEM = ("-n", "countersign-system")

@@ -12,12 +12,12 @@ import pytest
 from countersign.schema.resources import PROTECTION_LABEL
 from devcluster import Cluster
 from devcluster.operator_process import OperatorProcess
-from tests.support.caller import Caller, JsonObject
+from tests.support.cluster.caller import Caller, JsonObject
+from tests.support.cluster.pod_accounts import request_token, run_as_pod, with_token
+from tests.support.cluster.team import Team
+from tests.support.cluster.users import RBAC
 from tests.support.eventually import eventually
-from tests.support.people import RBAC
-from tests.support.pod_accounts import request_token, run_as_pod, with_token
-from tests.support.team import Team
-from tests.support.workloads import WIDGET_CRD
+from tests.support.objects.workloads import WIDGET_CRD
 
 REJECTED = "need an approval"
 _CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"

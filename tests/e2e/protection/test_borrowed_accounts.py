@@ -17,11 +17,11 @@ from tests.e2e.protection.conftest import (
     service_account,
     unprotected,
 )
-from tests.support.caller import Answer, Caller, JsonObject, place
-from tests.support.people import RBAC
-from tests.support.pod_accounts import request_token
-from tests.support.team import EXECUTOR, Team
-from tests.support.workloads import node, on_node, workload
+from tests.support.cluster.caller import Answer, Caller, JsonObject, place
+from tests.support.cluster.pod_accounts import request_token
+from tests.support.cluster.team import EXECUTOR, Team
+from tests.support.cluster.users import RBAC
+from tests.support.objects.workloads import node, on_node, workload
 
 pytestmark = pytest.mark.oldest
 _CREDENTIALS = "or change its protection with these credentials"

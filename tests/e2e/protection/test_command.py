@@ -11,11 +11,11 @@ from countersign.cli.plugin.exits import Exit
 from countersign.schema.resources import PROTECTION_LABEL
 from devcluster import Cluster, OperatorProcess
 from tests.e2e.protection.conftest import may_do_everything
-from tests.support.caller import Answer, Caller
+from tests.support.cluster.caller import Answer, Caller
+from tests.support.cluster.plugin import People
+from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
-from tests.support.team import Team
-from tests.support.terminal_people import People
-from tests.support.workloads import cron_job, pod
+from tests.support.objects.workloads import cron_job, pod
 
 PASSING = "Can write without an approval"
 

@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 
 from tests.e2e.protection.conftest import REJECTED, Account, Define, protect, unprotected
-from tests.support.caller import FORMS, JsonObject
+from tests.support.cluster.caller import FORMS, JsonObject
+from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
 from tests.support.for_each import for_each
-from tests.support.team import Team
-from tests.support.workloads import config_map, pod
+from tests.support.objects.workloads import config_map, pod
 
 pytestmark = pytest.mark.oldest
 

@@ -6,12 +6,12 @@ import pytest
 
 from countersign.schema.resources import PROTECTION_LABEL, WRITERS_ANNOTATION
 from tests.e2e.protection.conftest import protect
-from tests.support.caller import FORMS, Answer, Caller, place
+from tests.support.cluster.caller import FORMS, Answer, Caller, place
+from tests.support.cluster.pod_accounts import let_edit, request_token, with_token
+from tests.support.cluster.team import EXECUTOR, Team
+from tests.support.cluster.users import RBAC
 from tests.support.for_each import for_each
-from tests.support.people import RBAC
-from tests.support.pod_accounts import let_edit, request_token, with_token
-from tests.support.team import EXECUTOR, Team
-from tests.support.workloads import pod
+from tests.support.objects.workloads import pod
 
 pytestmark = pytest.mark.oldest
 _POD = "authentication.kubernetes.io/pod-name"

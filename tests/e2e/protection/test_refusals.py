@@ -8,10 +8,10 @@ import pytest
 
 from countersign.client import actions
 from tests.e2e.protection.conftest import Define, protect, unprotected
-from tests.support.caller import FORMS, JsonObject, place
+from tests.support.cluster.caller import FORMS, JsonObject, place
+from tests.support.cluster.team import Team
 from tests.support.for_each import for_each
-from tests.support.team import Team
-from tests.support.workloads import autoscaler, config_map, cron_job, workload
+from tests.support.objects.workloads import autoscaler, config_map, cron_job, workload
 
 pytestmark = pytest.mark.oldest
 _PROPOSE = "Propose it: kubectl countersign propose "

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from tests.e2e.protection.conftest import REJECTED, Account, binding, service_account, unprotected
+from tests.support.cluster.pod_accounts import request_token
+from tests.support.cluster.team import EXECUTOR, Team
+from tests.support.cluster.users import RBAC
 from tests.support.for_each import for_each
-from tests.support.people import RBAC
-from tests.support.pod_accounts import request_token
-from tests.support.team import EXECUTOR, Team
 
 pytestmark = pytest.mark.oldest
 _PROTECT = "exempt for users with the protect verb on the namespace"

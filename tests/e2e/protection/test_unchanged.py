@@ -7,9 +7,9 @@ import json
 import pytest
 
 from tests.e2e.protection.conftest import REJECTED, Define, binding, unprotected
-from tests.support.caller import FORMS, place
-from tests.support.team import Team
-from tests.support.workloads import config_map, workload
+from tests.support.cluster.caller import FORMS, place
+from tests.support.cluster.team import Team
+from tests.support.objects.workloads import config_map, workload
 
 pytestmark = pytest.mark.oldest
 

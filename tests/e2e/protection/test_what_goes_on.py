@@ -9,10 +9,10 @@ import pytest
 from countersign.cli.plugin.exits import Exit
 from devcluster import Cluster
 from tests.e2e.protection.conftest import protect
+from tests.support.cluster.plugin import People
+from tests.support.cluster.team import EXECUTOR, Team
 from tests.support.eventually import eventually
-from tests.support.team import EXECUTOR, Team
-from tests.support.terminal_people import People
-from tests.support.workloads import autoscaler
+from tests.support.objects.workloads import autoscaler
 
 pytestmark = pytest.mark.oldest
 

@@ -7,10 +7,10 @@ import uuid
 import pytest
 
 from tests.e2e.protection.conftest import REJECTED, Account, protect
-from tests.support.caller import Answer, Caller
+from tests.support.cluster.caller import Answer, Caller
+from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
 from tests.support.for_each import for_each
-from tests.support.team import Team
 
 pytestmark = pytest.mark.oldest
 

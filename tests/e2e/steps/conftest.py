@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.team import Team
+from tests.support.cluster.team import Team
 
 
 @pytest.fixture

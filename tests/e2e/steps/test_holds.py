@@ -7,14 +7,14 @@ import os
 
 import pytest
 
-from tests.support.caller import FORMS, Answer, place, request_object
+from tests.support.cluster.caller import FORMS, Answer, place, request_object
+from tests.support.cluster.holds import HELD, HOLD, held, in_git, lines, outcome, values
+from tests.support.cluster.plugin import People
+from tests.support.cluster.policies import apply_policy, delete_policies
+from tests.support.cluster.steps import UNSCHEDULABLE, steps
+from tests.support.cluster.team import JsonObject, Team
 from tests.support.eventually import eventually
-from tests.support.holds import HELD, HOLD, held, in_git, lines, outcome, values
-from tests.support.policies import apply_policy, delete_policies
-from tests.support.steps import UNSCHEDULABLE, steps
-from tests.support.team import JsonObject, Team
-from tests.support.terminal_people import People
-from tests.support.workloads import config_map
+from tests.support.objects.workloads import config_map
 
 V1 = "example/web:1"
 IMAGE = "spec/template/spec/containers/main/image"

@@ -7,9 +7,9 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.support.steps import states, steps
-from tests.support.team import JsonObject, Team
-from tests.support.workloads import cron_job, node, on_node, pod, workload
+from tests.support.cluster.steps import states, steps
+from tests.support.cluster.team import JsonObject, Team
+from tests.support.objects.workloads import cron_job, node, on_node, pod, workload
 
 CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
 FORMATS = pytest.mark.parametrize("is_sequence", [False, True], ids=["format 2", "format 3"])

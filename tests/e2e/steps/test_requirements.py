@@ -5,10 +5,10 @@ tests/unit/policy/test_steps.py has more combinations of policies and steps.
 
 from __future__ import annotations
 
-from tests.support.caller import request_object
-from tests.support.policies import apply_policy
-from tests.support.steps import planned_steps, steps
-from tests.support.team import JsonObject, Team, condition
+from tests.support.cluster.caller import request_object
+from tests.support.cluster.policies import apply_policy
+from tests.support.cluster.steps import planned_steps, steps
+from tests.support.cluster.team import JsonObject, Team, condition
 
 RESTART = "kubectl rollout restart deployment/web"
 SCALE = "kubectl scale deployment/web --replicas=2"

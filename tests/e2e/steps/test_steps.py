@@ -7,11 +7,11 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from tests.support.cluster.policies import apply_policy
+from tests.support.cluster.steps import changes, env_of, planned_steps, states, steps
+from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import eventually, is_rolled_out
-from tests.support.policies import apply_policy
-from tests.support.steps import changes, env_of, planned_steps, states, steps
-from tests.support.team import JsonObject, Team, condition
-from tests.support.workloads import config_map, workload
+from tests.support.objects.workloads import config_map, workload
 
 DOWN, UP = (f"kubectl scale deployment/web --replicas={each}" for each in (0, 2))
 QUEUE = "kubectl set env deployment/web QUEUE=orders"

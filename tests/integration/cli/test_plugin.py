@@ -14,7 +14,7 @@ from countersign.cli.plugin.exits import Exit
 from countersign.stores.sql.store import open_store
 from countersign.stores.store import StoreOptions
 from devcluster.credentials.kubeconfig import render
-from tests.support.store_records import BASE
+from tests.support.objects.store_records import BASE
 
 
 def run(program: str) -> subprocess.CompletedProcess[str]:

@@ -16,7 +16,7 @@ from countersign.cli.app import app
 from countersign.stores.records import KnowledgeEntry
 from countersign.stores.sql.store import open_store
 from countersign.stores.store import StoreOptions
-from tests.support.store_records import BASE, entry
+from tests.support.objects.store_records import BASE, entry
 
 
 @pytest.fixture

@@ -14,8 +14,9 @@ from countersign.cluster.kinds import Resource
 from countersign.cluster.transport.credentials import load_context
 from countersign.cluster.transport.https import HttpsConnection
 from devcluster import Cluster
-from tests.support.caller import Caller, place
-from tests.support.contract import (
+from tests.support.cluster.caller import Caller, place
+from tests.support.eventually import eventually
+from tests.support.harnesses.contract import (
     CUSTOM,
     GROUP,
     ApiServer,
@@ -24,7 +25,6 @@ from tests.support.contract import (
     RealNamespace,
     RealServer,
 )
-from tests.support.eventually import eventually
 
 OPERATOR = ("countersign-system", "countersign-operator")
 """Its own account: it impersonates, as it does in earnest."""

@@ -12,8 +12,8 @@ from countersign.lifecycle.approval import transitions
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.policy.decision import Cancel
 from countersign.schema.resources import API_VERSION, PLURAL
-from tests.support.caller import request_object
-from tests.support.contract import OpenNamespace
+from tests.support.cluster.caller import request_object
+from tests.support.harnesses.contract import OpenNamespace
 from tests.support.virtual_time import START, FakeClock
 
 

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
-from tests.support.contract import (
+from tests.support.harnesses.contract import (
     GIZMO,
     ApiServer,
     config_map,

@@ -11,7 +11,9 @@ from countersign.cluster.interface import (
     ServiceAccount,
 )
 from countersign.errors import NoAccountError
-from tests.support.contract import (
+from tests.support.eventually import eventually
+from tests.support.fakes.api_server import forbidden
+from tests.support.harnesses.contract import (
     ApiServer,
     FakeServer,
     OpenNamespace,
@@ -22,8 +24,6 @@ from tests.support.contract import (
     running,
     said,
 )
-from tests.support.eventually import eventually
-from tests.support.fake_api_server import forbidden
 
 # --- Rights ---------------------------------------------------------------------------------------
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from countersign.cluster.interface import JsonObject, ObjectPath
-from tests.support.contract import GIZMO, ApiServer, config_map, gizmo, said, template
+from tests.support.harnesses.contract import GIZMO, ApiServer, config_map, gizmo, said, template
 
 
 def collection(

@@ -8,7 +8,15 @@ import pytest
 
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.errors import ApiError
-from tests.support.contract import ApiServer, config_map, gizmo, pod, said, succeeded, template
+from tests.support.harnesses.contract import (
+    ApiServer,
+    config_map,
+    gizmo,
+    pod,
+    said,
+    succeeded,
+    template,
+)
 
 NOBODY = "11111111-1111-4111-8111-111111111111"
 OBJECTS = {

@@ -7,7 +7,8 @@ from dataclasses import replace
 import pytest
 
 from countersign.cluster.interface import JsonObject, ObjectPath
-from tests.support.contract import (
+from tests.support.eventually import eventually
+from tests.support.harnesses.contract import (
     NOWHERE,
     ApiServer,
     FakeServer,
@@ -18,7 +19,6 @@ from tests.support.contract import (
     said,
     succeeded,
 )
-from tests.support.eventually import eventually
 
 NOBODY = "11111111-1111-4111-8111-111111111111"
 

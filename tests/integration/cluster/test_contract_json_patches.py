@@ -7,7 +7,15 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
-from tests.support.contract import ApiServer, config_map, gizmo, in_pod, pod_of, said, template
+from tests.support.harnesses.contract import (
+    ApiServer,
+    config_map,
+    gizmo,
+    in_pod,
+    pod_of,
+    said,
+    template,
+)
 
 
 async def patched(

@@ -11,8 +11,8 @@ import pytest
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.leader_election import KubernetesLease
 from countersign.stores.configmap.shards import ConfigMaps
-from tests.support.contract import OpenNamespace, said
-from tests.support.fake_api_server import FakeApiServer
+from tests.support.fakes.api_server import FakeApiServer
+from tests.support.harnesses.contract import OpenNamespace, said
 
 NAME = "operator"
 MOMENT = "2026-03-01T12:00:00.000000Z"

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
-from tests.support.contract import ApiServer, config_map, gizmo, plain, said, template
+from tests.support.harnesses.contract import ApiServer, config_map, gizmo, plain, said, template
 
 FORMS = [PatchType.MERGE, PatchType.STRATEGIC]
 

@@ -8,7 +8,7 @@ import pytest
 
 from countersign.cluster.interface import ObjectPath
 from countersign.errors import RefusedError
-from tests.support.contract import (
+from tests.support.harnesses.contract import (
     GADGETS,
     GIZMO,
     NOWHERE,

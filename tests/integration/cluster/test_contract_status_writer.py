@@ -16,11 +16,11 @@ from countersign.api.tasks import EffectState, EffectStatus
 from countersign.lifecycle.execution import status as execution_status
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.notifications.events import EventDraft
-from tests.support.builders import after, approved, plan, planned
-from tests.support.builders import request as request_of
-from tests.support.caller import request_object
-from tests.support.contract import OpenNamespace, RealNamespace, said
-from tests.support.fake_api_server.clients import FakeStatusWriter
+from tests.support.cluster.caller import request_object
+from tests.support.fakes.api_server.clients import FakeStatusWriter
+from tests.support.harnesses.contract import OpenNamespace, RealNamespace, said
+from tests.support.objects.builders import after, approved, plan, planned
+from tests.support.objects.builders import request as request_of
 from tests.support.virtual_time import START, FakeClock
 
 NOTICE = EventDraft(step="planned-1", type="Normal", reason="Planned", note="Restart it")

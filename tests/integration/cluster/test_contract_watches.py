@@ -9,7 +9,7 @@ import pytest
 
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.errors import ApiError
-from tests.support.contract import ApiServer, config_map, gizmo, pod, refusal
+from tests.support.harnesses.contract import ApiServer, config_map, gizmo, pod, refusal
 
 
 async def version_of(api_server: ApiServer, path: ObjectPath) -> str:

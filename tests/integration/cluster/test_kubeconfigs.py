@@ -18,8 +18,8 @@ import yaml
 from countersign.cli.plugin.app import invoke
 from devcluster import Cluster
 from tests.support.eventually import eventually
-from tests.support.fault_proxy import Fault, FaultProxy, refused
-from tests.support.proxies import http_connect, proxy_to, socks5
+from tests.support.network.fault_proxy import Fault, FaultProxy, refused
+from tests.support.network.proxies import http_connect, proxy_to, socks5
 
 NOWHERE = "https://kubernetes.example:6443"
 """A name that only a proxy knows."""

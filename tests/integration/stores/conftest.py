@@ -14,9 +14,9 @@ from countersign.stores.configmap.store import ConfigMapStore
 from countersign.stores.sql.engine import database
 from countersign.stores.sql.store import SqlStore
 from countersign.stores.store import Store
-from tests.support.databases import Server, migrated, running
-from tests.support.fake_api_server import FakeApiServer
-from tests.support.memory_store import MemoryStore
+from tests.support.fakes.api_server import FakeApiServer
+from tests.support.fakes.memory_store import MemoryStore
+from tests.support.services.databases import Server, migrated, running
 
 
 @pytest.fixture(scope="session")

@@ -9,7 +9,7 @@ import pytest
 
 from countersign.stores.archive import Archive
 from countersign.stores.opening import open_archive
-from tests.support.archives import ended, found
+from tests.support.objects.archives import ended, found
 
 
 @pytest.fixture(params=["sqlite", "postgresql", "file"])

@@ -6,9 +6,9 @@ import pytest
 
 from countersign.stores.search import Query
 from countersign.stores.store import Store
-from tests.support.memory_store import MemoryStore
-from tests.support.store_answers import answers, fill
-from tests.support.store_records import BASE, entry
+from tests.support.fakes.memory_store import MemoryStore
+from tests.support.harnesses.store_answers import answers, fill
+from tests.support.objects.store_records import BASE, entry
 
 
 async def test_every_store_answers_like_the_one_in_memory(store: Store) -> None:

@@ -6,8 +6,8 @@ from datetime import timedelta
 
 from countersign.stores.records import Frequency
 from countersign.stores.store import Store
-from tests.support.builders import after
-from tests.support.store_records import ANOMALY, HOSTILE, every_execution, occurrence, uid
+from tests.support.objects.builders import after
+from tests.support.objects.store_records import ANOMALY, HOSTILE, every_execution, occurrence, uid
 
 NOW = after(0)
 HOUR, DAY = timedelta(hours=1), timedelta(days=1)

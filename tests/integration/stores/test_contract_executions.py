@@ -10,9 +10,9 @@ import pytest
 from countersign.stores.records import ExecutionFilter, Frequency
 from countersign.stores.search import Query
 from countersign.stores.store import Store
-from tests.support.builders import after
-from tests.support.memory_store import MemoryStore
-from tests.support.store_records import (
+from tests.support.fakes.memory_store import MemoryStore
+from tests.support.objects.builders import after
+from tests.support.objects.store_records import (
     ANOMALY,
     HOSTILE,
     entry,

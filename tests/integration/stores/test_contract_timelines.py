@@ -7,8 +7,15 @@ import pytest
 from countersign.stores.configmap.store import ConfigMapStore
 from countersign.stores.search import Query
 from countersign.stores.store import Store
-from tests.support.builders import after
-from tests.support.store_records import TAIPEI, entry, every_execution, execution, happening, uid
+from tests.support.objects.builders import after
+from tests.support.objects.store_records import (
+    TAIPEI,
+    entry,
+    every_execution,
+    execution,
+    happening,
+    uid,
+)
 
 STEPS = ["propose", "plan", "sign", "decide", "exec"]
 

@@ -6,8 +6,8 @@ from sqlalchemy import select
 
 from countersign.stores.search import Query
 from countersign.stores.sql.schema import VOCABULARY
-from tests.support.databases import opened
-from tests.support.store_records import entry
+from tests.support.objects.store_records import entry
+from tests.support.services.databases import opened
 
 
 async def found(url: str, query: str, **more: object) -> list[str]:

@@ -17,11 +17,11 @@ from countersign.stores.search import Query, indexed_terms
 from countersign.stores.sql.engine import database
 from countersign.stores.sql.store import SqlStore
 from countersign.stores.store import Store
-from tests.support.databases import Server
-from tests.support.fake_api_server import FakeApiServer
-from tests.support.released import FIRST
-from tests.support.store_records import entry
-from tests.support.stored import FOLDER, stored
+from tests.support.fakes.api_server import FakeApiServer
+from tests.support.objects.store_records import entry
+from tests.support.releases.released import FIRST
+from tests.support.releases.stored import FOLDER, stored
+from tests.support.services.databases import Server
 
 ANSWERS = {
     "certifcate expird": ["inc-606", "inc-606", "inc-602", "inc-602"],

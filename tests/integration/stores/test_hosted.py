@@ -14,10 +14,10 @@ import pytest
 
 from countersign.errors import StoreError
 from countersign.stores.search import Query
-from tests.support.databases import Server, migrated, opened
 from tests.support.for_each import for_each
-from tests.support.pooler import PGBOUNCER, pooled
-from tests.support.store_records import entry
+from tests.support.objects.store_records import entry
+from tests.support.services.databases import Server, migrated, opened
+from tests.support.services.pooler import PGBOUNCER, pooled
 
 pytestmark = pytest.mark.skipif(PGBOUNCER is None, reason="apt install pgbouncer")
 NEON = "ep-cool-darkness-123456-pooler.eu-central-1.aws.neon.tech"

@@ -11,8 +11,8 @@ from countersign.api.status import TimelineEvent
 from countersign.stores.records import Execution, ExecutionFilter, KnowledgeEntry, warn_unreadable
 from countersign.stores.search import Query
 from countersign.stores.store import Store
-from tests.support.memory_store import MemoryStore
-from tests.support.store_records import entry, execution, happening, uid
+from tests.support.fakes.memory_store import MemoryStore
+from tests.support.objects.store_records import entry, execution, happening, uid
 
 UNREADABLE = range(1, 50, 2)
 

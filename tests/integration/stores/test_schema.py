@@ -15,8 +15,8 @@ from countersign.stores.sql.engine import database
 from countersign.stores.sql.schema import METADATA, VERSION_TABLE, migrate
 from countersign.stores.sql.store import open_store
 from countersign.stores.store import StoreOptions
-from tests.support.databases import opened
-from tests.support.store_records import entry
+from tests.support.objects.store_records import entry
+from tests.support.services.databases import opened
 
 
 async def test_several_replicas_that_start_at_once_migrate_once(url: str) -> None:

@@ -9,8 +9,8 @@ from countersign.errors import ApiError
 from countersign.stores.configmap.records import SHARD_BYTES
 from countersign.stores.configmap.shards import ConfigMaps
 from countersign.stores.configmap.store import ConfigMapStore
-from tests.support.builders import after
-from tests.support.store_records import entry, execution, happening
+from tests.support.objects.builders import after
+from tests.support.objects.store_records import entry, execution, happening
 
 SHARDS = 4
 KEPT = SHARDS * 31

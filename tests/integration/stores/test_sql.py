@@ -19,12 +19,11 @@ from countersign.lifecycle.followups.outbox import Outbox
 from countersign.stores.records import ExecutionFilter
 from countersign.stores.search import Query
 from countersign.stores.sql.store import SqlStore
-from tests.support.builders import after, finished
-from tests.support.databases import Server, opened
-from tests.support.fake_api_server import FakeApiServer
-from tests.support.fake_api_server.clients import FakeIncidentRepository, FakeStatusWriter
-from tests.support.fakes import FakeMeter
-from tests.support.store_records import (
+from tests.support.fakes.api_server import FakeApiServer
+from tests.support.fakes.api_server.clients import FakeIncidentRepository, FakeStatusWriter
+from tests.support.fakes.reconciler_parts import FakeMeter
+from tests.support.objects.builders import after, finished
+from tests.support.objects.store_records import (
     ANOMALY,
     BASE,
     WEB,
@@ -34,6 +33,7 @@ from tests.support.store_records import (
     occurrence,
     uid,
 )
+from tests.support.services.databases import Server, opened
 from tests.support.virtual_time import FakeClock
 
 # --- Errors ---------------------------------------------------------------------------------------

@@ -6,7 +6,7 @@ objects, pods and Jobs, or nodes.
 
 from tests.support.cases import nodes, objects, pods, rollouts, templates
 from tests.support.cases.case import Case, state_of
-from tests.support.team import Team
+from tests.support.cluster.team import Team
 
 CASES: tuple[Case, ...] = (
     *rollouts.CASES,

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any, Literal
 
-from tests.support.team import STAMP, JsonObject, Look, Team, condition
+from tests.support.cluster.team import STAMP, JsonObject, Look, Team, condition
 
 _NODE = "NODE"
 """Stands for the name of the test's own node."""

@@ -6,8 +6,8 @@ from collections.abc import Callable
 from typing import Any
 
 from tests.support.cases.case import Case
-from tests.support.team import JsonObject, Team
-from tests.support.workloads import node, on_node, workload
+from tests.support.cluster.team import JsonObject, Team
+from tests.support.objects.workloads import node, on_node, workload
 
 _CAN = "countersign-can-nodes"
 

@@ -7,8 +7,8 @@ from typing import Any
 
 from tests.support.cases.case import Case
 from tests.support.cases.rollouts import IMAGE, image_is, new_image
-from tests.support.team import EXECUTOR, JsonObject, Team
-from tests.support.workloads import config_map, widget, workload
+from tests.support.cluster.team import EXECUTOR, JsonObject, Team
+from tests.support.objects.workloads import config_map, widget, workload
 
 _SETTINGS = {"kind": "ConfigMap", "name": "settings"}
 _RIGHTS = "rbac.authorization.k8s.io"

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from tests.support.cases.case import Case
-from tests.support.workloads import cron_job, pod
+from tests.support.objects.workloads import cron_job, pod
 
 _OTHER_IMAGE = {
     "spec": {

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from tests.support.cases.case import Case
-from tests.support.team import JsonObject, Look, Team
-from tests.support.workloads import autoscaler, workload
+from tests.support.cluster.team import JsonObject, Look, Team
+from tests.support.objects.workloads import autoscaler, workload
 
 RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
 IMAGE = "spec.template.spec.containers[main].image"

@@ -6,8 +6,8 @@ from typing import Any
 
 from tests.support.cases.case import Case
 from tests.support.cases.rollouts import IMAGE, image_is, new_image
-from tests.support.team import JsonObject
-from tests.support.workloads import cron_job, workload
+from tests.support.cluster.team import JsonObject
+from tests.support.objects.workloads import cron_job, workload
 
 _MAIN = "spec.template.spec.containers[main]"
 

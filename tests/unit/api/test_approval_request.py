@@ -15,9 +15,9 @@ from countersign.api.phase import Phase, may_follow
 from countersign.api.signature import MAX_SIGNATURES
 from countersign.manifests.crds import structural_schema
 from countersign.operations.model.risk import Risk
-from tests.support.builders import item, pending, plan_step, request
 from tests.support.for_each import for_each
-from tests.support.hostile_urls import HOSTILE_URLS
+from tests.support.objects.builders import item, pending, plan_step, request
+from tests.support.objects.hostile_urls import HOSTILE_URLS
 
 MAY_FOLLOW = {
     Phase.PENDING: {

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from countersign.api.conditions import Condition, ConditionType, Status, condition, with_condition
 from countersign.text.untrusted import MESSAGE_LIMIT
-from tests.support.builders import after
+from tests.support.objects.builders import after
 
 PLANNED, APPROVED = ConditionType.PLANNED, ConditionType.APPROVED
 

@@ -8,8 +8,8 @@ import pytest
 from pydantic import ValidationError
 
 from countersign.operations.model.operation import OPERATIONS, Operation
-from tests.support.builders import operation
 from tests.support.for_each import for_each
+from tests.support.objects.builders import operation
 
 WEB = {"kind": "Deployment", "name": "web"}
 POD = {"kind": "Pod", "name": "a"}

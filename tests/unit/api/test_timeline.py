@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from countersign.api.status import TimelineEvent
 from countersign.api.timeline import happened, translated
-from tests.support.builders import after
+from tests.support.objects.builders import after
 from tests.support.virtual_time import START
 
 

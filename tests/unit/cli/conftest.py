@@ -12,8 +12,8 @@ import typer.main
 
 from countersign.cli.plugin.app import invoke
 from countersign.cli.plugin.output.screen import Screen
-from tests.support.api_over_http import StoringApi, served
-from tests.support.terminals import Terminal
+from tests.support.fakes.api_over_http import StoringApi, served
+from tests.support.harnesses.terminals import Terminal
 
 # Typer builds the commands once, not for each call.
 typer.main.get_command = functools.cache(typer.main.get_command)

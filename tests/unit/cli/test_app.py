@@ -12,8 +12,8 @@ from typer.testing import CliRunner
 from countersign.cli.app import app
 from countersign.errors import ConfigError, StoreError
 from countersign.reconciler import operator as operator_module
+from tests.support.fakes.memory_store import MemoryStore
 from tests.support.for_each import for_each
-from tests.support.memory_store import MemoryStore
 
 
 @for_each(

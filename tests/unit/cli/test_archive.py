@@ -7,9 +7,9 @@ from pathlib import Path
 from typer.testing import CliRunner
 
 from countersign.cli.app import app
-from tests.support.api_over_http import GROUP, StoringApi
-from tests.support.builders import item
+from tests.support.fakes.api_over_http import GROUP, StoringApi
 from tests.support.for_each import for_each
+from tests.support.objects.builders import item
 
 
 def archive(*options: str) -> tuple[int, str]:

@@ -22,11 +22,11 @@ from countersign.client.errors import ClientError
 from countersign.client.records import audit
 from countersign.stores.opening import open_archive
 from countersign.stores.records import Execution
-from tests.support.api_over_http import StoringApi
-from tests.support.builders import NOW, item, pending, signed_by
-from tests.support.databases import opened
+from tests.support.fakes.api_over_http import StoringApi
 from tests.support.for_each import for_each
-from tests.support.store_records import entry, execution
+from tests.support.objects.builders import NOW, item, pending, signed_by
+from tests.support.objects.store_records import entry, execution
+from tests.support.services.databases import opened
 
 
 def cells(**parts: Any) -> dict[str, str]:

@@ -9,8 +9,8 @@ import pytest
 
 from countersign.cli.plugin.app import invoke
 from countersign.cli.plugin.exits import Exit
-from tests.support.api_over_http import StoringApi
-from tests.support.protected_cluster import ProtectedCluster
+from tests.support.fakes.api_over_http import StoringApi
+from tests.support.fakes.protected_cluster import ProtectedCluster
 
 Output = pytest.CaptureFixture[str]
 DATA = {"f:data": {".": {}, "f:a": {}, "f:b": {}, "f:c": {}, "f:nginx.conf": {}}}

@@ -15,9 +15,9 @@ from hypothesis import strategies as st
 from countersign.cli.plugin import formats
 from countersign.cli.plugin.options import Format
 from countersign.cli.plugin.output.screen import Screen
-from tests.support.builders import item
 from tests.support.for_each import for_each
-from tests.support.terminals import HOSTILE, dangerous
+from tests.support.harnesses.terminals import HOSTILE, dangerous
+from tests.support.objects.builders import item
 
 # What an API server can send: no lone surrogates, and no carriage return that YAML would fold.
 TEXTS = st.text(st.characters(exclude_categories=["Cs"]))

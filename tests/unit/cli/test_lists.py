@@ -22,11 +22,11 @@ from countersign.client.records.history import Selection
 from countersign.client.times import age
 from countersign.operations.model.risk import Risk
 from countersign.schema.models import format_time
-from tests.support.api_over_http import StoringApi
-from tests.support.builders import NOW, item, signed_by
+from tests.support.fakes.api_over_http import StoringApi
 from tests.support.for_each import for_each
-from tests.support.store_records import happening
-from tests.support.terminals import plain
+from tests.support.harnesses.terminals import plain
+from tests.support.objects.builders import NOW, item, signed_by
+from tests.support.objects.store_records import happening
 
 
 def table(*items: dict[str, Any], width: int | None = None) -> list[str]:

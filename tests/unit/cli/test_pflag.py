@@ -13,7 +13,7 @@ from countersign.cli.pflag import DEPENDS_ON, PflagCommand
 from countersign.cli.plugin.app import create_app, invoke
 from countersign.cli.plugin.commands import completion
 from countersign.cli.plugin.exits import Exit
-from tests.support.api_over_http import GROUP, StoringApi
+from tests.support.fakes.api_over_http import GROUP, StoringApi
 from tests.support.for_each import for_each
 
 

@@ -18,9 +18,9 @@ from countersign.cli.plugin.commands import completion
 from countersign.cli.plugin.exits import Exit
 from countersign.cli.plugin.options import TimeoutOptions
 from countersign.client.errors import ClientError
-from tests.support.api_over_http import StoringApi
-from tests.support.builders import item
+from tests.support.fakes.api_over_http import StoringApi
 from tests.support.for_each import for_each
+from tests.support.objects.builders import item
 
 
 @pytest.fixture

@@ -19,9 +19,9 @@ from countersign.client.policy_test.crd_rules import holds
 from countersign.client.policy_test.policy_files import policies_of
 from countersign.manifests.crds import object_schema
 from countersign.policy.approval_policy import ApprovalPolicy
-from tests.support.api_over_http import GROUP, StoringApi
-from tests.support.builders import item, plan_step
+from tests.support.fakes.api_over_http import GROUP, StoringApi
 from tests.support.for_each import for_each
+from tests.support.objects.builders import item, plan_step
 
 POLICY = """\
 apiVersion: countersign.dev/v1alpha1

@@ -9,9 +9,9 @@ import pytest
 
 from countersign.cli.plugin.app import invoke
 from countersign.cli.plugin.exits import Exit
-from tests.support.api_over_http import StoringApi
+from tests.support.fakes.api_over_http import StoringApi
+from tests.support.fakes.protected_cluster import ADMISSION, EDIT, ProtectedCluster, rule
 from tests.support.for_each import for_each
-from tests.support.protected_cluster import ADMISSION, EDIT, ProtectedCluster, rule
 
 LABEL, WRITERS = "countersign.dev/protection", "countersign.dev/writers"
 TENANT = "user:system:serviceaccount:shop:tenant"

@@ -33,13 +33,13 @@ from countersign.stores.configmap.shards import ConfigMaps
 from countersign.stores.configmap.store import ConfigMapStore
 from countersign.stores.records import KnowledgeEntry
 from countersign.stores.store import Store
-from tests.support.api_over_http import StoringApi
-from tests.support.builders import after
-from tests.support.fake_api_server import FakeApiServer
+from tests.support.fakes.api_over_http import StoringApi
+from tests.support.fakes.api_server import FakeApiServer
+from tests.support.fakes.memory_store import MemoryStore
 from tests.support.for_each import for_each
-from tests.support.memory_store import MemoryStore
-from tests.support.store_records import BASE, entry, happening
-from tests.support.terminals import HOSTILE, Terminal, dangerous
+from tests.support.harnesses.terminals import HOSTILE, Terminal, dangerous
+from tests.support.objects.builders import after
+from tests.support.objects.store_records import BASE, entry, happening
 
 IDS = ("3f2a9c1e-0000-4000-8000-000000000001", "3f2a9c1e-0000-4000-8000-000000000002")
 _COLOUR = re.compile(r"\x1b\[[0-9;]*m")

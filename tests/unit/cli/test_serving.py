@@ -16,7 +16,7 @@ import pytest
 
 from countersign.cli.plugin.app import invoke
 from countersign.cli.plugin.exits import Exit
-from tests.support.api_over_http import StoringApi
+from tests.support.fakes.api_over_http import StoringApi
 from tests.support.for_each import for_each
 
 

@@ -20,9 +20,9 @@ from countersign.cluster.transport.credentials import load_context
 from countersign.operations.model.operation import OPERATIONS
 from countersign.operations.model.permissions import all_roles
 from countersign.operations.model.risk import Risk
-from tests.support.api_over_http import StoringApi
+from tests.support.fakes.api_over_http import StoringApi
 from tests.support.for_each import for_each
-from tests.support.manifests import MANIFESTS, documents
+from tests.support.objects.manifests import MANIFESTS, documents
 
 RESTART_AND_SCALE = setup.operations(["restart", "scale"])
 WORDS = {

@@ -11,10 +11,10 @@ import pytest
 from countersign.cli.plugin.app import invoke
 from countersign.cli.plugin.exits import Exit
 from countersign.client import waiting
-from tests.support.api_over_http import GROUP, StoringApi
-from tests.support.builders import DIGEST, OTHER, item, signed_by
+from tests.support.fakes.api_over_http import GROUP, StoringApi
 from tests.support.for_each import for_each
-from tests.support.terminals import Terminal
+from tests.support.harnesses.terminals import Terminal
+from tests.support.objects.builders import DIGEST, OTHER, item, signed_by
 
 CHANGE = "    spec.replicas\n    - 3\n    + 5\n"
 COUNTED = "shop/scale-web.\nWaiting for approval (0 of 1).\n"

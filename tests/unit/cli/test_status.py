@@ -11,8 +11,8 @@ import pytest
 
 from countersign.cli.plugin.app import invoke
 from countersign.cli.plugin.exits import Exit
-from tests.support.api_over_http import GROUP, StoringApi
-from tests.support.installed_admission import admission_lists
+from tests.support.fakes.api_over_http import GROUP, StoringApi
+from tests.support.fakes.installed_admission import admission_lists
 
 ADMISSION = "/apis/admissionregistration.k8s.io/v1"
 LEASE = "/apis/coordination.k8s.io/v1/namespaces/countersign-system/leases/countersign-operator"

@@ -8,9 +8,9 @@ import pytest
 
 from countersign.cli.plugin.app import invoke
 from countersign.cli.plugin.exits import Exit
-from tests.support.api_over_http import GROUP, StoringApi
-from tests.support.builders import item, scaled_back
+from tests.support.fakes.api_over_http import GROUP, StoringApi
 from tests.support.for_each import for_each
+from tests.support.objects.builders import item, scaled_back
 
 REQUESTS = f"{GROUP}/namespaces/shop/approvalrequests"
 

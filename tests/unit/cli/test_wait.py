@@ -8,9 +8,9 @@ import pytest
 
 from countersign.cli.plugin.app import invoke
 from countersign.cli.plugin.exits import Exit
-from tests.support.api_over_http import AT_ONCE, StoringApi
-from tests.support.builders import item
+from tests.support.fakes.api_over_http import AT_ONCE, StoringApi
 from tests.support.for_each import for_each
+from tests.support.objects.builders import item
 
 
 @for_each(

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from countersign.client.admission_phrases import MISSING_PERMISSION, MISSING_USER_FIELDS
-from tests.support.manifests import MANIFESTS, documents
+from tests.support.objects.manifests import MANIFESTS, documents
 
 
 @pytest.mark.parametrize("phrase", [*MISSING_USER_FIELDS.values(), *MISSING_PERMISSION])

@@ -14,10 +14,10 @@ from countersign.client.errors import ClientError, NotFoundError
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import PatchType
 from countersign.errors import ApiError
-from tests.support.api_over_http import StoringApi, served
-from tests.support.builders import incident, item
-from tests.support.fake_connection import Server
+from tests.support.fakes.api_over_http import StoringApi, served
+from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
+from tests.support.objects.builders import incident, item
 
 # --- Rights ---------------------------------------------------------------------------------------
 

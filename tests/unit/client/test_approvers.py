@@ -15,10 +15,10 @@ from countersign.client.approvers import (
     own_signature,
 )
 from countersign.cluster.connection import Call
-from tests.support.builders import OTHER, item, pending, plan_step, signed_by
-from tests.support.fake_api_server import forbidden, not_found
-from tests.support.fake_connection import Server
+from tests.support.fakes.api_server import forbidden, not_found
+from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
+from tests.support.objects.builders import OTHER, item, pending, plan_step, signed_by
 
 ALICE = Person("alice", ("sre", "system:authenticated"))
 NOT_WAITING = "it is not waiting for approval"

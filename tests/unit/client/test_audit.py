@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 from countersign.client.records import audit
-from tests.support.builders import pending, signed_by
 from tests.support.for_each import for_each
+from tests.support.objects.builders import pending, signed_by
 
 KNOWN = pending()
 PLAN = KNOWN.status.plan

@@ -12,8 +12,8 @@ from countersign.client.api import Client
 from countersign.client.installation.enforcement import missing_enforcement
 from countersign.cluster.connection import Call
 from countersign.errors import ApiError
-from tests.support.builders import NOW
-from tests.support.fake_connection import Server
+from tests.support.fakes.connection import Server
+from tests.support.objects.builders import NOW
 from tests.support.virtual_time import FakeClock
 
 PROTECTION = Path(__file__).parents[3] / "manifests/cluster/admission/validating/protection.yaml"

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from countersign.client.records.history import Latest, Selection
-from tests.support.builders import NOW, item
+from tests.support.objects.builders import NOW, item
 
 
 def ended(days: int, **parts: Any) -> dict[str, Any]:

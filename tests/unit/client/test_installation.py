@@ -13,10 +13,10 @@ from countersign.client.errors import from_api_error
 from countersign.client.installation import Installation, inspect
 from countersign.cluster.connection import Call
 from countersign.errors import ApiError
-from tests.support.builders import NOW, item, policy_body
-from tests.support.fake_connection import Server
+from tests.support.fakes.connection import Server
+from tests.support.fakes.installed_admission import admission_lists
 from tests.support.for_each import for_each
-from tests.support.installed_admission import admission_lists
+from tests.support.objects.builders import NOW, item, policy_body
 from tests.support.virtual_time import FakeClock
 
 FORBIDDEN = ApiError("forbidden", code=403, reason="Forbidden")

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from countersign.client import knowledge
-from tests.support.fake_connection import Server
+from tests.support.fakes.connection import Server
 
 
 async def test_databases_are_closed_after_each_use(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -3,9 +3,9 @@
 from countersign.client.targets import old_values
 from countersign.errors import ApiError
 from countersign.view.request import view_of
-from tests.support.fake_connection import Server
+from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
-from tests.support.plans import step, with_steps
+from tests.support.objects.plans import step, with_steps
 
 BLUE = {"metadata": {"resourceVersion": "7"}, "data": {"colour": "blue", "other": "x"}}
 

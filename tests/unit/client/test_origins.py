@@ -5,9 +5,9 @@ from countersign.errors import ApiError
 from countersign.i18n.language import ENGLISH
 from countersign.mcp import answers as mcp
 from countersign.view.origin import GitOpsOwner, GitOpsSource, Origin, origin_sections
-from tests.support.fake_connection import Server
+from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
-from tests.support.plans import step, with_steps
+from tests.support.objects.plans import step, with_steps
 
 FORBIDDEN = ApiError("forbidden", code=403)
 URL = "https://git.example.com/shop"

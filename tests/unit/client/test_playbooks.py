@@ -9,9 +9,9 @@ import pytest
 from countersign.client.errors import ClientError
 from countersign.client.playbooks import Repair, links_of, read_links, repair_body, step_operation
 from countersign.cluster.connection import Call
-from tests.support.builders import incident, pending, playbook
-from tests.support.fake_connection import Server
+from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
+from tests.support.objects.builders import incident, pending, playbook
 
 
 async def test_the_most_reliable_playbooks_are_suggested_first() -> None:

@@ -11,9 +11,9 @@ from countersign.client.policies import RequestExplanation, comment_required, ex
 from countersign.errors import ApiError
 from countersign.lifecycle.approval.policy_cache import PolicyCache
 from countersign.policy.assessment import assess
-from tests.support.builders import NOW, item, pending
-from tests.support.fake_connection import Server
+from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
+from tests.support.objects.builders import NOW, item, pending
 from tests.support.virtual_time import FakeClock
 
 FORBIDDEN = ApiError("forbidden", code=403, reason="Forbidden")

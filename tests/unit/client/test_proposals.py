@@ -12,10 +12,10 @@ from countersign.client.errors import ClientError
 from countersign.cluster.connection import Call
 from countersign.errors import ApiError
 from countersign.operations.model.operation import Operation
-from tests.support.builders import NOW, item, pending, plan_step, scaled_back
-from tests.support.fake_connection import Server
+from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
-from tests.support.manifests import MANIFESTS
+from tests.support.objects.builders import NOW, item, pending, plan_step, scaled_back
+from tests.support.objects.manifests import MANIFESTS
 
 # --- Sending --------------------------------------------------------------------------------------
 

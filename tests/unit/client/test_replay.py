@@ -14,9 +14,17 @@ from countersign.errors import ApiError
 from countersign.operations.model.safeguards import Safeguards
 from countersign.policy.approval_index import ApprovalIndex
 from countersign.policy.facts import PastApproval
-from tests.support.builders import NOW, item, plan_step, policy, policy_body, scaled_back, signed_by
-from tests.support.fake_connection import Server
+from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
+from tests.support.objects.builders import (
+    NOW,
+    item,
+    plan_step,
+    policy,
+    policy_body,
+    scaled_back,
+    signed_by,
+)
 from tests.support.virtual_time import FakeClock
 
 JsonObject = dict[str, Any]

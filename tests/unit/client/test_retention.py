@@ -12,10 +12,10 @@ import pytest
 from countersign.client.records.retention import Left, Retention, RetentionReport, is_managed
 from countersign.errors import ApiError, StoreError
 from countersign.stores.file_archive import FileArchive
-from tests.support.builders import NOW, item
-from tests.support.fake_api_server import FakeApiServer
-from tests.support.fake_api_server.errors import LostResponse, unavailable
+from tests.support.fakes.api_server import FakeApiServer
+from tests.support.fakes.api_server.errors import LostResponse, unavailable
 from tests.support.for_each import for_each
+from tests.support.objects.builders import NOW, item
 from tests.support.virtual_time import FakeClock
 
 JsonObject = dict[str, Any]

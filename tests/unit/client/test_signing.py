@@ -11,9 +11,9 @@ from countersign.client.api import Person
 from countersign.client.errors import ClientError, NotFoundError
 from countersign.client.signing import Decision
 from countersign.errors import ApiError
-from tests.support.builders import DIGEST, OTHER, UID, item, pending, signed_by
-from tests.support.fake_connection import Server
+from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
+from tests.support.objects.builders import DIGEST, OTHER, UID, item, pending, signed_by
 
 ALICE = Person("alice", ("sre", "system:authenticated"))
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 from countersign.client.records.text_search import mentions
-from tests.support.builders import pending
 from tests.support.for_each import for_each
+from tests.support.objects.builders import pending
 
 
 @for_each(

@@ -10,9 +10,9 @@ import pytest
 from countersign.client import Goal, waiting
 from countersign.client.errors import NotFoundError
 from countersign.errors import ApiError
-from tests.support.builders import item, pending
-from tests.support.fake_connection import Server
+from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
+from tests.support.objects.builders import item, pending
 from tests.support.virtual_time import in_virtual_time
 
 UNPLANNED = {"plan": None, "conditions": [], "riskLevel": None}

@@ -16,9 +16,9 @@ from countersign.client.protection.write_access import (
 )
 from countersign.client.protection.writers import Exemption, Writer
 from countersign.cluster.interface import ObjectPath
-from tests.support.fake_connection import Server
+from tests.support.fakes.connection import Server
+from tests.support.fakes.protected_cluster import ALL, EDIT, ProtectedCluster, rule
 from tests.support.for_each import for_each
-from tests.support.protected_cluster import ALL, EDIT, ProtectedCluster, rule
 
 DEPLOYER = "user:system:serviceaccount:flux:deployer"
 

@@ -12,7 +12,7 @@ from countersign.cluster.connection import Connection
 from countersign.cluster.impersonation import KubernetesApi, KubernetesCluster
 from countersign.cluster.transport.https import HttpsConnection
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
-from tests.support.fake_api_server import EXECUTOR
+from tests.support.fakes.api_server import EXECUTOR
 from tests.support.virtual_time import FakeClock
 
 

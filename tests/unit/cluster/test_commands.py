@@ -12,7 +12,8 @@ from countersign.cluster.commands import run_in_pod
 from countersign.cluster.interface import OUTPUT_LIMIT, CommandResult, ObjectPath, Printed
 from countersign.cluster.transport.https import HttpsConnection
 from countersign.errors import ApiError, RefusedError
-from tests.support.container_server import (
+from tests.support.fakes.api_server import EXECUTOR
+from tests.support.fakes.container_server import (
     PROTOCOL,
     STDERR,
     STDOUT,
@@ -23,7 +24,6 @@ from tests.support.container_server import (
     exit_status,
     is_cut_off,
 )
-from tests.support.fake_api_server import EXECUTOR
 from tests.support.for_each import for_each
 
 POD = ObjectPath("v1", "pods", "shop", "web-1")

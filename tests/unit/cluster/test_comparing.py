@@ -9,7 +9,7 @@ from countersign.api.changes import status_changes
 from countersign.lifecycle.approval import transitions
 from countersign.operations.model.risk import Risk
 from countersign.policy.decision import Deny
-from tests.support.builders import (
+from tests.support.objects.builders import (
     ALONE,
     after,
     approved,

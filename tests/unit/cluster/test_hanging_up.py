@@ -14,7 +14,7 @@ from kubernetes.aio.client import Configuration
 
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.transport.https import HttpsConnection
-from tests.support.old_authority import old_authority
+from tests.support.services.old_authority import old_authority
 
 _PIECE = 1 << 16
 

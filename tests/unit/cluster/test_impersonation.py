@@ -16,7 +16,7 @@ from countersign.cluster.connection import Connection
 from countersign.cluster.impersonation import KubernetesApi, KubernetesCluster
 from countersign.cluster.interface import OUTPUT_LIMIT, ObjectPath, PatchType
 from countersign.errors import ApiError, NoAccountError, NotAllowedError
-from tests.support.fake_api_server import EXECUTOR
+from tests.support.fakes.api_server import EXECUTOR
 from tests.support.for_each import for_each
 
 DEPLOYMENTS = "/apis/apps/v1/namespaces/shop/deployments"

@@ -15,7 +15,7 @@ from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.leader_election import KubernetesLease, LeaderElector
 from countersign.errors import ApiError
-from tests.support.fake_api_server import FakeApiServer, LostResponse, conflict, unavailable
+from tests.support.fakes.api_server import FakeApiServer, LostResponse, conflict, unavailable
 from tests.support.for_each import for_each
 from tests.support.virtual_time import LoopClock, in_virtual_time
 

@@ -15,7 +15,7 @@ from countersign.cluster.transport.credentials import load_context
 from countersign.cluster.transport.https import HttpsConnection
 from countersign.cluster.transport.kubeconfig import Context, with_token
 from countersign.reconciler.kopf_runtime import log_in
-from tests.support.old_authority import old_authority
+from tests.support.services.old_authority import old_authority
 
 
 async def version(_: web.Request) -> web.Response:

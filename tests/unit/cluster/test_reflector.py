@@ -10,7 +10,7 @@ from structlog.testing import capture_logs
 from countersign.cluster.interface import ObjectPath
 from countersign.cluster.reflector import Reflector
 from countersign.errors import ApiError
-from tests.support.fake_connection import Server
+from tests.support.fakes.connection import Server
 from tests.support.virtual_time import in_virtual_time
 
 JsonObject = dict[str, Any]

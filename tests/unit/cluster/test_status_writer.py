@@ -12,7 +12,7 @@ from countersign.lifecycle.execution import status as execution_status
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.notifications.events import EventDraft
 from countersign.policy.decision import Cancel
-from tests.support.builders import UID, after, approved, request, with_status
+from tests.support.objects.builders import UID, after, approved, request, with_status
 
 REQUESTS = "/apis/countersign.dev/v1alpha1/namespaces/shop/approvalrequests"
 EVENTS = "/apis/events.k8s.io/v1/namespaces/shop/events"

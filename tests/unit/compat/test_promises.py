@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from tests.support.for_each import for_each
-from tests.support.promises import INTERFACES, broken_promises, missing
+from tests.support.releases.promises import INTERFACES, broken_promises, missing
 
 
 # Importing the MCP SDK takes a second: tests/compat looks at the tools.

@@ -15,9 +15,9 @@ from countersign.incidents.playbooks import playbook_name
 from countersign.policy.approval_policy import ApprovalPolicy
 from countersign.schema.models import Model
 from tests.support.for_each import for_each
-from tests.support.promises import RELEASES as PROMISED
-from tests.support.released import FIRST, RELEASES
-from tests.support.stored import FOLDER, RECORDED, key_of, stored
+from tests.support.releases.promises import RELEASES as PROMISED
+from tests.support.releases.released import FIRST, RELEASES
+from tests.support.releases.stored import FOLDER, RECORDED, key_of, stored
 
 MODELS: dict[str, type[Model]] = {
     model.__name__: model

@@ -17,7 +17,7 @@ from devcluster.credentials.kubeconfig import impersonating, own_cluster, render
 from devcluster.credentials.users import PEOPLE, User, new_tokens, token_file
 from devcluster.errors import UnsupportedError
 from devcluster.kind import configuration, node_image
-from tests.support.manifests import documents
+from tests.support.objects.manifests import documents
 
 
 def test_the_token_file_holds_each_user_with_all_groups() -> None:

@@ -10,8 +10,8 @@ from countersign.cluster.interface import JsonObject
 from countersign.evidence.drift import UID, Drift, drift
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import PlanStep
-from tests.support.builders import workload
-from tests.support.operation_harness import OperationHarness, node, pod
+from tests.support.harnesses.operation import OperationHarness, node, pod
+from tests.support.objects.builders import workload
 
 WEB = {"kind": "Deployment", "name": "web", "namespace": "shop"}
 NODE = {"kind": "Node", "name": "node-1"}

@@ -11,9 +11,9 @@ from countersign.api.phase import Phase
 from countersign.cluster.interface import CommandResult, JsonObject
 from countersign.operations.bases.stamp import STAMP
 from countersign.schema.models import format_seconds
-from tests.support.builders import UID, after, roll_out, workload
-from tests.support.operation_harness import pod
-from tests.support.reconciler_harness import SCALE, ReconcilerHarness
+from tests.support.harnesses.operation import pod
+from tests.support.harnesses.reconciler import SCALE, ReconcilerHarness
+from tests.support.objects.builders import UID, after, roll_out, workload
 from tests.support.virtual_time import LoopClock, in_virtual_time
 from tests.unit.evidence.test_verification import BACK, in_time
 

@@ -9,10 +9,10 @@ from structlog.testing import capture_logs
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.evidence.forced_rollback import deletion_of_blocking_pods
 from countersign.parsing.render import render
-from tests.support.builders import workload
-from tests.support.fake_api_server import EXECUTOR, FakeApiServer, forbidden
+from tests.support.fakes.api_server import EXECUTOR, FakeApiServer, forbidden
 from tests.support.for_each import for_each
-from tests.support.operation_harness import pod
+from tests.support.harnesses.operation import pod
+from tests.support.objects.builders import workload
 
 
 def replica(ordinal: int, revision: str, *, ready: bool = False, owner: str = "db") -> JsonObject:

@@ -6,9 +6,9 @@ from typing import Any
 
 from countersign.api.phase import Phase
 from countersign.stores.records import ExecutionFilter
-from tests.support.builders import workload
-from tests.support.fake_api_server import forbidden
-from tests.support.reconciler_harness import SCALE, UNWATCHED, OperatorHarness
+from tests.support.fakes.api_server import forbidden
+from tests.support.harnesses.reconciler import SCALE, UNWATCHED, OperatorHarness
+from tests.support.objects.builders import workload
 from tests.support.virtual_time import in_virtual_time, settle
 
 AUTOSCALER = {

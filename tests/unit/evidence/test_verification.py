@@ -14,11 +14,11 @@ from countersign.api.phase import Phase
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.errors import ApiError
 from countersign.timing.stopping import Stop
-from tests.support.builders import after, roll_out, with_status, workload
-from tests.support.fake_api_server import unavailable
+from tests.support.fakes.api_server import unavailable
 from tests.support.for_each import for_each
-from tests.support.operation_harness import node, pod
-from tests.support.reconciler_harness import SCALE, ReconcilerHarness, approved_harness
+from tests.support.harnesses.operation import node, pod
+from tests.support.harnesses.reconciler import SCALE, ReconcilerHarness, approved_harness
+from tests.support.objects.builders import after, roll_out, with_status, workload
 from tests.support.virtual_time import LoopClock, in_virtual_time, settle
 from tests.unit.evidence.test_forced_rollback import replica
 

@@ -7,8 +7,8 @@ from typing import Any
 
 from countersign.api.incident import IncidentSpec, Signal
 from countersign.incidents.anomalies import alert_of, anomaly_key, identifying_labels
-from tests.support.builders import LABELS
 from tests.support.for_each import for_each
+from tests.support.objects.builders import LABELS
 
 
 def spec(*labels: dict[str, str], **fields: Any) -> IncidentSpec:

@@ -17,7 +17,9 @@ from countersign.i18n.language import ENGLISH, Language, Locale
 from countersign.incidents.anomalies import anomaly_key
 from countersign.incidents.knowledge import execution_record, knowledge_entry
 from countersign.stores.records import KnowledgeEntry
-from tests.support.builders import (
+from tests.support.for_each import for_each
+from tests.support.harnesses.operation import on
+from tests.support.objects.builders import (
     RESTART_WEB,
     UID,
     after,
@@ -28,8 +30,6 @@ from tests.support.builders import (
     request,
     with_status,
 )
-from tests.support.for_each import for_each
-from tests.support.operation_harness import on
 from tests.support.properties import examples
 from tests.support.virtual_time import START
 

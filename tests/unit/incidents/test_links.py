@@ -9,8 +9,8 @@ import pytest
 
 from countersign.incidents.links import LINK_POLICY, QUALIFIED_NAME, was_checked
 from countersign.incidents.status import incident_name
-from tests.support.builders import request
-from tests.support.manifests import MANIFESTS
+from tests.support.objects.builders import request
+from tests.support.objects.manifests import MANIFESTS
 
 CREATED = datetime(2026, 11, 27, 12, 0, 10, tzinfo=UTC)
 

@@ -20,7 +20,8 @@ from countersign.incidents.trust import trust
 from countersign.operations.apply import ApplyParameters
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.model.target import Target
-from tests.support.builders import (
+from tests.support.for_each import for_each
+from tests.support.objects.builders import (
     LABELS,
     RESTART_WEB,
     after,
@@ -32,7 +33,6 @@ from tests.support.builders import (
     request,
     step,
 )
-from tests.support.for_each import for_each
 from tests.support.virtual_time import START
 
 RESTART = operation()

@@ -8,10 +8,18 @@ from countersign.api.tasks import TaskResult
 from countersign.errors import ApiError
 from countersign.incidents.backends import Backends
 from countersign.incidents.repair import ExecutedRequest, count_outcome, retry_conflicts
-from tests.support.builders import after, approved, finished, operation, plan, playbook, request
-from tests.support.fake_api_server import conflict
-from tests.support.fake_api_server.clients import FakeIncidentRepository
-from tests.support.memory_store import MemoryStore
+from tests.support.fakes.api_server import conflict
+from tests.support.fakes.api_server.clients import FakeIncidentRepository
+from tests.support.fakes.memory_store import MemoryStore
+from tests.support.objects.builders import (
+    after,
+    approved,
+    finished,
+    operation,
+    plan,
+    playbook,
+    request,
+)
 from tests.support.virtual_time import FakeClock
 
 

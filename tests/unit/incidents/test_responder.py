@@ -20,7 +20,11 @@ from countersign.incidents.responder import RESPONDER, Responder
 from countersign.operations.objects.secrets import HIDDEN
 from countersign.policy.facts import PastApproval, facts_of
 from countersign.schema.resources import API_VERSION
-from tests.support.builders import (
+from tests.support.fakes.api_server import LostResponse, forbidden, unavailable
+from tests.support.fakes.api_server.clients import FakeIncidentRepository
+from tests.support.fakes.memory_store import MemoryStore
+from tests.support.for_each import for_each
+from tests.support.objects.builders import (
     PLAYBOOK_UID,
     approved,
     incident,
@@ -31,10 +35,6 @@ from tests.support.builders import (
     request,
     with_status,
 )
-from tests.support.fake_api_server import LostResponse, forbidden, unavailable
-from tests.support.fake_api_server.clients import FakeIncidentRepository
-from tests.support.for_each import for_each
-from tests.support.memory_store import MemoryStore
 from tests.support.virtual_time import START, FakeClock
 
 ACCOUNT = ServiceAccount("shop", RESPONDER)

@@ -27,7 +27,12 @@ from countersign.stores.records import (
     Occurrence,
 )
 from countersign.stores.search import Query
-from tests.support.builders import (
+from tests.support.fakes.api_server import forbidden, unavailable
+from tests.support.fakes.api_server.clients import FakeIncidentRepository
+from tests.support.fakes.memory_store import MemoryStore
+from tests.support.for_each import for_each
+from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.objects.builders import (
     INCIDENT_UID,
     LABELS,
     RESTART_WEB,
@@ -37,12 +42,7 @@ from tests.support.builders import (
     plan,
     request,
 )
-from tests.support.fake_api_server import forbidden, unavailable
-from tests.support.fake_api_server.clients import FakeIncidentRepository
-from tests.support.for_each import for_each
-from tests.support.memory_store import MemoryStore
-from tests.support.reconciler_harness import ReconcilerHarness
-from tests.support.store_records import entry
+from tests.support.objects.store_records import entry
 from tests.support.virtual_time import START, FakeClock, LoopClock, in_virtual_time
 
 KEY = anomaly_key(incident().spec)

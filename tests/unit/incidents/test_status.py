@@ -18,7 +18,8 @@ from countersign.incidents.status import (
     resolving_repair,
 )
 from countersign.stores.records import Execution, Frequency
-from tests.support.builders import (
+from tests.support.for_each import for_each
+from tests.support.objects.builders import (
     INCIDENT_UID,
     RESTART_WEB,
     UID,
@@ -28,7 +29,6 @@ from tests.support.builders import (
     plan,
     request,
 )
-from tests.support.for_each import for_each
 from tests.support.virtual_time import START
 
 

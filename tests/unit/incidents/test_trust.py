@@ -28,9 +28,9 @@ from countersign.operations.model.target import Target
 from countersign.operations.set_resources import SetResourcesParameters
 from countersign.operations.taint_node import TaintNodeParameters, TaintRemoval
 from countersign.policy.requirement import TrustScore, rounded
-from tests.support.builders import approved, operation, plan, plan_of, request, step
 from tests.support.for_each import for_each
-from tests.support.trust_records import PLAYBOOK, execution, playbook
+from tests.support.objects.builders import approved, operation, plan, plan_of, request, step
+from tests.support.objects.trust_records import PLAYBOOK, execution, playbook
 from tests.support.virtual_time import START
 
 RESTART = operation()

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from tests.support.fake_api_server import forbidden
+from tests.support.fakes.api_server import forbidden
 from tests.support.for_each import for_each
-from tests.support.reconciler_harness import ReconcilerHarness
+from tests.support.harnesses.reconciler import ReconcilerHarness
 
 
 @for_each(("kind", "role"), [("widget", "role"), ("clusterwidget", "clusterrole")])

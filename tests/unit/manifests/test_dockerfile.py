@@ -7,7 +7,7 @@ import tomllib
 from pathlib import Path
 
 from tests.support.for_each import for_each
-from tests.support.manifests import MANIFESTS, documents
+from tests.support.objects.manifests import MANIFESTS, documents
 
 PROJECT = Path(__file__).parents[3]
 

@@ -12,7 +12,7 @@ from countersign.reconciler.kopf_runtime import kopf_settings
 from countersign.server.settings import ServerSettings
 from countersign.settings import Settings
 from tests.support.for_each import for_each
-from tests.support.manifests import MANIFESTS, documents
+from tests.support.objects.manifests import MANIFESTS, documents
 
 FILES = sorted(MANIFESTS.rglob("*.yaml"))
 OBJECTS = [file for file in FILES if file.name != "kustomization.yaml"]

@@ -6,7 +6,7 @@ from pathlib import PurePosixPath
 
 from countersign.notifications.channels.webhook import signing_keys
 from countersign.notifications.config import parse_config
-from tests.support.manifests import MANIFESTS, documents
+from tests.support.objects.manifests import MANIFESTS, documents
 
 SAMPLES = MANIFESTS / "samples"
 DEPLOYMENT = MANIFESTS / "operator" / "deployment.yaml"

@@ -8,8 +8,8 @@ from countersign.client.proposals import Proposal
 from countersign.mcp import answers
 from countersign.mcp.answers import details, repeated
 from countersign.operations.model.change import Change
-from tests.support.builders import operation, pending, plan, planned, playbook, request
 from tests.support.for_each import for_each
+from tests.support.objects.builders import operation, pending, plan, planned, playbook, request
 
 
 def test_an_answer_says_what_is_to_be_done_as_far_as_it_is_known() -> None:

@@ -9,7 +9,7 @@ from structlog.testing import capture_logs
 from countersign.errors import ApiError
 from countersign.mcp.http import PATH, create_app
 from countersign.server.asgi import mount
-from tests.support.fake_connection import Server
+from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
 
 

@@ -6,8 +6,8 @@ from typing import Any
 
 from countersign.client.api import Client
 from countersign.mcp.knowledge_tools import KnowledgeTools
-from tests.support.builders import incident, playbook
-from tests.support.fake_connection import Server
+from tests.support.fakes.connection import Server
+from tests.support.objects.builders import incident, playbook
 
 
 async def names(server: Server, **arguments: str) -> list[str]:

@@ -18,9 +18,9 @@ from countersign.client import api
 from countersign.cluster.connection import Call
 from countersign.mcp.page import Page
 from countersign.mcp.tools import create_server
-from tests.support.agents import Agent
-from tests.support.builders import item, pending
-from tests.support.fake_connection import Server
+from tests.support.cluster.agents import Agent
+from tests.support.fakes.connection import Server
+from tests.support.objects.builders import item, pending
 
 
 @asynccontextmanager

@@ -14,7 +14,7 @@ from aiohttp.test_utils import TestServer
 from countersign.network.http import HttpClient, NoAnswerError, address, origin
 from countersign.network.proxies import proxy_for
 from tests.support.for_each import for_each
-from tests.support.old_authority import old_authority
+from tests.support.services.old_authority import old_authority
 
 
 async def repeat(request: web.Request) -> web.Response:

@@ -13,7 +13,7 @@ from pydantic import ValidationError
 from countersign.network.prometheus import Prometheus, QueryError
 from countersign.settings import Settings
 from tests.support.for_each import for_each
-from tests.support.http_receivers import Act, Receiver, hang_up
+from tests.support.services.http_receivers import Act, Receiver, hang_up
 from tests.support.virtual_time import START
 
 pytestmark = pytest.mark.usefixtures("plain_http")

@@ -27,10 +27,18 @@ from countersign.notifications.channels.queue import DeliveryResult
 from countersign.notifications.config import SecretReference
 from countersign.notifications.message import NotificationStatus, NotificationStep
 from countersign.notifications.notifier import notifier_from
-from tests.support.fakes import FakeMeter
-from tests.support.http_receivers import Act, Receiver, drip, hang_up, refusing, say_nothing, status
-from tests.support.messages import HOSTILE, hostile, message
-from tests.support.old_authority import old_authority
+from tests.support.fakes.reconciler_parts import FakeMeter
+from tests.support.objects.messages import HOSTILE, hostile, message
+from tests.support.services.http_receivers import (
+    Act,
+    Receiver,
+    drip,
+    hang_up,
+    refusing,
+    say_nothing,
+    status,
+)
+from tests.support.services.old_authority import old_authority
 from tests.support.virtual_time import FakeClock
 
 WELL = DeliveryResult(200)

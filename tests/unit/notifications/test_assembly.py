@@ -12,7 +12,7 @@ from countersign.errors import ConfigError
 from countersign.notifications.notifier import notifier_from
 from countersign.reconciler import bootstrap
 from countersign.settings import Settings
-from tests.support.fakes import FakeMeter
+from tests.support.fakes.reconciler_parts import FakeMeter
 from tests.support.virtual_time import FakeClock
 
 FILE = """

@@ -34,7 +34,7 @@ from countersign.notifications.message import (
 from countersign.notifications.text.markdown import literal
 from countersign.notifications.text.payload import headline, json_payload
 from tests.support.for_each import for_each
-from tests.support.messages import CHATS, HOSTILE, hostile, message
+from tests.support.objects.messages import CHATS, HOSTILE, hostile, message
 from tests.support.virtual_time import START
 
 KEY = b"k" * 32

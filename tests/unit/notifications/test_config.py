@@ -12,7 +12,7 @@ from countersign.errors import ConfigError
 from countersign.notifications.config import parse_config
 from countersign.notifications.message import NotificationStep
 from tests.support.for_each import for_each
-from tests.support.messages import message
+from tests.support.objects.messages import message
 
 SECRET = "https://hooks.example/services/T0/B0/s3cr3t"
 FILE = """

@@ -16,9 +16,17 @@ from countersign.operations.model.change import Change
 from countersign.operations.model.plan import AffectedWorkload, MeasuredRadius, Plan
 from countersign.parsing.request_secrets import public_action
 from countersign.view.request import view_of
-from tests.support.builders import UID, approved, finished, plan, planned, request, with_status
 from tests.support.for_each import for_each
-from tests.support.messages import CHATS, message_after
+from tests.support.objects.builders import (
+    UID,
+    approved,
+    finished,
+    plan,
+    planned,
+    request,
+    with_status,
+)
+from tests.support.objects.messages import CHATS, message_after
 from tests.support.virtual_time import START
 
 SCALE = "kubectl scale deployment/web --replicas=0"

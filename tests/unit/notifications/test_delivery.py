@@ -19,9 +19,17 @@ from countersign.notifications.message import Notification
 from countersign.notifications.notifier import CHANNELS, Notifier
 from countersign.telemetry.logs import set_up_logs
 from countersign.telemetry.metrics import PrometheusMeter
-from tests.support.fakes import FakeMeter
-from tests.support.http_receivers import Act, Receiver, drip, hang_up, refusing, say_nothing, status
-from tests.support.messages import hostile, message
+from tests.support.fakes.reconciler_parts import FakeMeter
+from tests.support.objects.messages import hostile, message
+from tests.support.services.http_receivers import (
+    Act,
+    Receiver,
+    drip,
+    hang_up,
+    refusing,
+    say_nothing,
+    status,
+)
 from tests.support.virtual_time import START, FakeClock
 
 FILE = """

@@ -12,7 +12,8 @@ from countersign.notifications.channels.webhook import webhook_payload
 from countersign.notifications.config import ChannelType
 from countersign.notifications.message import Notification
 from countersign.notifications.text.payload import headline
-from tests.support.builders import (
+from tests.support.for_each import for_each
+from tests.support.objects.builders import (
     UID,
     approval_of,
     finished,
@@ -22,8 +23,7 @@ from tests.support.builders import (
     signed,
     with_status,
 )
-from tests.support.for_each import for_each
-from tests.support.messages import CHATS, message_after, wanted
+from tests.support.objects.messages import CHATS, message_after, wanted
 from tests.support.virtual_time import START
 
 ACTION = "kubectl rollout restart deployment/web --in-words=" + "abcdefghij" * 10

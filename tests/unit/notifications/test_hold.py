@@ -5,8 +5,8 @@ from __future__ import annotations
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.hold import HoldState, HoldStatus
 from countersign.notifications.message import message_of
-from tests.support.builders import after, approved, finished, with_status
-from tests.support.messages import message_after, slack_text
+from tests.support.objects.builders import after, approved, finished, with_status
+from tests.support.objects.messages import message_after, slack_text
 
 
 def holding(state: HoldState, message: str = "", *, soon: bool | None = None) -> ApprovalRequest:

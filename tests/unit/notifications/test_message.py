@@ -26,7 +26,8 @@ from countersign.operations.model.risk import Risk
 from countersign.operations.model.target import Target
 from countersign.policy.assessment import PolicyContext
 from countersign.policy.decision import Cancel, Deny, Expire, FinishDryRun, Wait
-from tests.support.builders import (
+from tests.support.for_each import for_each
+from tests.support.objects.builders import (
     ALONE,
     RESTART_WEB,
     UID,
@@ -43,8 +44,7 @@ from tests.support.builders import (
     step,
     with_status,
 )
-from tests.support.for_each import for_each
-from tests.support.messages import message_after, wanted
+from tests.support.objects.messages import message_after, wanted
 from tests.support.virtual_time import START
 
 ATTEMPT = Attempt(started_at=START, finished_at=after(1.5))

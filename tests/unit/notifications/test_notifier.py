@@ -23,8 +23,8 @@ from countersign.notifications.config import parse_config
 from countersign.notifications.message import Notification
 from countersign.notifications.notifier import Notifier, reminder_time
 from countersign.notifications.protection import ProtectionState, weakening
-from tests.support.fakes import FakeMeter
-from tests.support.messages import CHATS, message
+from tests.support.fakes.reconciler_parts import FakeMeter
+from tests.support.objects.messages import CHATS, message
 from tests.support.virtual_time import START, FakeClock, LoopClock, in_virtual_time
 
 CONFIG = "{channels: {sre: {type: slack, url: {env: URL}}}, routes: [{channels: [sre]}]}"

@@ -6,8 +6,8 @@ import structlog
 
 from countersign.api.tasks import EffectState, EffectStatus
 from countersign.notifications.outgoing import OutgoingMessages
-from tests.support.builders import UID, approved, planned, request, with_status
-from tests.support.fakes import FakeMeter, FakeNotifier
+from tests.support.fakes.reconciler_parts import FakeMeter, FakeNotifier
+from tests.support.objects.builders import UID, approved, planned, request, with_status
 from tests.support.virtual_time import START, FakeClock
 
 

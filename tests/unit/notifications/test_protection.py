@@ -14,7 +14,7 @@ from countersign.notifications.config import parse_config
 from countersign.notifications.protection import ProtectionNotification, ProtectionState, weakening
 from countersign.notifications.text.payload import headline
 from tests.support.for_each import for_each
-from tests.support.messages import message
+from tests.support.objects.messages import message
 from tests.support.virtual_time import START
 
 

@@ -15,7 +15,7 @@ from countersign.notifications.channels.queue import (
 )
 from countersign.notifications.message import Notification
 from tests.support.for_each import for_each
-from tests.support.messages import message
+from tests.support.objects.messages import message
 
 NOW = datetime(2026, 3, 1, 12, 0, tzinfo=UTC)
 

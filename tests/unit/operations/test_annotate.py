@@ -10,8 +10,8 @@ from countersign.operations.bases.stamp import STAMP
 from countersign.operations.label import AnnotateParameters
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.model.target import Target
-from tests.support.builders import UID, workload
-from tests.support.operation_harness import OperationHarness
+from tests.support.harnesses.operation import OperationHarness
+from tests.support.objects.builders import UID, workload
 from tests.support.virtual_time import START
 
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"

@@ -25,8 +25,8 @@ from countersign.policy.facts import facts_of
 from countersign.policy.match import NamespaceLabels
 from countersign.schema.models import format_seconds
 from tests.support.for_each import for_each
-from tests.support.operation_harness import STAMPED, OperationHarness
-from tests.support.plans import with_steps
+from tests.support.harnesses.operation import STAMPED, OperationHarness
+from tests.support.objects.plans import with_steps
 
 OLD, LAST, NEW, OTHER = (letter * 40 for letter in "abcd")
 SOURCE = {"repoURL": "https://git.example.com/shop", "path": "web", "targetRevision": "main"}

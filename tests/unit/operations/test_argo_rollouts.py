@@ -17,9 +17,9 @@ from countersign.operations.model.outcome import Trace
 from countersign.parsing import parse
 from countersign.parsing.rejection import Refusal
 from countersign.parsing.render import render
-from tests.support.builders import UID, workload
 from tests.support.for_each import for_each
-from tests.support.operation_harness import OperationHarness, patch
+from tests.support.harnesses.operation import OperationHarness, patch
+from tests.support.objects.builders import UID, workload
 
 API_VERSION = "argoproj.io/v1alpha1"
 PAUSED = {"controllerPause": True, "pauseConditions": [{"reason": "CanaryPauseStep"}]}

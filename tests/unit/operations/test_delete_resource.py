@@ -12,10 +12,10 @@ from countersign.cluster.kinds import built_in
 from countersign.errors import ApiError, RefusedError, StaleError
 from countersign.operations.delete_resource import DeleteResourceParameters
 from countersign.operations.model.change import digest_of
-from tests.support.builders import workload
-from tests.support.fake_api_server import LostResponse
+from tests.support.fakes.api_server import LostResponse
 from tests.support.for_each import for_each
-from tests.support.operation_harness import OperationHarness, on, pod, recreated
+from tests.support.harnesses.operation import OperationHarness, on, pod, recreated
+from tests.support.objects.builders import workload
 
 
 def config_map(**data: str) -> JsonObject:

@@ -15,9 +15,9 @@ from countersign.parsing import parse
 from countersign.parsing.rejection import Refusal
 from countersign.parsing.render import render
 from countersign.schema.models import format_time
-from tests.support.builders import step
 from tests.support.for_each import for_each
-from tests.support.operation_harness import OperationHarness
+from tests.support.harnesses.operation import OperationHarness
+from tests.support.objects.builders import step
 from tests.support.virtual_time import START
 
 APP = {"kind": "Kustomization", "apiVersion": "kustomize.toolkit.fluxcd.io/v1", "name": "app"}

@@ -13,9 +13,9 @@ from countersign.operations.label import LabelParameters
 from countersign.operations.model.first_format import MAX_CHANGES
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.model.target import Target
-from tests.support.builders import UID, workload
 from tests.support.for_each import for_each
-from tests.support.operation_harness import OperationHarness
+from tests.support.harnesses.operation import OperationHarness
+from tests.support.objects.builders import UID, workload
 from tests.support.virtual_time import START
 
 WEB = Target(kind="Deployment", name="web", namespace="shop")

@@ -6,10 +6,10 @@ from typing import Any
 
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.rollout_status import change_progress
-from tests.support.builders import step as step_of
-from tests.support.builders import workload
 from tests.support.for_each import for_each
-from tests.support.patch_operations import asked, done
+from tests.support.harnesses.patch_operations import asked, done
+from tests.support.objects.builders import step as step_of
+from tests.support.objects.builders import workload
 
 PAUSE, RESUME = asked("PauseRollout"), asked("ResumeRollout")
 RUNNING, PAUSED = workload(), workload(paused=True)

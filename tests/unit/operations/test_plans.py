@@ -22,7 +22,7 @@ from countersign.i18n.language import Language, Locale
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.model.plan import PlanStep
 from tests.support.for_each import for_each
-from tests.support.operation_harness import OperationHarness
+from tests.support.harnesses.operation import OperationHarness
 
 CHINESE = re.compile("[\u4e00-\u9fff]")
 PLANS: dict[str, Any] = json.loads(Path(__file__).with_name("plans.json").read_text("utf-8"))

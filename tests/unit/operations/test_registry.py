@@ -7,7 +7,7 @@ import pytest
 from countersign.errors import RefusedError
 from countersign.operations.model.operation import OPERATIONS, Operation, register
 from tests.support.cases import ONE_OF_EACH
-from tests.support.operation_harness import on
+from tests.support.harnesses.operation import on
 
 
 def test_an_operation_without_a_required_part_cannot_be_registered() -> None:

@@ -9,9 +9,9 @@ import pytest
 
 from countersign.errors import RefusedError
 from countersign.operations.restart_rollout import RESTARTED_AT
-from tests.support.builders import operation, workload
-from tests.support.builders import step as step_of
 from tests.support.for_each import for_each
+from tests.support.objects.builders import operation, workload
+from tests.support.objects.builders import step as step_of
 from tests.support.virtual_time import START
 
 FIELD = f"spec.template.metadata.annotations[{RESTARTED_AT}]"

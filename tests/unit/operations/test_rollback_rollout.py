@@ -10,11 +10,11 @@ from countersign.operations.model.first_format import MAX_CHANGES
 from countersign.operations.model.outcome import Stamp
 from countersign.operations.objects import revisions
 from countersign.operations.rollback_rollout import rollback_of
-from tests.support.builders import UID
-from tests.support.builders import step as step_of
 from tests.support.for_each import for_each
-from tests.support.patch_operations import asked
-from tests.support.rollout_history import (
+from tests.support.harnesses.patch_operations import asked
+from tests.support.objects.builders import UID
+from tests.support.objects.builders import step as step_of
+from tests.support.objects.rollout_history import (
     KINDS,
     NUMBER,
     THREE,

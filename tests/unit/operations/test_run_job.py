@@ -14,10 +14,9 @@ from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.outcome import Outcome, Progress, Trace
 from countersign.operations.run_job import RunJobParameters
-from tests.support.builders import UID
-from tests.support.fake_api_server import LostResponse, conflict, forbidden, not_found, unavailable
+from tests.support.fakes.api_server import LostResponse, conflict, forbidden, not_found, unavailable
 from tests.support.for_each import for_each
-from tests.support.operation_harness import (
+from tests.support.harnesses.operation import (
     STAMPED,
     OperationHarness,
     cron_job,
@@ -25,6 +24,7 @@ from tests.support.operation_harness import (
     pod,
     recreated,
 )
+from tests.support.objects.builders import UID
 from tests.support.virtual_time import FakeClock
 
 SHORT = UID[:8]

@@ -7,9 +7,9 @@ import pytest
 from countersign.errors import RefusedError
 from countersign.operations.model.change import Change
 from countersign.operations.model.risk import Risk
-from tests.support.builders import after, operation, workload
-from tests.support.builders import step as step_of
 from tests.support.for_each import for_each
+from tests.support.objects.builders import after, operation, workload
+from tests.support.objects.builders import step as step_of
 from tests.support.virtual_time import START
 
 OWNER = {"kind": "Deployment", "name": "web", "controller": True}

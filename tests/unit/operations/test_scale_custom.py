@@ -16,10 +16,10 @@ from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.model.outcome import Stamp, Trace
 from countersign.operations.model.target import Target
 from countersign.operations.scale import ScaleParameters
-from tests.support.builders import UID
-from tests.support.fake_api_server import LostResponse, conflict, forbidden, unavailable
+from tests.support.fakes.api_server import LostResponse, conflict, forbidden, unavailable
 from tests.support.for_each import for_each
-from tests.support.operation_harness import OperationHarness, recreated
+from tests.support.harnesses.operation import OperationHarness, recreated
+from tests.support.objects.builders import UID
 from tests.support.virtual_time import START
 
 CRON_TAB = Resource("CronTab", "stable.example.com/v1", "crontabs", scalable=True)

@@ -11,8 +11,8 @@ from countersign.operations.model.risk import Risk
 from countersign.parsing import parse
 from countersign.parsing.rejection import Refusal
 from tests.support.for_each import for_each
-from tests.support.patch_operations import asked, done, undone
-from tests.support.workloads import autoscaler
+from tests.support.harnesses.patch_operations import asked, done, undone
+from tests.support.objects.workloads import autoscaler
 
 
 def bounds(least: int, most: int) -> Operation:

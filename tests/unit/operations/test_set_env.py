@@ -11,7 +11,14 @@ from countersign.cluster.interface import JsonObject
 from countersign.errors import RefusedError
 from countersign.operations.model.operation import Operation
 from tests.support.for_each import for_each
-from tests.support.patch_operations import asked, changes_of, containers, done, templated, undone
+from tests.support.harnesses.patch_operations import (
+    asked,
+    changes_of,
+    containers,
+    done,
+    templated,
+    undone,
+)
 from tests.support.virtual_time import START
 
 REF = {"secretKeyRef": {"name": "db", "key": "password"}}

@@ -6,9 +6,16 @@ import pytest
 
 from countersign.errors import RefusedError
 from countersign.operations.model.operation import Operation
-from tests.support.builders import step as step_of
 from tests.support.for_each import for_each
-from tests.support.patch_operations import asked, changes_of, containers, done, templated, undone
+from tests.support.harnesses.patch_operations import (
+    asked,
+    changes_of,
+    containers,
+    done,
+    templated,
+    undone,
+)
+from tests.support.objects.builders import step as step_of
 from tests.support.virtual_time import START
 
 WEB, SIDE, PREP = ({"name": name, "image": f"{name}:1"} for name in ("web", "side", "prep"))

@@ -12,7 +12,14 @@ from countersign.operations.model.operation import Operation
 from countersign.parsing import parse
 from countersign.parsing.rejection import Refusal
 from tests.support.for_each import for_each
-from tests.support.patch_operations import asked, changes_of, containers, done, templated, undone
+from tests.support.harnesses.patch_operations import (
+    asked,
+    changes_of,
+    containers,
+    done,
+    templated,
+    undone,
+)
 
 HAS: JsonObject = {
     "name": "web",

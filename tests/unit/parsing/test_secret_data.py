@@ -11,9 +11,9 @@ from countersign.client import ClientError, propose
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.parsing import Refusal, RefusalClass, parse
 from countersign.parsing.secret_data import NO_SECRETS
-from tests.support.builders import item
-from tests.support.fake_connection import Server
+from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
+from tests.support.objects.builders import item
 
 VALUE = "sk_live_1"
 SECRET = "apiVersion: v1\nkind: Secret\nmetadata: {name: stripe}\n"

@@ -17,8 +17,8 @@ from countersign.policy.approval_policy import (
 from countersign.policy.facts import RequestFacts
 from countersign.policy.match import NamespaceLabels
 from countersign.policy.requirements.time_windows import WeeklyWindow
-from tests.support.builders import FACTS, absolute, policy, policy_body
 from tests.support.for_each import for_each
+from tests.support.objects.builders import FACTS, absolute, policy, policy_body
 
 DB_ONLY = {"targetNames": ["only-db"]}
 WEEKLY = {"days": ["Friday"], "from": "18:00", "to": "24:00"}

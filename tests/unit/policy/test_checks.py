@@ -20,9 +20,9 @@ from countersign.policy.facts import TargetRef, facts_of
 from countersign.policy.match import NamespaceLabels
 from countersign.policy.requirements.promql import filled
 from countersign.policy.summary import added_safeguards
-from tests.support.builders import after, plan, planned, policy, request, under
+from tests.support.cluster.policies import policy_object
 from tests.support.for_each import for_each
-from tests.support.policies import policy_object
+from tests.support.objects.builders import after, plan, planned, policy, request, under
 
 ERRORS = {"name": "errors", "query": 'e{ns="$(namespace)", app="$(name)"}', "atMost": 0.01}
 WEB, DB = (TargetRef("Deployment", "shop", each) for each in ("web", "db"))

@@ -27,7 +27,8 @@ from countersign.policy.decision import (
     Refuse,
     Wait,
 )
-from tests.support.builders import (
+from tests.support.for_each import for_each
+from tests.support.objects.builders import (
     ALONE,
     OLD_DIGEST,
     after,
@@ -39,7 +40,6 @@ from tests.support.builders import (
     signed,
     with_status,
 )
-from tests.support.for_each import for_each
 from tests.support.virtual_time import START
 
 PLAN = plan()

@@ -19,7 +19,8 @@ from countersign.policy.decision import Approve, Deny, Expire, Wait
 from countersign.policy.facts import PastApproval, facts_of
 from countersign.policy.requirement import MAX_HISTORY, TrustScore
 from countersign.schema.models import format_seconds
-from tests.support.builders import (
+from tests.support.for_each import for_each
+from tests.support.objects.builders import (
     OLD_DIGEST,
     absolute,
     after,
@@ -33,7 +34,6 @@ from tests.support.builders import (
     signed,
     under,
 )
-from tests.support.for_each import for_each
 from tests.support.virtual_time import START
 
 PLAN, OTHER = plan(), operation(name="db")

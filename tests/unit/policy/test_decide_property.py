@@ -15,7 +15,15 @@ from countersign.lifecycle.approval import transitions
 from countersign.operations.model.risk import Risk
 from countersign.policy.decide import decide
 from countersign.policy.decision import Approve, Deny, MakePlan, Wait
-from tests.support.builders import ALONE, OLD_DIGEST, operation, plan, request, signed, with_status
+from tests.support.objects.builders import (
+    ALONE,
+    OLD_DIGEST,
+    operation,
+    plan,
+    request,
+    signed,
+    with_status,
+)
 from tests.support.properties import examples
 from tests.support.virtual_time import START
 

@@ -9,7 +9,8 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.operations.model.risk import Risk
 from countersign.policy.approval_policy import ParsedPolicy, parse_policies
 from countersign.policy.explain import Explanation, explain
-from tests.support.builders import (
+from tests.support.for_each import for_each
+from tests.support.objects.builders import (
     OLD_DIGEST,
     absolute,
     after,
@@ -23,7 +24,6 @@ from tests.support.builders import (
     signed,
     under,
 )
-from tests.support.for_each import for_each
 from tests.support.virtual_time import START
 
 PLAN = plan()

@@ -18,9 +18,18 @@ from countersign.policy.requirements.limits import (
     flapping,
     reversing,
 )
-from tests.support.builders import UID, after, operation, plan, plan_of, request, step, with_status
 from tests.support.for_each import for_each
-from tests.support.messages import message_after
+from tests.support.objects.builders import (
+    UID,
+    after,
+    operation,
+    plan,
+    plan_of,
+    request,
+    step,
+    with_status,
+)
+from tests.support.objects.messages import message_after
 from tests.support.virtual_time import START
 
 WITHIN = FLAPPING_WITHIN.total_seconds()

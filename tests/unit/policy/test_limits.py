@@ -17,8 +17,16 @@ from countersign.policy.facts import (
     past_approval,
 )
 from countersign.policy.requirements.limits import below_rate_at, cooled_down_at
-from tests.support.builders import UID, after, approved, finished, planned, request, with_status
 from tests.support.for_each import for_each
+from tests.support.objects.builders import (
+    UID,
+    after,
+    approved,
+    finished,
+    planned,
+    request,
+    with_status,
+)
 from tests.support.virtual_time import START
 
 WEB, DB = TargetRef("Deployment", "shop", "web"), TargetRef("Deployment", "shop", "db")

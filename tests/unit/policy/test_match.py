@@ -8,8 +8,8 @@ from countersign.operations.model.risk import Risk
 from countersign.policy.assessment import PolicyContext
 from countersign.policy.facts import RequestFacts, TargetRef, facts_of
 from countersign.policy.match import NamespaceLabels
-from tests.support.builders import FACTS, operation, plan, plan_of, policy, request, step
 from tests.support.for_each import for_each
+from tests.support.objects.builders import FACTS, operation, plan, plan_of, policy, request, step
 
 LABELS = NamespaceLabels({"shop": {"tier": "prod", "kubernetes.io/metadata.name": "shop"}})
 MATCHES: dict[str, tuple[dict[str, Any] | None, bool]] = {

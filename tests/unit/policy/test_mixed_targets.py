@@ -12,7 +12,8 @@ from countersign.policy.assessment import PolicyContext
 from countersign.policy.decide import decide
 from countersign.policy.decision import Approve, Deny, Wait
 from countersign.policy.match import NamespaceLabels
-from tests.support.builders import (
+from tests.support.for_each import for_each
+from tests.support.objects.builders import (
     operation,
     plan_of,
     planned,
@@ -22,7 +23,6 @@ from tests.support.builders import (
     signed,
     step,
 )
-from tests.support.for_each import for_each
 from tests.support.virtual_time import START
 
 SPACES = {"shop": {"tier": "dev"}, "bank": {"tier": "prod"}}

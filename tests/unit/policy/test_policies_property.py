@@ -20,7 +20,7 @@ from countersign.operations.model.risk import Risk
 from countersign.policy.assessment import PolicyContext
 from countersign.policy.decide import decide, reconsider
 from countersign.policy.decision import Approve, Deny, Execute, MakePlan, Wait
-from tests.support.builders import (
+from tests.support.objects.builders import (
     OLD_DIGEST,
     absolute,
     operation,

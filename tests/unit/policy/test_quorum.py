@@ -14,7 +14,8 @@ from countersign.operations.model.plan import Plan
 from countersign.operations.model.risk import Risk
 from countersign.policy.assessment import Assessment, assess
 from countersign.policy.requirements.quorum import Threshold, Thresholds
-from tests.support.builders import (
+from tests.support.for_each import for_each
+from tests.support.objects.builders import (
     ALONE,
     OLD_DIGEST,
     plan,
@@ -24,7 +25,6 @@ from tests.support.builders import (
     signed,
     under,
 )
-from tests.support.for_each import for_each
 from tests.support.properties import examples
 from tests.support.virtual_time import START
 

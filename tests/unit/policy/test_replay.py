@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from countersign.policy.replay import Effect, FinishedRequest, Replay, finished_request
-from tests.support.builders import absolute, after, approved, plan, policy, request, under
 from tests.support.for_each import for_each
+from tests.support.objects.builders import absolute, after, approved, plan, policy, request, under
 
 
 def signed_after_an_hour(uid: str = "r", *, planned: float = 0) -> FinishedRequest:

@@ -8,7 +8,8 @@ from countersign.operations.model.risk import Risk
 from countersign.policy.assessment import assess
 from countersign.policy.requirement import Denial
 from countersign.policy.requirements.undo import are_undo, changes_back, undone_status
-from tests.support.builders import (
+from tests.support.for_each import for_each
+from tests.support.objects.builders import (
     START,
     approved,
     finished,
@@ -19,7 +20,6 @@ from tests.support.builders import (
     step,
     under,
 )
-from tests.support.for_each import for_each
 
 
 def part(of, risk=Risk.MEDIUM, *, undo=None, **fields):

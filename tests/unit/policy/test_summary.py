@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 from countersign.policy.summary import approved_automatically, matched_namespaces
-from tests.support.builders import absolute, policy
 from tests.support.for_each import for_each
+from tests.support.objects.builders import absolute, policy
 
 HIGH: dict[str, Any] = {"riskAtMost": "high"}
 AGENTS = {"users": ["system:serviceaccount:agents:*"]}

@@ -20,7 +20,7 @@ from countersign.policy.assessment import PolicyContext, assess
 from countersign.policy.facts import past_approval
 from countersign.policy.requirement import Undone
 from countersign.policy.requirements.undo import undone_status
-from tests.support.builders import (
+from tests.support.objects.builders import (
     START,
     after,
     approved,

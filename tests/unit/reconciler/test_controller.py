@@ -16,11 +16,11 @@ from countersign.cluster.interface import JsonObject, ObjectPath, ServiceAccount
 from countersign.errors import ApiError
 from countersign.reconciler import controller
 from countersign.stores.records import ExecutionFilter
-from tests.support.builders import UID, after, policy_body, request, roll_out, with_status
-from tests.support.fake_api_server import forbidden, unavailable
-from tests.support.fake_api_server.clients import body_of
-from tests.support.fakes import FakeNotifier
-from tests.support.reconciler_harness import SWEEP, UNWATCHED, OperatorHarness
+from tests.support.fakes.api_server import forbidden, unavailable
+from tests.support.fakes.api_server.clients import body_of
+from tests.support.fakes.reconciler_parts import FakeNotifier
+from tests.support.harnesses.reconciler import SWEEP, UNWATCHED, OperatorHarness
+from tests.support.objects.builders import UID, after, policy_body, request, roll_out, with_status
 from tests.support.virtual_time import in_virtual_time, settle
 
 TOO_LARGE = ApiError("Request entity too large", code=413)

@@ -10,10 +10,10 @@ from structlog.testing import capture_logs
 from countersign.api.phase import Phase
 from countersign.reconciler.handlers import handlers
 from countersign.reconciler.tracked import TrackedRequest
-from tests.support.builders import after, request
-from tests.support.fake_api_server import forbidden, unavailable
-from tests.support.fake_api_server.clients import body_of
-from tests.support.reconciler_harness import SWEEP, UNWATCHED, OperatorHarness
+from tests.support.fakes.api_server import forbidden, unavailable
+from tests.support.fakes.api_server.clients import body_of
+from tests.support.harnesses.reconciler import SWEEP, UNWATCHED, OperatorHarness
+from tests.support.objects.builders import after, request
 from tests.support.virtual_time import in_virtual_time, settle
 
 

@@ -10,8 +10,8 @@ from structlog.testing import capture_logs
 from countersign.api.incident import Incident
 from countersign.errors import StoreError
 from countersign.reconciler.incident_controller import IncidentController
-from tests.support.builders import incident
-from tests.support.fake_api_server import unavailable
+from tests.support.fakes.api_server import unavailable
+from tests.support.objects.builders import incident
 from tests.support.virtual_time import in_virtual_time, settle
 
 AGAIN = 60.0

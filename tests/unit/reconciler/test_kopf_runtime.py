@@ -21,9 +21,9 @@ from countersign.reconciler import kopf_runtime
 from countersign.reconciler.kopf_runtime import kopf_settings, log_in, start_kopf
 from countersign.schema.resources import GROUP, PLURAL, VERSION
 from countersign.settings import Settings
-from tests.support.builders import planned
-from tests.support.fake_api_server.clients import body_of
+from tests.support.fakes.api_server.clients import body_of
 from tests.support.for_each import for_each
+from tests.support.objects.builders import planned
 from tests.support.virtual_time import in_virtual_time
 
 

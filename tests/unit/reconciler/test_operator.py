@@ -31,10 +31,10 @@ from countersign.settings import Settings
 from countersign.stores.store import Store, StoreOptions
 from countersign.telemetry.metrics import PrometheusMeter
 from devcluster.system.ports import free_port
-from tests.support.api_over_http import GROUP, StoringApi, served
-from tests.support.builders import policy_body
 from tests.support.eventually import answers, answers_until_sigterm
-from tests.support.memory_store import MemoryStore
+from tests.support.fakes.api_over_http import GROUP, StoringApi, served
+from tests.support.fakes.memory_store import MemoryStore
+from tests.support.objects.builders import policy_body
 from tests.support.virtual_time import FakeClock, in_virtual_time
 
 WAITS = "the watch has not started yet"

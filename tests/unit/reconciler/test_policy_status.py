@@ -11,8 +11,8 @@ from countersign.errors import ApiError
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.policy.match import NamespaceLabels
 from countersign.reconciler.policy_status import PolicyStatuses, new_status
-from tests.support.builders import absolute, policy_body
-from tests.support.fake_connection import Server
+from tests.support.fakes.connection import Server
+from tests.support.objects.builders import absolute, policy_body
 from tests.support.virtual_time import START, FakeClock, LoopClock, in_virtual_time, settle
 
 JsonObject = dict[str, Any]

@@ -13,11 +13,11 @@ from countersign.cluster.connection import Call
 from countersign.errors import ApiError
 from countersign.lifecycle.approval.policy_cache import PolicyCache
 from countersign.reconciler.policy_watch import PolicyWatch
-from tests.support.builders import approved, planned, policy_body, request
-from tests.support.fake_api_server import not_found, unavailable
-from tests.support.fake_api_server.clients import body_of
-from tests.support.fake_connection import Server
+from tests.support.fakes.api_server import not_found, unavailable
+from tests.support.fakes.api_server.clients import body_of
+from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
+from tests.support.objects.builders import approved, planned, policy_body, request
 from tests.support.virtual_time import LoopClock, in_virtual_time
 
 JsonObject = dict[str, Any]

@@ -11,7 +11,7 @@ from countersign.cluster.connection import Call
 from countersign.cluster.interface import ServiceAccount
 from countersign.errors import ApiError, is_transient
 from countersign.reconciler.protection_watch import ProtectionWatch
-from tests.support.fake_connection import Server
+from tests.support.fakes.connection import Server
 from tests.support.virtual_time import LoopClock, in_virtual_time
 
 JsonObject = dict[str, Any]

@@ -24,10 +24,10 @@ from countersign.server.alerts import LabelNames, read_message
 from countersign.server.app import add_api
 from countersign.server.firing import FiringIncident, divided, updated
 from countersign.server.settings import ServerSettings
-from tests.support.alertmanager import ALERT, LABELS, MESSAGE
-from tests.support.builders import incident
-from tests.support.fake_connection import Server
+from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
+from tests.support.objects.alertmanager import ALERT, LABELS, MESSAGE
+from tests.support.objects.builders import incident
 
 URL = "https://approvals.example"
 SERVICES = ServerSettings.model_fields["alert_services"].default.split()

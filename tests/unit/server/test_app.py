@@ -15,9 +15,17 @@ from countersign.errors import ApiError
 from countersign.server import request_page
 from countersign.server.app import HEADERS, create_app
 from countersign.server.pages import User
-from tests.support.builders import DIGEST, OTHER, UID, item, plan_step, scaled_back, signed_by
-from tests.support.fake_connection import Server
+from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
+from tests.support.objects.builders import (
+    DIGEST,
+    OTHER,
+    UID,
+    item,
+    plan_step,
+    scaled_back,
+    signed_by,
+)
 
 NOTHING: list[Any] = [{"items": []}] * 20
 """What a page reads, if there is nothing."""

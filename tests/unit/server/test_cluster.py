@@ -19,8 +19,8 @@ from countersign.errors import ConfigError
 from countersign.server import cluster
 from countersign.server.settings import ServerSettings
 from devcluster.system.ports import free_port
-from tests.support.api_over_http import StoringApi, served
 from tests.support.eventually import answers, answers_until_sigterm, eventually
+from tests.support.fakes.api_over_http import StoringApi, served
 
 
 def settings(**given: object) -> ServerSettings:

@@ -17,9 +17,9 @@ from countersign.server.entries import entry
 from countersign.server.history import Filter, history
 from countersign.server.inbox import inbox
 from countersign.view.request import view_of
-from tests.support.builders import OTHER, item, pending, plan_step, signed_by
 from tests.support.for_each import for_each
-from tests.support.pages import user_who_sees
+from tests.support.harnesses.pages import user_who_sees
+from tests.support.objects.builders import OTHER, item, pending, plan_step, signed_by
 from tests.unit.server.test_app import api_with, press
 
 AGENT = "system:serviceaccount:shop:claude"

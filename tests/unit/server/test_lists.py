@@ -24,10 +24,10 @@ from countersign.server.inbox import inbox
 from countersign.server.incidents import incidents, propose
 from countersign.server.pages import User
 from countersign.server.rules import rules
-from tests.support.api_over_http import GROUP, StoringApi, served
-from tests.support.builders import item, plan_step, policy_body, signed_by
-from tests.support.fake_connection import Server
+from tests.support.fakes.api_over_http import GROUP, StoringApi, served
+from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
+from tests.support.objects.builders import item, plan_step, policy_body, signed_by
 
 ALERT = {"labels": {"alertname": "HighMemory", "app": "web"}}
 

@@ -9,7 +9,7 @@ from aiohttp import ClientConnectionError, ClientSession, CookieJar
 
 from countersign.server.app import HEADERS
 from countersign.server.local import HOST, serve
-from tests.support.fake_connection import Server
+from tests.support.fakes.connection import Server
 
 ALICE = {"status": {"userInfo": {"username": "alice"}}}
 

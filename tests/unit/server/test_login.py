@@ -22,7 +22,7 @@ from countersign.server.authentication.oidc import Challenge, Identity, LoginErr
 from countersign.server.authentication.sessions import Cookies
 from countersign.server.settings import ServerSettings
 from countersign.timing.limiter import RateLimiter
-from tests.support.fake_connection import Server
+from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
 
 TOKEN = "header.eyJzdWIiOiLDpCJ9.signature"

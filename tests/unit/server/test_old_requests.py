@@ -15,9 +15,9 @@ from countersign.server import request_page
 from countersign.server.history import Filter, history
 from countersign.server.inbox import inbox
 from countersign.server.pages import User
-from tests.support.builders import item
-from tests.support.fake_api_server.selectors import fields_match
+from tests.support.fakes.api_server.selectors import fields_match
 from tests.support.for_each import for_each
+from tests.support.objects.builders import item
 
 
 class CountingApi:

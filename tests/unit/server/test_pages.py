@@ -16,9 +16,9 @@ from countersign.server import request_page
 from countersign.server.history import Filter, history
 from countersign.server.inbox import inbox
 from countersign.server.pages import User, problem
-from tests.support.api_over_http import GROUP, StoringApi, served
-from tests.support.builders import OTHER, item, signed_by
+from tests.support.fakes.api_over_http import GROUP, StoringApi, served
 from tests.support.for_each import for_each
+from tests.support.objects.builders import OTHER, item, signed_by
 
 
 class Browser:

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from countersign.client.api import read
 from countersign.server.rollout import Rollout, rollout
-from tests.support.builders import item
-from tests.support.fake_connection import Server
+from tests.support.fakes.connection import Server
+from tests.support.objects.builders import item
 
 
 async def test_users_see_how_many_pods_are_updated_and_why_pods_are_not_ready() -> None:

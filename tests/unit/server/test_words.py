@@ -12,8 +12,8 @@ from pathlib import Path
 from countersign.i18n.catalogue import PLACEHOLDER, read_texts
 from countersign.server import words
 from countersign.server.rules import PROTECTED
-from tests.support.builders import START
 from tests.support.for_each import for_each
+from tests.support.objects.builders import START
 
 SERVER = Path(__file__).parents[3] / "operator/countersign/server"
 TRANSLATIONS = dict(read_texts("page"))

@@ -12,10 +12,10 @@ import pytest
 
 from countersign.errors import StoreError
 from countersign.stores.opening import open_archive
-from tests.support.archives import JsonObject, ended, found
-from tests.support.builders import NOW
-from tests.support.databases import opened
 from tests.support.for_each import for_each
+from tests.support.objects.archives import JsonObject, ended, found
+from tests.support.objects.builders import NOW
+from tests.support.services.databases import opened
 
 
 async def test_a_database_selects_by_namespace_and_time(tmp_path: Path) -> None:

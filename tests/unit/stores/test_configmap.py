@@ -14,10 +14,10 @@ from countersign.errors import ApiError
 from countersign.stores.configmap.records import ENTRY_BYTES, SHARD_BYTES, keys_to_prune
 from countersign.stores.opening import warn_of_unused_config_maps
 from countersign.stores.records import NOT_EXECUTED, encode, warn_unreadable
-from tests.support.builders import after
-from tests.support.config_map_store import Harness
+from tests.support.fakes.config_map_store import Harness
 from tests.support.for_each import for_each
-from tests.support.store_records import entry, happening
+from tests.support.objects.builders import after
+from tests.support.objects.store_records import entry, happening
 from tests.support.virtual_time import in_virtual_time, settle
 
 LABELS = {"app.kubernetes.io/part-of": "countersign", "countersign.dev/store": "knowledge"}

@@ -17,9 +17,9 @@ from countersign.stores.configmap.store import (
 )
 from countersign.stores.records import Frequency, encode
 from countersign.stores.search import Query
-from tests.support.builders import after
-from tests.support.fake_api_server import FakeApiServer
-from tests.support.store_records import ANOMALY, occurrence, uid
+from tests.support.fakes.api_server import FakeApiServer
+from tests.support.objects.builders import after
+from tests.support.objects.store_records import ANOMALY, occurrence, uid
 
 NOW = after(0)
 WEEK = timedelta(days=7)

@@ -17,9 +17,9 @@ from countersign.stores.configmap.records import (
 from countersign.stores.configmap.shards import size_of
 from countersign.stores.records import ExecutionFilter, encode
 from countersign.stores.search import Query
-from tests.support.config_map_store import Harness
+from tests.support.fakes.config_map_store import Harness
 from tests.support.for_each import for_each
-from tests.support.store_records import WEB, entry, execution, happening, uid
+from tests.support.objects.store_records import WEB, entry, execution, happening, uid
 
 
 async def filled(**options: int) -> Harness:

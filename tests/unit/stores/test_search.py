@@ -12,9 +12,9 @@ from hypothesis import strategies as st
 
 from countersign.stores.records import ExecutionFilter, Frequency, KnowledgeEntry, frequency_of
 from countersign.stores.search import Query, is_cjk, search, stem, terms
-from tests.support.builders import after
 from tests.support.for_each import for_each
-from tests.support.store_records import BASE, entry, execution
+from tests.support.objects.builders import after
+from tests.support.objects.store_records import BASE, entry, execution
 from tests.support.virtual_time import START
 
 

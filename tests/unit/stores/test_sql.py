@@ -11,11 +11,11 @@ import pytest
 
 from countersign.errors import StoreError
 from countersign.stores.sql.engine import _parameters, database
-from tests.support.databases import opened
+from tests.support.fakes.memory_store import MemoryStore
 from tests.support.for_each import for_each
-from tests.support.memory_store import MemoryStore
-from tests.support.store_answers import answers, fill
-from tests.support.store_records import entry, execution
+from tests.support.harnesses.store_answers import answers, fill
+from tests.support.objects.store_records import entry, execution
+from tests.support.services.databases import opened
 
 
 async def test_a_database_answers_like_the_store_in_memory(tmp_path: Path) -> None:

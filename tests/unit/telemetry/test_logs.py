@@ -15,10 +15,10 @@ import structlog
 
 from countersign.lifecycle import reconciler
 from countersign.telemetry.logs import set_up_logs
-from tests.support.builders import UID
-from tests.support.fake_api_server import unavailable
+from tests.support.fakes.api_server import unavailable
 from tests.support.for_each import for_each
-from tests.support.reconciler_harness import UNWATCHED, OperatorHarness
+from tests.support.harnesses.reconciler import UNWATCHED, OperatorHarness
+from tests.support.objects.builders import UID
 from tests.support.virtual_time import in_virtual_time
 
 

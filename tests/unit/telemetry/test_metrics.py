@@ -8,7 +8,7 @@ from prometheus_client.parser import text_string_to_metric_families
 
 from countersign.telemetry.metrics import PrometheusMeter
 from tests.support.for_each import for_each
-from tests.support.manifests import MANIFESTS, documents
+from tests.support.objects.manifests import MANIFESTS, documents
 
 METRIC = re.compile(r"countersign_\w+")
 

@@ -5,9 +5,9 @@ from countersign.operations.model.change import Change
 from countersign.operations.model.plan import PlanStep
 from countersign.view.changes import OTHER_IMAGE, mark_of, step_view
 from countersign.view.model import DiffLine, Piece
-from tests.support.builders import plan_step
 from tests.support.for_each import for_each
-from tests.support.plans import step
+from tests.support.objects.builders import plan_step
+from tests.support.objects.plans import step
 
 WEB = "spec.template.spec.containers[web]"
 IMAGE = f"{WEB}.image"

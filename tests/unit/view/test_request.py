@@ -2,9 +2,9 @@
 
 from countersign.view.approvals import actor
 from countersign.view.request import view_of
-from tests.support.builders import OTHER, pending, plan_step, scaled_back, signed_by
 from tests.support.for_each import for_each
-from tests.support.plans import step, with_steps
+from tests.support.objects.builders import OTHER, pending, plan_step, scaled_back, signed_by
+from tests.support.objects.plans import step, with_steps
 
 WEB = "spec.template.spec.containers[web]"
 BACK = scaled_back()

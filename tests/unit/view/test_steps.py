@@ -12,12 +12,12 @@ from countersign.notifications.message import message_of
 from countersign.server import request_page
 from countersign.view.helped import offers_undo
 from countersign.view.request import view_of
-from tests.support.builders import item, pending, scaled_back
 from tests.support.for_each import for_each
-from tests.support.messages import slack_text
-from tests.support.pages import user_who_sees
-from tests.support.plans import step
-from tests.support.terminals import plain
+from tests.support.harnesses.pages import user_who_sees
+from tests.support.harnesses.terminals import plain
+from tests.support.objects.builders import item, pending, scaled_back
+from tests.support.objects.messages import slack_text
+from tests.support.objects.plans import step
 
 NOW = datetime(2026, 11, 27, 12, tzinfo=UTC)
 BACK = {"undo": scaled_back(), "rollback": True}

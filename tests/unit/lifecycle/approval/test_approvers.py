@@ -12,8 +12,8 @@ from countersign.api.status import MAX_APPROVERS, Approvers
 from countersign.cluster.connection import Call
 from countersign.errors import ApiError
 from countersign.policy.approval_policy import ParsedPolicy
-from tests.support.builders import policy, signature, signed, under
-from tests.support.reconciler_harness import OperatorHarness, ReconcilerHarness
+from tests.support.harnesses.reconciler import OperatorHarness, ReconcilerHarness
+from tests.support.objects.builders import policy, signature, signed, under
 from tests.support.virtual_time import LoopClock, in_virtual_time, settle
 
 SRE = {"name": "SRE", "groups": ["sre"]}

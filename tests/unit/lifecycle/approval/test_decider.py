@@ -15,11 +15,19 @@ from countersign.incidents.backends import Backends
 from countersign.lifecycle.approval.decider import TRUST_RETRY_AFTER, TrustProvider
 from countersign.policy.approval_policy import ParsedPolicy
 from countersign.stores.records import Execution, ExecutionFilter
-from tests.support.builders import absolute, after, operation, policy, signature, signed, under
+from tests.support.fakes.memory_store import MemoryStore
 from tests.support.for_each import for_each
-from tests.support.memory_store import MemoryStore
-from tests.support.reconciler_harness import ReconcilerHarness
-from tests.support.trust_records import PLAYBOOK, execution, playbook
+from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.objects.builders import (
+    absolute,
+    after,
+    operation,
+    policy,
+    signature,
+    signed,
+    under,
+)
+from tests.support.objects.trust_records import PLAYBOOK, execution, playbook
 from tests.support.virtual_time import LoopClock, in_virtual_time
 
 TRUSTING = policy("auto", autoApprove={"riskAtMost": "medium", "trustAtLeast": 0.7})

@@ -11,7 +11,9 @@ from countersign.api.status import ApprovalMode
 from countersign.errors import ApiError
 from countersign.lifecycle.approval.policy_cache import PolicyCache
 from countersign.policy.approval_policy import ParsedPolicy
-from tests.support.builders import (
+from tests.support.for_each import for_each
+from tests.support.harnesses.reconciler import ReconcilerHarness, approved_steps
+from tests.support.objects.builders import (
     UID,
     absolute,
     policy,
@@ -21,8 +23,6 @@ from tests.support.builders import (
     signed,
     under,
 )
-from tests.support.for_each import for_each
-from tests.support.reconciler_harness import ReconcilerHarness, approved_steps
 from tests.support.virtual_time import START, FakeClock, LoopClock, in_virtual_time, settle
 
 AUTO = policy("auto", autoApprove={"riskAtMost": "medium"})

@@ -16,7 +16,8 @@ from countersign.lifecycle.approval.policy_cache import PolicyCache
 from countersign.policy.decision import Cancel
 from countersign.policy.facts import facts_of
 from countersign.policy.requirements.limits import FLAPPING_WITHIN, cooled_down_at
-from tests.support.builders import (
+from tests.support.for_each import for_each
+from tests.support.objects.builders import (
     UID,
     after,
     approval_of,
@@ -31,7 +32,6 @@ from tests.support.builders import (
     signed,
     with_status,
 )
-from tests.support.for_each import for_each
 from tests.support.virtual_time import START, FakeClock
 
 SELECTS = {"namespaceSelector": {"matchLabels": {"tier": "prod"}}}

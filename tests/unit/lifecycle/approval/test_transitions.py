@@ -24,7 +24,8 @@ from countersign.policy.assessment import assess
 from countersign.policy.decide import decide
 from countersign.policy.decision import Cancel, Deny, Expire, FinishDryRun, Wait
 from countersign.text.untrusted import clip
-from tests.support.builders import (
+from tests.support.for_each import for_each
+from tests.support.objects.builders import (
     ALONE,
     after,
     approval_of,
@@ -40,7 +41,6 @@ from tests.support.builders import (
     step,
     with_status,
 )
-from tests.support.for_each import for_each
 from tests.support.properties import examples
 from tests.support.virtual_time import START
 

@@ -10,7 +10,8 @@ from structlog.testing import capture_logs
 from countersign.api.approval_request import ApprovalRequest
 from countersign.errors import ApiError
 from countersign.operations.model.operation import Operation
-from tests.support.builders import (
+from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.objects.builders import (
     approved,
     finished,
     operation,
@@ -22,7 +23,6 @@ from tests.support.builders import (
     under,
     workload,
 )
-from tests.support.reconciler_harness import ReconcilerHarness
 
 BACK = operation(replicas=3)
 MANIFEST = Operation.model_validate(

@@ -8,9 +8,9 @@ import pytest
 
 from countersign.api.phase import Phase
 from countersign.timing.stopping import Stop
-from tests.support.builders import after
-from tests.support.fake_api_server import unavailable
-from tests.support.reconciler_harness import SCALE, OperatorHarness, approved_steps
+from tests.support.fakes.api_server import unavailable
+from tests.support.harnesses.reconciler import SCALE, OperatorHarness, approved_steps
+from tests.support.objects.builders import after
 from tests.support.virtual_time import in_virtual_time, settle
 
 BY_ALICE = "cancelled by alice (It is over.)"

@@ -12,12 +12,12 @@ from hypothesis import strategies as st
 
 from countersign.api.phase import Phase, may_follow
 from countersign.cluster.interface import JsonObject
-from tests.support.builders import policy, under, workload
-from tests.support.fake_api_server import Fault, LostResponse, conflict, forbidden, unavailable
-from tests.support.interrupted_requests import BEGUN, Begun, config_map, deletion
-from tests.support.operation_harness import node, pod
+from tests.support.fakes.api_server import Fault, LostResponse, conflict, forbidden, unavailable
+from tests.support.harnesses.operation import node, pod
+from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.objects.builders import policy, under, workload
+from tests.support.objects.interrupted_requests import BEGUN, Begun, config_map, deletion
 from tests.support.properties import examples
-from tests.support.reconciler_harness import ReconcilerHarness
 from tests.support.virtual_time import LoopClock, VirtualTimeLoop
 
 OFF = policy("off", suspend=True)

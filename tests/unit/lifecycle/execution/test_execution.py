@@ -10,7 +10,10 @@ from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError
 from countersign.operations.bases.stamp import STAMP
 from countersign.timing.stopping import Stop
-from tests.support.builders import (
+from tests.support.fakes.api_server import EXECUTOR, conflict, forbidden, not_found, unavailable
+from tests.support.for_each import for_each
+from tests.support.harnesses.reconciler import SCALE, UNWATCHED, ReconcilerHarness, approved_harness
+from tests.support.objects.builders import (
     OLD_DIGEST,
     UID,
     operation,
@@ -19,10 +22,7 @@ from tests.support.builders import (
     with_status,
     workload,
 )
-from tests.support.fake_api_server import EXECUTOR, conflict, forbidden, not_found, unavailable
-from tests.support.for_each import for_each
-from tests.support.reconciler_harness import SCALE, UNWATCHED, ReconcilerHarness, approved_harness
-from tests.support.rollout_history import LABELS, keeper, template
+from tests.support.objects.rollout_history import LABELS, keeper, template
 from tests.support.virtual_time import LoopClock, in_virtual_time
 
 

@@ -11,12 +11,12 @@ from countersign.api.phase import Phase
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.errors import ApiError
 from countersign.operations.bases.stamp import STAMP
-from tests.support.builders import UID, policy, roll_out, under, with_status, workload
-from tests.support.fake_api_server import LostResponse, forbidden, not_found, unavailable
+from tests.support.fakes.api_server import LostResponse, forbidden, not_found, unavailable
 from tests.support.for_each import for_each
-from tests.support.interrupted_requests import BEGUN, RUN, config_map, deletion
-from tests.support.operation_harness import cron_job, node, pod
-from tests.support.reconciler_harness import ReconcilerHarness
+from tests.support.harnesses.operation import cron_job, node, pod
+from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.objects.builders import UID, policy, roll_out, under, with_status, workload
+from tests.support.objects.interrupted_requests import BEGUN, RUN, config_map, deletion
 from tests.support.virtual_time import LoopClock, in_virtual_time
 
 OFF = policy("off", suspend=True, suspendMessage="Incident.")

@@ -17,9 +17,9 @@ from countersign.i18n.language import ENGLISH, Language, Locale
 from countersign.mcp.answers import details
 from countersign.network.prometheus import Query, QueryError
 from countersign.view.checks import checks_section
-from tests.support.builders import policy, roll_out, under
 from tests.support.for_each import for_each
-from tests.support.reconciler_harness import UNWATCHED, ReconcilerHarness
+from tests.support.harnesses.reconciler import UNWATCHED, ReconcilerHarness
+from tests.support.objects.builders import policy, roll_out, under
 from tests.support.virtual_time import START, LoopClock, in_virtual_time
 
 CHECK = {"name": "errors", "query": 'e{app="$(name)"}', "atMost": 0.01, "duration": "1m"}

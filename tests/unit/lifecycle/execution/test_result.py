@@ -9,8 +9,8 @@ from countersign.api.status import Attempt
 from countersign.i18n.language import Language, Locale
 from countersign.lifecycle.execution.result import ending_of, outcome_message
 from countersign.operations.model.plan import VALUE_LIMIT
-from tests.support.builders import START, operation, plan_of, request, step
 from tests.support.for_each import for_each
+from tests.support.objects.builders import START, operation, plan_of, request, step
 
 STEP = step(undo=operation(replicas=3)).model_copy(update={"format": 3, "rollback": True})
 PLAN = plan_of(STEP, STEP, STEP)

@@ -8,10 +8,10 @@ from countersign.api.approval_request_spec import Retry
 from countersign.api.phase import Phase
 from countersign.errors import ApiError
 from countersign.lifecycle.execution.status import retry_delay
-from tests.support.builders import after
-from tests.support.fake_api_server import LostResponse, unavailable
+from tests.support.fakes.api_server import LostResponse, unavailable
 from tests.support.for_each import for_each
-from tests.support.reconciler_harness import UNWATCHED, approved_harness
+from tests.support.harnesses.reconciler import UNWATCHED, approved_harness
+from tests.support.objects.builders import after
 from tests.support.virtual_time import in_virtual_time
 
 

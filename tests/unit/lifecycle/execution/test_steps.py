@@ -15,9 +15,9 @@ from countersign.operations.model.operation import MAX_TARGETS
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import MAX_STEPS
 from countersign.operations.model.target import Target
-from tests.support.builders import after, with_status
-from tests.support.fake_api_server import conflict, unavailable
-from tests.support.reconciler_harness import NAMES, PODS, Steps, approved_steps
+from tests.support.fakes.api_server import conflict, unavailable
+from tests.support.harnesses.reconciler import NAMES, PODS, Steps, approved_steps
+from tests.support.objects.builders import after, with_status
 from tests.support.virtual_time import in_virtual_time
 
 # --- Several steps --------------------------------------------------------------------------------

@@ -16,11 +16,11 @@ from countersign.api.tasks import KNOWLEDGE, EffectState, EffectStatus
 from countersign.incidents.backends import Backends
 from countersign.lifecycle.followups.outbox import Outbox
 from countersign.stores.records import Execution, KnowledgeEntry
-from tests.support.builders import approved, with_status
-from tests.support.fake_api_server import FakeApiServer
-from tests.support.fake_api_server.clients import FakeIncidentRepository, FakeStatusWriter
-from tests.support.fakes import FakeMeter
-from tests.support.memory_store import MemoryStore
+from tests.support.fakes.api_server import FakeApiServer
+from tests.support.fakes.api_server.clients import FakeIncidentRepository, FakeStatusWriter
+from tests.support.fakes.memory_store import MemoryStore
+from tests.support.fakes.reconciler_parts import FakeMeter
+from tests.support.objects.builders import approved, with_status
 from tests.support.virtual_time import START, LoopClock, in_virtual_time
 
 LIMIT = 5

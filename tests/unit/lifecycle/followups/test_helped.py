@@ -16,11 +16,11 @@ from countersign.notifications.text.content import result_lines
 from countersign.notifications.text.payload import headline
 from countersign.schema.models import format_time
 from countersign.view.request import view_of
-from tests.support.builders import incident, roll_out, workload
-from tests.support.fake_api_server import forbidden
-from tests.support.fake_api_server.clients import body_of
-from tests.support.fakes import FakeNotifier
-from tests.support.reconciler_harness import UNWATCHED, OperatorHarness
+from tests.support.fakes.api_server import forbidden
+from tests.support.fakes.api_server.clients import body_of
+from tests.support.fakes.reconciler_parts import FakeNotifier
+from tests.support.harnesses.reconciler import UNWATCHED, OperatorHarness
+from tests.support.objects.builders import incident, roll_out, workload
 from tests.support.virtual_time import in_virtual_time, settle
 
 INCIDENT = ("shop", "inc-2031")

@@ -14,11 +14,11 @@ from countersign.api.tasks import KNOWLEDGE, PLAYBOOK
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError
 from countersign.lifecycle.followups.task_status import MAX_MESSAGES
-from tests.support.builders import UID, incident, policy, under, with_status
-from tests.support.fake_api_server import forbidden, unavailable
-from tests.support.fakes import FakeNotifier
+from tests.support.fakes.api_server import forbidden, unavailable
+from tests.support.fakes.reconciler_parts import FakeNotifier
 from tests.support.for_each import for_each
-from tests.support.reconciler_harness import SWEEP, UNWATCHED, OperatorHarness, ReconcilerHarness
+from tests.support.harnesses.reconciler import SWEEP, UNWATCHED, OperatorHarness, ReconcilerHarness
+from tests.support.objects.builders import UID, incident, policy, under, with_status
 from tests.support.virtual_time import START, in_virtual_time, settle
 
 WANTED, APPROVED, EXECUTED = "signature-wanted-1", f"approved-{int(START.timestamp())}", "executed"

@@ -17,7 +17,10 @@ from countersign.errors import ApiError, StoreError
 from countersign.i18n.language import Language, Locale
 from countersign.incidents.status import NO_INCIDENT
 from countersign.stores.records import ExecutionFilter
-from tests.support.builders import (
+from tests.support.fakes.api_server import LostResponse, conflict, forbidden, unavailable
+from tests.support.for_each import for_each
+from tests.support.harnesses.reconciler import UNWATCHED, ReconcilerHarness, approved_harness
+from tests.support.objects.builders import (
     INCIDENT_UID,
     UID,
     after,
@@ -26,9 +29,6 @@ from tests.support.builders import (
     request,
     with_status,
 )
-from tests.support.fake_api_server import LostResponse, conflict, forbidden, unavailable
-from tests.support.for_each import for_each
-from tests.support.reconciler_harness import UNWATCHED, ReconcilerHarness, approved_harness
 from tests.support.virtual_time import LoopClock, in_virtual_time
 
 SCALE = "kubectl scale deployment/web --replicas=5"

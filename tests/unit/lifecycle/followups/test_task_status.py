@@ -21,8 +21,8 @@ from countersign.api.tasks import (
 from countersign.lifecycle.followups.task_status import MAX_MESSAGES, with_message, with_results
 from countersign.policy.decide import decide
 from countersign.policy.decision import Done, Record
-from tests.support.builders import ALONE, after, approved, finished, request, with_status
 from tests.support.for_each import for_each
+from tests.support.objects.builders import ALONE, after, approved, finished, request, with_status
 from tests.support.virtual_time import START
 
 LATE = (INCIDENT, PLAYBOOK, LEARNING)

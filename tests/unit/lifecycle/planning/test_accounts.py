@@ -6,10 +6,10 @@ from typing import Any
 
 from countersign.api.phase import Phase
 from countersign.cluster.interface import ServiceAccount
-from tests.support.builders import workload
-from tests.support.fake_api_server import EXECUTOR, forbidden, unavailable
+from tests.support.fakes.api_server import EXECUTOR, forbidden, unavailable
 from tests.support.for_each import for_each
-from tests.support.reconciler_harness import SCALE, UNWATCHED, ReconcilerHarness, approved_harness
+from tests.support.harnesses.reconciler import SCALE, UNWATCHED, ReconcilerHarness, approved_harness
+from tests.support.objects.builders import workload
 from tests.support.virtual_time import in_virtual_time
 
 MANIFEST = "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}"

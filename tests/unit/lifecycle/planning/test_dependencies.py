@@ -6,7 +6,7 @@ from countersign.lifecycle.planning.dependencies import verified_after
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Draft
 from countersign.operations.model.target import ObjectReference
-from tests.support.operation_harness import on
+from tests.support.harnesses.operation import on
 
 CLAIM = "PersistentVolumeClaim"
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from countersign.api.phase import Phase
 from countersign.cluster.interface import JsonObject
-from tests.support.builders import policy, under, workload
-from tests.support.fake_api_server import forbidden, unavailable
+from tests.support.fakes.api_server import forbidden, unavailable
 from tests.support.for_each import for_each
-from tests.support.reconciler_harness import ReconcilerHarness
+from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.objects.builders import policy, under, workload
 
 LABELS = {"app": "web"}
 EARLY, LATE = "2026-01-01T00:00:00Z", "2026-01-02T00:00:00Z"

@@ -21,16 +21,7 @@ from countersign.operations.model.plan import plan_digest
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.target import Target
 from countersign.operations.patch import PatchParameters
-from tests.support.builders import (
-    after,
-    operation,
-    request,
-    signature,
-    signed,
-    with_status,
-    workload,
-)
-from tests.support.fake_api_server import (
+from tests.support.fakes.api_server import (
     EXECUTOR,
     FakeApiServer,
     conflict,
@@ -39,7 +30,16 @@ from tests.support.fake_api_server import (
     unavailable,
 )
 from tests.support.for_each import for_each
-from tests.support.reconciler_harness import ReconcilerHarness
+from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.objects.builders import (
+    after,
+    operation,
+    request,
+    signature,
+    signed,
+    with_status,
+    workload,
+)
 from tests.support.virtual_time import START
 
 SCALE = "kubectl scale deployment/web --replicas=5"

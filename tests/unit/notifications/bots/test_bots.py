@@ -18,8 +18,15 @@ from countersign.notifications.bots.services import create_bot
 from countersign.notifications.config import BotConfig, parse_config
 from countersign.relay.process import try_bots
 from countersign.settings import Settings
-from tests.support.chat_services import TOKENS, FakeSlack, FakeTelegram, bots, buttons, nodes
-from tests.support.messages import HOSTILE, hostile, wanted
+from tests.support.objects.messages import HOSTILE, hostile, wanted
+from tests.support.services.chat_services import (
+    TOKENS,
+    FakeSlack,
+    FakeTelegram,
+    bots,
+    buttons,
+    nodes,
+)
 
 pytestmark = pytest.mark.usefixtures("plain_http")
 Services = tuple[FakeSlack, FakeTelegram]

@@ -18,9 +18,16 @@ from countersign.notifications.bots.follower import Follower
 from countersign.notifications.config import NotificationConfig
 from countersign.settings import Settings
 from countersign.telemetry.metrics import PrometheusMeter
-from tests.support.builders import planned, request
-from tests.support.chat_services import TOKENS, FakeSlack, FakeTelegram, bots, buttons, words
 from tests.support.eventually import eventually
+from tests.support.objects.builders import planned, request
+from tests.support.services.chat_services import (
+    TOKENS,
+    FakeSlack,
+    FakeTelegram,
+    bots,
+    buttons,
+    words,
+)
 from tests.support.virtual_time import START
 
 

@@ -18,8 +18,8 @@ from countersign.policy.requirements.chat import (
     against_link,
     barred_operation,
 )
-from tests.support.builders import plan, planned, request
 from tests.support.for_each import for_each
+from tests.support.objects.builders import plan, planned, request
 from tests.support.virtual_time import START
 
 ENTRY = Signature(signer="alice", chat_link="slack-a", recorded_by="relay", plan=plan().digest)

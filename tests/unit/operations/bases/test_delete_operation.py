@@ -7,9 +7,9 @@ import pytest
 from countersign.errors import ApiError
 from countersign.operations.delete_pod import DeletePodParameters
 from countersign.operations.model.outcome import Trace
-from tests.support.fake_api_server import unavailable
+from tests.support.fakes.api_server import unavailable
 from tests.support.for_each import for_each
-from tests.support.operation_harness import OperationHarness, on, pod
+from tests.support.harnesses.operation import OperationHarness, on, pod
 
 DELETE = on("DeletePod", "Pod", "web-abc-1")
 

@@ -14,9 +14,9 @@ from countersign.operations.bases.dry_run_changes import (
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.change import Change, effect_of
 from countersign.operations.model.target import Target
-from tests.support.builders import workload
 from tests.support.for_each import for_each
-from tests.support.operation_harness import REPLICAS, WEB, patch
+from tests.support.harnesses.operation import REPLICAS, WEB, patch
+from tests.support.objects.builders import workload
 
 
 def test_the_status_counts_where_a_patch_can_change_it() -> None:

@@ -12,10 +12,10 @@ from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError, RefusedError, StaleError
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.target import Target
-from tests.support.builders import UID, workload
-from tests.support.fake_api_server import LostResponse, conflict
+from tests.support.fakes.api_server import LostResponse, conflict
 from tests.support.for_each import for_each
-from tests.support.operation_harness import STAMPED, PatchHarness, changes_of, patch
+from tests.support.harnesses.operation import STAMPED, PatchHarness, changes_of, patch
+from tests.support.objects.builders import UID, workload
 
 
 async def test_an_object_that_changes_during_planning_is_read_again() -> None:

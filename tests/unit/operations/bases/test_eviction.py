@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from countersign.errors import ApiError
 from countersign.operations.bases.eviction import evict_all, exhausted
-from tests.support.fake_api_server import conflict, not_found
+from tests.support.fakes.api_server import conflict, not_found
 from tests.support.for_each import for_each
-from tests.support.operation_harness import OperationHarness, budget, on, pod
+from tests.support.harnesses.operation import OperationHarness, budget, on, pod
 
 
 @for_each(("count", "end"), [(3, "shop/c (0 disruptions allowed)"), (4, " and 1 more")])

@@ -14,11 +14,11 @@ from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.outcome import Stamp, Trace
 from countersign.operations.restart_rollout import RESTARTED_AT
-from tests.support.builders import UID, after, operation, workload
-from tests.support.builders import step as step_of
-from tests.support.fake_api_server import EXECUTOR, LostResponse, conflict, forbidden
+from tests.support.fakes.api_server import EXECUTOR, LostResponse, conflict, forbidden
 from tests.support.for_each import for_each
-from tests.support.operation_harness import OperationHarness
+from tests.support.harnesses.operation import OperationHarness
+from tests.support.objects.builders import UID, after, operation, workload
+from tests.support.objects.builders import step as step_of
 from tests.support.virtual_time import START
 
 SCALE, RESTART = operation(replicas=5), operation()

@@ -18,9 +18,9 @@ from countersign.operations.bases.pod_template import (
     patch_containers,
 )
 from countersign.operations.set_resources import amount, same
-from tests.support.builders import step as step_of
 from tests.support.for_each import for_each
-from tests.support.patch_operations import asked, templated
+from tests.support.harnesses.patch_operations import asked, templated
+from tests.support.objects.builders import step as step_of
 
 WEB, SIDE, PREP = {"name": "web"}, {"name": "side"}, {"name": "prep"}
 PAUSE = asked("RestartRollout")

@@ -6,9 +6,9 @@ import re
 
 from countersign.cluster.interface import JsonObject
 from countersign.operations.model.target import Target
-from tests.support.builders import workload
 from tests.support.for_each import for_each
-from tests.support.operation_harness import OperationHarness, PatchHarness, on, patch
+from tests.support.harnesses.operation import OperationHarness, PatchHarness, on, patch
+from tests.support.objects.builders import workload
 
 STAGED = {"updateStrategy": {"rollingUpdate": {"partition": 2}}}
 ON_DELETE = {"updateStrategy": {"type": "OnDelete"}}

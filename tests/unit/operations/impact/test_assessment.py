@@ -15,8 +15,8 @@ from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import MeasuredRadius
 from countersign.operations.model.risk import Risk, effective
-from tests.support.builders import operation
 from tests.support.for_each import for_each
+from tests.support.objects.builders import operation
 
 LOW, MEDIUM, HIGH, CRITICAL = Risk
 _CLUSTER_SCOPED = {resource.kind for resource in BUILT_IN if not resource.namespaced}

@@ -6,11 +6,11 @@ from typing import Any
 
 from countersign.cluster.kinds import Resource
 from countersign.operations.impact.overwriting import manages
-from tests.support.builders import workload
-from tests.support.fake_api_server import unavailable
+from tests.support.fakes.api_server import unavailable
 from tests.support.for_each import for_each
-from tests.support.operation_harness import cron_job
-from tests.support.reconciler_harness import SCALE, ReconcilerHarness
+from tests.support.harnesses.operation import cron_job
+from tests.support.harnesses.reconciler import SCALE, ReconcilerHarness
+from tests.support.objects.builders import workload
 
 CONTAINER = {'k:{"name":"web"}': {"f:image": {}, "f:resources": {"f:limits": {"f:cpu": {}}}}}
 FIELDS = {

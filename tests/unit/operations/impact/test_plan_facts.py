@@ -12,10 +12,10 @@ from countersign.i18n.language import Language, Locale
 from countersign.operations.impact.target_state import state_of
 from countersign.operations.model.plan import MAX_NAMES, MeasuredRadius, Plan
 from countersign.operations.model.target import Target
-from tests.support.builders import workload
 from tests.support.for_each import for_each
-from tests.support.operation_harness import cron_job, pod
-from tests.support.reconciler_harness import ReconcilerHarness
+from tests.support.harnesses.operation import cron_job, pod
+from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.objects.builders import workload
 
 Json = dict[str, Any]
 CHINESE = Language(Locale.ZH_TW)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from countersign.operations.model.permissions import all_roles, manifest
-from tests.support.manifests import MANIFESTS, documents
+from tests.support.objects.manifests import MANIFESTS, documents
 
 
 def test_the_roles_in_the_repository_have_the_rights_that_the_operations_need() -> None:

@@ -7,8 +7,8 @@ from typing import Any
 
 from countersign.cluster.interface import JsonObject
 from countersign.operations.objects.rollout_status import rollout_progress
-from tests.support.builders import workload
 from tests.support.for_each import for_each
+from tests.support.objects.builders import workload
 
 DEPLOYMENT, STATEFUL, DAEMON, REPLICA = (
     "Deployment",

@@ -6,8 +6,8 @@ from typing import Any
 
 from countersign.operations.objects.secrets import contains_secret, without_secrets
 from countersign.parsing.request_secrets import exposed_secret, public_action
-from tests.support.builders import request
 from tests.support.for_each import for_each
+from tests.support.objects.builders import request
 
 SECRETS = {
     "env PGPASSWORD=hunter2 psql -h db": "env PGPASSWORD=(hidden) psql -h db",

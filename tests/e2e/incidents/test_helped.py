@@ -1,0 +1,89 @@
+"""The check whether a repair helped, and the withdrawal of a success, on the real control plane."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+
+import pytest
+
+from devcluster.cluster import Cluster
+from tests.support.cluster.caller import OWN
+from tests.support.cluster.own_operators import without_operator
+from tests.support.cluster.plugin import People
+from tests.support.cluster.steps import steps
+from tests.support.cluster.team import JsonObject, Team
+from tests.support.eventually import eventually
+from tests.support.objects.workloads import workload
+
+SETTINGS = {"COUNTERSIGN_CHECK_HELPED": "true", "COUNTERSIGN_REVERT_CHECK_SECONDS": "3"}
+
+
+@pytest.fixture(scope="module")
+def checking(cluster: Cluster) -> Iterator[Cluster]:
+    with without_operator(cluster):
+        operator = cluster.start_operator(name="checking", env=SETTINGS)
+        yield cluster
+        assert operator.terminate() == 0
+
+
+@pytest.fixture
+def repaired(checking: Cluster) -> Team:
+    """A namespace whose request ``fix`` has resolved an incident, and has helped."""
+    team = Team.new(checking)
+    team.deploy("web", replicas=1)
+    team.settled()
+    signal = {"labels": {"alertname": "TooFew"}, "endsAt": "2026-01-01T00:00:00Z"}
+    about = {"apiVersion": OWN, "kind": "Incident", "metadata": {"name": "inc-1"}}
+    team.create({**about, "spec": {"signals": [signal]}})
+    team.executed("fix", action="kubectl scale deployment/web --replicas=2", incident="inc-1")
+    assert complete(team, "fix")["helped"]["answer"] == "Yes"
+    assert team.get("Incident", "inc-1")["status"]["phase"] == "Resolved"
+    assert counts(team) == (1, 1)
+    return team
+
+
+def test_steps_on_one_object_are_judged_by_their_last_values(checking: Cluster) -> None:
+    team = Team.new(checking)
+    team.add(workload("Deployment"))
+    scale = (f"kubectl scale deployment/web --replicas={each}" for each in (0, 2))
+    assert team.executed("fix", **steps(*scale))["phase"] == "Succeeded"
+    helped = complete(team, "fix")["helped"]
+    assert (helped["answer"], helped["reason"]) == ("Yes", "Healthy")
+
+
+def complete(team: Team, name: str) -> JsonObject:
+    return team.when(name, lambda status: status.get("completedOn"), "to be complete")
+
+
+def counts(team: Team) -> tuple[int, int]:
+    [playbook] = team.every("Playbook")
+    return playbook["status"].get("successes", 0), playbook["status"]["executions"]
+
+
+def assert_withdrawn(team: Team, reason: str) -> None:
+    team.when("fix", lambda status: status["helped"]["reason"] == reason, "to be withdrawn")
+    assert complete(team, "fix")["helped"]["answer"] == "No"
+    eventually(
+        lambda: team.get("Incident", "inc-1")["status"]["phase"] == "Open",
+        what="the incident to reopen",
+    )
+    assert counts(team) == (0, 1)
+
+
+def test_an_undo_withdraws_the_success_and_becomes_no_playbook(repaired: Team) -> None:
+    said = People(repaired).run("agent", "undo", "fix", "--name", "undo")
+    assert said.status == 0, said.err
+    repaired.planned("undo")
+    repaired.approve("undo")
+    assert complete(repaired, "undo")["phase"] == "Succeeded"
+    assert_withdrawn(repaired, "Undone")
+
+
+def test_a_low_score_withdraws_the_success_and_history_offers_the_undo(repaired: Team) -> None:
+    score = json.dumps({"spec": {"effectivenessScore": 1}})
+    repaired.kubectl("patch", "incident", "inc-1", "--type=merge", "-p", score)
+    assert_withdrawn(repaired, "LowScore")
+    shown = " ".join(People(repaired).run("alice", "history").out.split())
+    assert "It did not help. A user rated the repair of incident inc-1 1 of 5." in shown
+    assert "To undo it, run: kubectl countersign undo fix" in shown

@@ -1,0 +1,143 @@
+"""The quickstart, as printed, from an installed wheel, outside the checkout, on an empty cluster."""
+
+from __future__ import annotations
+
+import os
+import pty
+import re
+import subprocess
+import sys
+import sysconfig
+import tarfile
+import urllib.parse
+import urllib.request
+import uuid
+import venv
+from pathlib import Path
+
+import pytest
+
+from devcluster import Cluster, Options, start
+from tests.support.eventually import eventually
+
+ROOT = Path(__file__).parents[3]
+QUICKSTART = "docs/getting-started/quickstart.md"
+KINDS = "crds,namespaces,clusterroles,clusterrolebindings,validatingadmissionpolicies,flowschemas"
+
+
+def blocks(page: str) -> list[list[str]]:
+    """The lines of each block of commands on a page."""
+    text = (ROOT / page).read_text("utf-8")
+    return [each.splitlines() for each in re.findall(r"```shell\n(.*?)```", text, re.DOTALL)]
+
+
+def built(target: str, source: Path, folder: Path) -> Path:
+    command = [sys.executable, "-m", "hatchling", "build", "-t", target, "-d", folder]
+    subprocess.run(command, cwd=source, check=True, capture_output=True)
+    [file] = folder.iterdir()
+    return file
+
+
+@pytest.fixture
+def programs(tmp_path: Path) -> Path:
+    """The programs of a wheel built from the sdist. Only its dependencies are those of the tests."""
+    with tarfile.open(built("sdist", ROOT, tmp_path / "sdist")) as archive:
+        archive.extractall(tmp_path / "source", filter="data")
+    [source] = (tmp_path / "source").iterdir()
+    wheel = built("wheel", source, tmp_path / "wheel")
+    venv.create(tmp_path / "venv", with_pip=True, symlinks=True)
+    folder = tmp_path / "venv" / "bin"
+    install = [folder / "pip", "install", "--no-index", "--no-deps", wheel]
+    subprocess.run(install, check=True, capture_output=True)
+    [packages] = (tmp_path / "venv").glob("lib/*/site-packages")
+    (packages / "dependencies.pth").write_text(sysconfig.get_path("purelib"), "utf-8")
+    where = [folder / "python", "-c", "import countersign; print(countersign.__file__)"]
+    assert subprocess.check_output(where, text=True).startswith(str(packages))
+    return folder
+
+
+def typed(commands: list[str], folder: Path, env: dict[str, str]) -> str:
+    """Run commands at a terminal where the user answers yes. Returns their standard output."""
+    keyboard, terminal = pty.openpty()
+    with os.fdopen(keyboard, "r+b", buffering=0) as user, os.fdopen(terminal) as screen:
+        user.write(b"y\n")
+        shell = ["bash", "-e", "-o", "pipefail", "-c", "\n".join(commands)]
+        streams = {"stdin": screen, "stderr": screen, "stdout": subprocess.PIPE}
+        env = {**env, "TERM": "dumb"}
+        done = subprocess.run(shell, cwd=folder, env=env, check=False, timeout=180, **streams)
+        os.set_blocking(keyboard, False)
+        assert done.returncode == 0, (done.stdout + (user.read() or b"")).decode()
+    return done.stdout.decode()
+
+
+def approve_in_the_web_ui(cluster: Cluster, command: str, env: dict[str, str]) -> None:
+    """Open the link that the command prints, select the request in the inbox, and approve it."""
+    ui = cluster.process("ui", command.split(), env={**env, "BROWSER": "true"})
+    ui.start()
+    try:
+        link = eventually(lambda: re.search(r"(http://\S+)/login\S+", ui.tail()), what="the link")
+        address, direct = link[1], urllib.request.ProxyHandler({})
+        browser = urllib.request.build_opener(direct, urllib.request.HTTPCookieProcessor())
+        with browser.open(link[0]) as inbox:
+            assert 'href="/requests/try/scale' in inbox.read().decode()
+        with browser.open(f"{address}/requests/try/scale") as page:
+            form = page.read().decode().partition('action="/requests/try/scale/approve"')[2]
+        fields = re.findall(r'name="(\w+)" value="([^"]*)"', form.partition("</form>")[0])
+        browser.addheaders = [("Origin", address)]
+        body = urllib.parse.urlencode(fields).encode()
+        browser.open(f"{address}/requests/try/scale/approve", body).close()
+    finally:
+        ui.terminate()
+
+
+def wait_for_protection(cluster: Cluster) -> None:
+    """Admission reads a namespace's label from a cache, which a reader is too slow to outrun."""
+
+    def is_rejected() -> bool:
+        probe = ("create", "configmap", uuid.uuid4().hex, "-n", "try")
+        return cluster.kubectl(*probe, check=False).returncode != 0
+
+    eventually(is_rejected, what="the protection")
+
+
+@pytest.mark.oldest
+def test_the_quickstart_executes_two_approved_changes_once_and_leaves_nothing_behind(
+    programs: Path, tmp_path: Path
+) -> None:
+    [pipx], (install, run), *middle, (*remove, uninstall) = blocks(QUICKSTART)
+    *in_terminal, (propose, ui), results, protect, [direct] = middle
+    assert pipx.startswith("pipx install ")
+    assert uninstall == "pipx uninstall countersign-operator"
+    (empty := tmp_path / "empty").mkdir()
+    with start(Options(install=False)) as cluster:
+        env = {**cluster.env, "PATH": f"{programs}{os.pathsep}{cluster.env['PATH']}"}
+        env["COUNTERSIGN_PROBE_PORT"] = "0"
+        applied = typed([install], empty, env)
+        is_old = cluster.project_manifests.name == "before-1.36"
+        assert ("mutatingadmissionpolicy" in applied) is not is_old
+        operator = cluster.process("operator", ["env", "-C", empty, *run.split()], env=env)
+        operator.start()
+        try:
+            print(typed([*(line for each in in_terminal for line in each), propose], empty, env))
+            approve_in_the_web_ui(cluster, ui, env)
+            print(typed([*results, "kubectl countersign status", *protect], empty, env))
+            wait_for_protection(cluster)
+            assert "kubectl countersign propose" in typed([f"! {direct} 2>&1"], empty, env)
+        finally:
+            operator.terminate()
+            print(operator.tail())
+        outcome = "jsonpath={.items[*].status.phase} {.items[*].spec.signatures[*].signer}"
+        requests = cluster.kubectl("get", "approvals", "-n", "try", "-o", outcome).stdout
+        assert requests == "Succeeded Succeeded bob bob"
+        sizes = "jsonpath={.items[*].spec.replicas}"
+        revisions = cluster.kubectl("get", "replicasets", "-n", "try", "-o", sizes).stdout
+        assert sorted(revisions.split()) == ["0", "2"]
+
+        typed(remove, empty, env)
+        assert "countersign" not in cluster.kubectl("get", KINDS, "-o", "name").stdout
+
+
+def test_the_readme_shows_the_commands_of_the_quickstart_up_to_the_first_result() -> None:
+    readme = [line for each in blocks("README.md") for line in each if not line.startswith("make ")]
+    steps = [line for each in blocks(QUICKSTART) for line in each]
+    assert readme == steps[: steps.index("kubectl countersign wait try/restart") + 1]

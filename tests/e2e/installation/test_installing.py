@@ -1,0 +1,164 @@
+"""What `kubectl apply -k manifests/` makes of a cluster, and of an earlier installation."""
+
+from __future__ import annotations
+
+import json
+import os
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from countersign.manifests.bundle import packaged
+from devcluster import Cluster, Options, start
+from tests.support.cluster.kubernetes import needs_defaults
+from tests.support.eventually import eventually
+
+MANIFESTS = Path(__file__).parents[3] / "manifests"
+DOCUMENTED = (MANIFESTS.parent / "docs/reference/kubernetes.md").read_text("utf-8")
+KINDS = "validatingadmissionpolicies,mutatingadmissionpolicies"
+POLICIES = "(Validating|Mutating)AdmissionPolicy"
+APPLY = ("apply", "--server-side", "--kustomize")
+CHANGED = ["no-such-resource"]
+
+
+@pytest.fixture(scope="module")
+def installed() -> Iterator[tuple[Cluster, str]]:
+    """A cluster of its own, and what the documented command has said about it."""
+    with start(Options(install=False, controllers=False)) as bare:
+        folder = bare.project_manifests
+        command = f"kubectl apply --server-side -k {folder.relative_to(MANIFESTS.parent)}"
+        assert command in DOCUMENTED
+        yield bare, bare.kubectl(*APPLY, folder).stdout
+
+
+@pytest.fixture
+def next_version(tmp_path: Path) -> Path:
+    """The same manifests, but every admission policy matches something else."""
+    path = "/spec/matchConstraints/resourceRules/0/resources"
+    patch = json.dumps([{"op": "replace", "path": path, "value": CHANGED}])
+    overlay = {
+        "resources": [os.path.relpath(MANIFESTS, tmp_path.resolve())],
+        "patches": [{"target": {"kind": POLICIES}, "patch": patch}],
+    }
+    (tmp_path / "kustomization.yaml").write_text(yaml.safe_dump(overlay))
+    return tmp_path
+
+
+def matched(cluster: Cluster) -> list[list[str]]:
+    """What each admission policy of ours matches."""
+    found = json.loads(cluster.kubectl("get", KINDS, "--output=json").stdout)["items"]
+    return [each["spec"]["matchConstraints"]["resourceRules"][0]["resources"] for each in found]
+
+
+@pytest.mark.oldest
+def test_the_documented_command_installs_everything_at_once(installed: tuple[Cluster, str]) -> None:
+    _, applied = installed
+    assert "deployment.apps/countersign-operator serverside-applied" in applied
+    assert "validatingadmissionpolicybinding" in applied
+
+
+@pytest.mark.parametrize(
+    ("install", "upgrade"),
+    [
+        (("apply",), ()),
+        # What is the same is no conflict.
+        (("apply", "--server-side", "--field-manager=helm"), ("--force-conflicts",)),
+    ],
+    ids=["client-side apply", "helm"],
+)
+def test_changed_policies_replace_those_that_another_tool_has_installed(
+    installed: tuple[Cluster, str],
+    next_version: Path,
+    install: tuple[str, ...],
+    upgrade: tuple[str, ...],
+) -> None:
+    bare, _ = installed
+    bare.kubectl("delete", KINDS, "--all")
+    bare.kubectl(*install, "--kustomize", MANIFESTS)
+    if upgrade:
+        bare.kubectl(*APPLY, MANIFESTS)
+    bare.kubectl(*APPLY, next_version, *upgrade)
+    policies = [each for each in packaged() if each["kind"].endswith("AdmissionPolicy")]
+    assert matched(bare) == [CHANGED] * len(policies)
+
+
+@pytest.mark.oldest
+def test_whoever_removes_it_leaves_no_namespace_protected(installed: tuple[Cluster, str]) -> None:
+    bare, _ = installed
+    bare.kubectl(*APPLY, bare.project_manifests, "--force-conflicts")
+    bare.kubectl("create", "namespace", "shop")
+    bare.kubectl("countersign", "protect", "shop")
+
+    def can_change() -> bool:
+        create = ("create", "configmap", "--dry-run=client", "-o=yaml", "x")
+        body = bare.kubectl(*create).stdout.replace("name: x", "generateName: x")
+        return not bare.kubectl("-n=shop", "create", "-f-", input=body, check=False).returncode
+
+    eventually(lambda: not can_change(), what="the namespace to be protected")
+    bare.kubectl("delete", "--wait=false", "-k", bare.project_manifests)
+    eventually(can_change, what="it not to be any more")
+
+
+def test_applying_everything_again_changes_nothing(cluster: Cluster) -> None:
+    apply = ("apply", "--kustomize", cluster.project_manifests)
+    try:
+        first = cluster.kubectl(*apply)
+        again = cluster.kubectl(*apply)
+    finally:
+        cluster.kubectl("delete", "--kustomize", MANIFESTS / "operator", "--wait=false")
+    assert "would violate PodSecurity" not in first.stderr
+    changed = [line for line in again.stdout.splitlines() if not line.endswith(" unchanged")]
+    # kubectl always sends the selector of these again.
+    assert [line for line in changed if not line.startswith("poddisruptionbudget")] == []
+
+
+@pytest.mark.oldest
+@pytest.mark.parametrize(
+    "name",
+    [
+        "signatures",
+        "status",
+        "deletion",
+        "incidents",
+        "incident-links",
+        "playbooks",
+        "policies",
+        "hints",
+    ],
+)
+def test_the_api_server_finds_nothing_to_warn_about_in_a_policy(
+    cluster: Cluster, name: str
+) -> None:
+    get = ("get", "validatingadmissionpolicy", f"countersign-{name}", "--output=json")
+
+    def policy() -> dict[str, Any]:
+        found: dict[str, Any] = json.loads(cluster.kubectl(*get).stdout)
+        return found
+
+    generation = policy()["metadata"]["generation"]
+    eventually(
+        lambda: policy().get("status", {}).get("observedGeneration") == generation,
+        what="kube-controller-manager to check the expressions",
+    )
+    assert not policy()["status"].get("typeChecking")
+
+
+@pytest.mark.oldest
+@pytest.mark.parametrize(
+    "kind", [pytest.param("approvalrequest", marks=needs_defaults), "incident", "playbook"]
+)
+def test_the_sample_is_accepted_from_a_proposer(cluster: Cluster, kind: str) -> None:
+    sample = MANIFESTS / "samples" / f"{kind}.yaml"
+    create = ("create", "--dry-run=server", "--filename", sample, "--namespace", "default")
+    assert "created (server dry run)" in cluster.kubectl(*create, user="agent").stdout
+
+
+@pytest.mark.oldest
+@pytest.mark.parametrize("name", ["approvalpolicy", "ingress", "stop-everything"])
+def test_the_sample_is_accepted_from_an_administrator(cluster: Cluster, name: str) -> None:
+    sample = MANIFESTS / "samples" / f"{name}.yaml"
+    create = ("create", "--dry-run=server", "--validate=strict", "--filename", sample)
+    assert "created (server dry run)" in cluster.kubectl(*create).stdout

@@ -1,0 +1,120 @@
+"""`manifests/cluster/executors.yaml`: each role is enough for its operations, and for no more."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+import pytest
+
+from countersign.operations.model.operation import OPERATIONS
+from countersign.operations.model.permissions import all_roles, manifest
+from countersign.operations.model.roles import OBJECTS, Role
+from devcluster import Cluster, OperatorProcess
+from tests.support.cases import ONE_OF_EACH, add_objects
+from tests.support.cluster.audit_trail import AuditTrail
+from tests.support.cluster.team import EXECUTOR, JsonObject, Team, condition
+
+NEED_CONTROLLERS = ("flux", "argo-cd", "argo-rollouts")
+"""These roles are bound in `operations/test_flux.py`, `tests/argocd` and `tests/delivery`."""
+ROLES = {name: role for name, role in all_roles().items() if name not in NEED_CONTROLLERS}
+_WORKLOADS = ("deployments", "statefulsets", "daemonsets", "replicasets")
+_READING = ("get", "list", "watch")
+USED_ELSEWHERE = {
+    ("patch", "cronjobs"),  # By another image for a CronJob
+    ("patch", "pods"),  # or a pod.
+    ("patch", "jobs"),  # By stopping one.
+    ("update", "cronjobs/finalizers"),  # By OwnerReferencesPermissionEnforcement.
+    ("create", "pods/exec"),  # By the API server, beside the `get` of a WebSocket.
+}
+"""Rights that none of these requests uses, and other ones do."""
+Right = tuple[str, str]
+
+
+@pytest.fixture
+def team(cluster: Cluster, operator: OperatorProcess) -> Iterator[Team]:
+    """A namespace with everything to work on, and an executing account that may do nothing."""
+    assert operator.alive(), operator.log_path.read_text()[-2000:]
+    opened = Team.new(cluster, account="none")
+    add_objects(opened)
+    yield opened
+    opened.clean_up()
+
+
+def given(team: Team, role: Role) -> None:
+    """Bind one role, as samples/executor.yaml does."""
+    kind = "ClusterRoleBinding" if role.cluster_wide else "RoleBinding"
+    team.create(team.binding(kind, role.cluster_role))
+
+
+def propose(team: Team, *, dry_run: Iterable[str]) -> None:
+    """Propose every operation at once, these without executing them."""
+    for type_, case in ONE_OF_EACH.items():
+        team.propose(type_.lower(), operation=case.typed(team), dryRun=type_ in dry_run)
+
+
+@pytest.mark.parametrize("name", ROLES)
+def test_a_role_suffices_for_its_operations_and_the_refusal_of_others_names_the_role(
+    team: Team, name: str, audit: AuditTrail
+) -> None:
+    role = ROLES[name]
+    given(team, role)
+    own = {type_ for type_ in ONE_OF_EACH if OPERATIONS[type_].role == role}
+    others = ONE_OF_EACH.keys() - own
+    propose(team, dry_run=others)
+    for type_ in own:
+        team.planned(type_.lower())
+        team.approve(type_.lower())
+    for type_ in own:
+        status = team.ended(type_.lower())
+        assert status["phase"] == "Succeeded", (type_, status["message"])
+        assert condition(status, "Verified").get("status") in ("True", None), (type_, status)
+    if role != OBJECTS:  # Its operations work on more kinds than there are objects here.
+        assert may_write(role) - written(team, audit) - USED_ELSEWHERE == set()
+    # For the API server some of the others are the same: all changes of a workload are a patch.
+    for type_ in others:
+        status = team.ended(type_.lower())
+        if status["phase"] != "Succeeded":
+            assert_told(team, status)
+
+
+def assert_told(team: Team, status: JsonObject) -> None:
+    """Who lacks what, and what to do about it."""
+    planned = condition(status, "Planned")
+    assert planned["reason"] == "Forbidden", planned
+    assert f"service account {team.namespace}/{EXECUTOR}" in planned["message"].lower()
+    assert "bind " in planned["message"].lower()
+    assert "cannot " in planned["message"] or "not have permission" in planned["message"]
+
+
+def may_write(role: Role) -> set[Right]:
+    """Verb and resource of all changes that a role allows; of the kinds of workloads, one for all."""
+    rules = manifest(role)["rules"]
+    return {
+        (verb, _kind(resource))
+        for rule in rules
+        for resource in rule["resources"]
+        for verb in rule["verbs"]
+        if verb not in _READING
+    }
+
+
+def written(team: Team, audit: AuditTrail) -> set[Right]:
+    """What the account has asked for, and got."""
+    account = f"system:serviceaccount:{team.namespace}:{EXECUTOR}"
+    return {
+        (asked.verb, _kind(asked.resource))
+        for asked in audit.everything_by_operator()
+        if asked.impersonated == account and asked.code < 400
+    }
+
+
+def _kind(resource: str) -> str:
+    return "workloads" if resource in _WORKLOADS else resource
+
+
+def test_an_account_without_a_role_plans_nothing(team: Team) -> None:
+    propose(team, dry_run=ONE_OF_EACH)
+    for type_ in ONE_OF_EACH:
+        status = team.ended(type_.lower())
+        assert status["phase"] == "Failed"
+        assert_told(team, status)

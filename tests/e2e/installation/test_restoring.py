@@ -1,0 +1,60 @@
+"""Requests from a backup: nothing that was executed is executed again."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import pytest
+
+from tests.support.cluster.policies import apply_policy, delete_policies
+from tests.support.cluster.team import JsonObject, Team, condition
+
+pytestmark = pytest.mark.oldest
+
+RESTART = "kubectl rollout restart deployment/web"
+
+
+@pytest.fixture
+def web(team: Team) -> Iterator[Team]:
+    """A namespace with a Deployment; its policies go with the test."""
+    team.deploy(replicas=1)
+    team.settled()
+    yield team
+    delete_policies(team)
+
+
+def backup(team: Team, name: str) -> JsonObject:
+    """Delete a request. Returns what `kubectl get -o yaml` has printed and can be created again."""
+    saved = team.request(name)
+    team.delete("ApprovalRequest", name)
+    annotations = saved["metadata"].get("annotations", {})
+    return saved | {"metadata": {"name": name, "annotations": annotations}}
+
+
+@pytest.mark.parametrize(
+    ("requester", "with_status"), [("agent", False), ("admin", True), ("admin", False)]
+)
+def test_an_automatically_approved_request_needs_people_after_a_restore(
+    web: Team, requester: str, with_status: bool
+) -> None:
+    """By the administrator. Some tools leave the status out."""
+    apply_policy(web, autoApprove={"riskAtMost": "medium"})
+    web.propose("r", user=requester, action=RESTART)
+    assert web.ended("r")["phase"] == "Succeeded"
+    saved = backup(web, "r")
+    web.create({key: value for key, value in saved.items() if with_status or key != "status"})
+
+    def waits(status: JsonObject) -> bool:
+        return condition(status, "Approved").get("reason") == "SignaturesMissing"
+
+    web.when("r", waits)
+    body = {"status": saved["status"]}
+    answer = web.by("admin").merge("approval", web.namespace, "r", body, sub="status")
+    assert "This status belongs to a deleted object" in answer.message
+    assert web.revisions() == 2
+
+
+def test_a_signed_request_cannot_be_restored(web: Team) -> None:
+    assert web.executed("r", action=RESTART)["phase"] == "Succeeded"
+    answer = web.by("admin").create(backup(web, "r"), web.namespace)
+    assert "You are admin and cannot approve or deny for carol." in answer.message

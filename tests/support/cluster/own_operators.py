@@ -1,0 +1,36 @@
+"""Stopping, killing and replacing the operator of the shared cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from devcluster import Cluster, OperatorProcess
+from tests.support.cluster.caller import Caller, place
+
+_LEASE = "/apis/coordination.k8s.io/v1/namespaces/countersign-system/leases/countersign-operator"
+
+
+def kill(cluster: Cluster, operator: OperatorProcess) -> None:
+    """SIGKILL, and its Lease deleted as if it had expired: the next operator starts at once."""
+    operator.kill()
+    Caller(cluster).ask("DELETE", _LEASE)
+
+
+@contextmanager
+def without_operator(cluster: Cluster) -> Iterator[Cluster]:
+    """Stop the shared operator during the block, and delete the requests from before and within it.
+
+    To start another cluster takes six times as much CPU time.
+    """
+    with cluster.operators_stopped():
+        _delete_requests(cluster)
+        yield cluster
+        _delete_requests(cluster)
+
+
+def _delete_requests(cluster: Cluster) -> None:
+    admin = Caller(cluster)
+    left = admin.every("ApprovalRequest")
+    for namespace in {each["metadata"]["namespace"] for each in left}:
+        admin.ask("DELETE", place("ApprovalRequest", namespace)).accepted()

@@ -1,0 +1,60 @@
+"""ApprovalPolicies that are about one namespace only: policies are of the whole cluster."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from tests.support.cluster.team import JsonObject, Team
+from tests.support.eventually import eventually
+
+
+def policy_object(name: str, namespace: str, **spec: Any) -> JsonObject:
+    """As it is sent; ``match`` adds to the namespace's own label."""
+    selector = {"matchLabels": {"kubernetes.io/metadata.name": namespace}}
+    match = {"namespaceSelector": selector, **spec.pop("match", {})}
+    return {
+        "apiVersion": "countersign.dev/v1alpha1",
+        "kind": "ApprovalPolicy",
+        "metadata": {"name": name},
+        "spec": {"match": match, "require": spec},
+    }
+
+
+def name_of(team: Team, name: str) -> str:
+    """What a test's policy is called in the cluster."""
+    return f"{team.namespace}-{name}"
+
+
+def apply_policy(team: Team, policy: str = "policy", **require: Any) -> str:
+    """Apply a policy for the namespace, wait until the operator has read it, and return its name.
+
+    ``from_`` stands for ``from``.
+    """
+    spec = {key.rstrip("_"): value for key, value in require.items()}
+    name = name_of(team, policy)
+    body = policy_object(name, team.namespace, **spec)
+    team.by("admin").apply(body, team.namespace, manager="admin").accepted()
+    verdict(team, name)
+    return name
+
+
+def verdict(team: Team, name: str) -> JsonObject:
+    """The condition Accepted of a policy's present generation."""
+
+    def look() -> JsonObject | None:
+        live = team.get("ApprovalPolicy", name)
+        generation = live["metadata"]["generation"]
+        for condition in (live.get("status") or {}).get("conditions") or []:
+            if condition["observedGeneration"] == generation:
+                found: JsonObject = condition
+                return found
+        return None
+
+    return eventually(look, what=f"{name} to be read")
+
+
+def delete_policies(team: Team) -> None:
+    """Remove the team's policies."""
+    for policy in team.every("ApprovalPolicy"):
+        if team.namespace in policy["metadata"]["name"]:
+            team.delete("ApprovalPolicy", policy["metadata"]["name"])

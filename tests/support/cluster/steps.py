@@ -1,0 +1,40 @@
+"""Requests with several steps."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from tests.support.cluster.team import JsonObject
+
+UNSCHEDULABLE = """kubectl patch deployment/web -p '{"spec":{"template":{"spec":{"nodeSelector":{"no":"node"}}}}}'"""
+
+
+def steps(*actions: str, **spec: Any) -> JsonObject:
+    """The fields of a request's spec for these commands."""
+    return {"steps": [{"action": each} for each in actions], **spec}
+
+
+def planned_steps(status: JsonObject) -> list[JsonObject]:
+    """The steps of a stored plan of format 3, without the guard."""
+    guard, *own = status["plan"]["steps"]
+    assert "format" not in guard
+    return own
+
+
+def changes(status: JsonObject) -> list[list[tuple[str | None, str | None]]]:
+    """The old and new values of each step."""
+    return [
+        [(each.get("before"), each.get("after")) for each in step.get("changes", [])]
+        for step in planned_steps(status)
+    ]
+
+
+def states(status: JsonObject, part: str = "steps") -> list[tuple[int, str]]:
+    """The steps, or rollbacks, that have started, each with its state."""
+    return [(each["step"], each["state"]) for each in status["progress"].get(part, [])]
+
+
+def env_of(workload: JsonObject) -> dict[str, str]:
+    """The variables of a workload's first container."""
+    container = workload["spec"]["template"]["spec"]["containers"][0]
+    return {each["name"]: each["value"] for each in container.get("env", [])}

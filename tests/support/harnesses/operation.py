@@ -1,0 +1,186 @@
+"""One operation on a fake API server, taken through plan and execution; and the objects for it."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import replace
+from typing import Any
+
+from countersign.cluster.interface import JsonObject, ObjectPath
+from countersign.operations.model.operation import OPERATIONS, Operation, Polled
+from countersign.operations.model.outcome import Outcome, Progress, Stamp, Trace
+from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.target import Target
+from countersign.operations.patch import Patch, PatchParameters
+from tests.support.fakes.api_server import EXECUTOR, FakeApiServer
+from tests.support.objects.builders import UID, workload
+from tests.support.virtual_time import START, FakeClock
+
+STAMPED = Stamp(UID, START)
+CONTROLLER = {
+    "apiVersion": "apps/v1",
+    "kind": "ReplicaSet",
+    "name": "web-abc",
+    "uid": "rs-1",
+    "controller": True,
+}
+
+
+class OperationHarness:
+    """A cluster and one operation, taken through plan and execution."""
+
+    def __init__(self, of: Operation, *live: JsonObject, clock: FakeClock | None = None) -> None:
+        self.cluster = FakeApiServer()
+        for each in live:
+            self.path = self.cluster.put(each)
+        self.api = self.cluster.acting_as(EXECUTOR)
+        self.clock = clock or FakeClock()
+        self.of = of
+
+    @property
+    def live(self) -> JsonObject:
+        """The last of the objects that it began with."""
+        return self.cluster.objects[self.path]
+
+    async def plan(self, operation: Operation | None = None) -> PlanStep:
+        """Plan it; the requests for that are forgotten."""
+        operation = operation or self.of
+        draft = await operation.plan(self.api)
+        self.cluster.calls.clear()
+        self.cluster.bodies.clear()
+        self.cluster.journal.clear()
+        return PlanStep.of(operation, draft)
+
+    async def execute(self, step: PlanStep, stamp: Stamp = STAMPED) -> Outcome:
+        aged = replace(stamp, age=self.clock.now() - stamp.approved_at)
+        return await step.operation.execute(self.api, step.planned, aged)
+
+    async def trace(self, step: PlanStep, stamp: Stamp = STAMPED) -> Trace:
+        return await step.operation.trace(self.api, step.planned, stamp)
+
+    async def poll(self, step: PlanStep, outcome: Outcome, stamp: Stamp = STAMPED) -> Progress:
+        assert isinstance(step.operation, Polled)
+        return await step.operation.poll(self.api, step.planned, outcome, stamp)
+
+    def effects(self) -> int:
+        """How often the cluster was changed by the executor."""
+        return self.cluster.journal.count("effect")
+
+
+def on(type_: str, kind: str, name: str, namespace: str | None = "shop", **given: Any) -> Operation:
+    """An operation on one object."""
+    target = Target(kind=kind, name=name, namespace=namespace)
+    return OPERATIONS[type_](target=target, **given)
+
+
+def pod(
+    name: str = "web-abc-1",
+    *,
+    owner: JsonObject | None = CONTROLLER,
+    phase: str = "Running",
+    node: str = "node-1",
+    labels: dict[str, str] | None = None,
+    empty_dir: bool = False,
+    **metadata: Any,
+) -> JsonObject:
+    """A pod with one container that runs."""
+    state: JsonObject = {"running": {}} if phase == "Running" else {"terminated": {}}
+    return {
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {
+            "name": name,
+            "namespace": "shop",
+            "labels": {"app": "web"} if labels is None else labels,
+            "ownerReferences": [owner] if owner else [],
+            **metadata,
+        },
+        "spec": {
+            "nodeName": node,
+            "containers": [{"name": "main", "image": "web:1"}],
+            "volumes": [{"name": "tmp", "emptyDir": {}}] if empty_dir else [],
+        },
+        "status": {
+            "phase": phase,
+            "containerStatuses": [{"name": "main", "state": state}],
+        },
+    }
+
+
+def budget(name: str = "web", *, allowed: int = 0, **labels: str) -> JsonObject:
+    """A PodDisruptionBudget."""
+    return {
+        "apiVersion": "policy/v1",
+        "kind": "PodDisruptionBudget",
+        "metadata": {"name": name, "namespace": "shop"},
+        "spec": {"selector": {"matchLabels": labels or {"app": "web"}}},
+        "status": {"disruptionsAllowed": allowed},
+    }
+
+
+def node(name: str = "node-1", *, cordoned: bool = False) -> JsonObject:
+    """A node."""
+    return {
+        "apiVersion": "v1",
+        "kind": "Node",
+        "metadata": {"name": name, "annotations": {}},
+        "spec": {"unschedulable": True} if cordoned else {},
+        "status": {},
+    }
+
+
+def recreated(path: ObjectPath, cluster: FakeApiServer) -> None:
+    """Somebody deletes an object and makes it again."""
+    live = cluster.objects[path]
+    cluster.vanish(path)
+    live["metadata"] = {**live["metadata"], "uid": "another-uid"}
+    cluster.put(live)
+
+
+def cron_job(name: str = "backup", job: JsonObject | None = None, **spec: Any) -> JsonObject:
+    """A CronJob for the fake API server; ``job`` and ``spec`` add to its Job's spec and to its own."""
+    container = {"name": "main", "image": "backup:1", "command": ["backup", "--all shops"]}
+    template = {"spec": {"restartPolicy": "Never", "containers": [container]}}
+    return {
+        "apiVersion": "batch/v1",
+        "kind": "CronJob",
+        "metadata": {"name": name, "namespace": "shop"},
+        "spec": {
+            "schedule": "0 3 * * *",
+            "jobTemplate": {
+                "metadata": {"labels": {"app": "backup"}, "annotations": {"a": "b"}},
+                "spec": {"backoffLimit": 0, "template": template, **(job or {})},
+            },
+            **spec,
+        },
+    }
+
+
+WEB = Target(kind="Deployment", name="web", namespace="shop")
+LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
+
+
+def patch(value: Any, form: Any = "merge", target: Target = WEB) -> Operation:
+    text = value if isinstance(value, str) else json.dumps(value)
+    return Patch(target=target, parameters=PatchParameters(type=form, patch=text))
+
+
+def secret_target() -> Target:
+    return Target(kind="Secret", name="s", namespace="shop")
+
+
+REPLICAS = patch({"spec": {"replicas": 5}})
+
+
+class PatchHarness(OperationHarness):
+    """One object, and patches of it."""
+
+    def __init__(self, live: JsonObject | None = None) -> None:
+        super().__init__(REPLICAS, live or workload())
+
+    def scaled(self, replicas: int) -> None:
+        self.cluster.change(self.path, lambda live: live["spec"].update(replicas=replicas))
+
+
+def changes_of(step: PlanStep) -> list[tuple[str, str | None, str | None]]:
+    return [(each.field, each.before, each.after) for each in step.changes]

@@ -1,0 +1,346 @@
+"""The reconciler on fake API servers, with a fake of everything else around it."""
+
+from __future__ import annotations
+
+import asyncio
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Any
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.approval_request_status import ApprovalRequestStatus
+from countersign.api.conditions import ConditionType
+from countersign.api.phase import Phase
+from countersign.cluster.interface import ObjectPath, ServiceAccount
+from countersign.i18n.language import ENGLISH, Language
+from countersign.incidents.backends import Backends
+from countersign.lifecycle.approval.approvers import ApproverFinder
+from countersign.lifecycle.approval.decider import Decider, TrustProvider
+from countersign.lifecycle.approval.policy_cache import PolicyCache
+from countersign.lifecycle.approval.undone_requests import UndoneRequests
+from countersign.lifecycle.followups.outbox import Outbox
+from countersign.lifecycle.reconciler import Reconciler
+from countersign.notifications.events import EventDraft
+from countersign.notifications.notifier import Notifier
+from countersign.operations.bases.stamp import reference
+from countersign.operations.exec import ExecParameters
+from countersign.operations.model.change import Change
+from countersign.operations.model.operation import OPERATIONS, Draft, Operation
+from countersign.operations.model.outcome import Outcome, Progress, Stamp, Trace
+from countersign.operations.model.planned_change import PlannedChange
+from countersign.operations.model.target import Target
+from countersign.reconciler.controller import RequestController
+from countersign.stores.records import KnowledgeEntry
+from countersign.timing.stopping import Stop
+from tests.support.fakes.api_server import FakeApiServer
+from tests.support.fakes.api_server.clients import FakeIncidentRepository, FakeStatusWriter, body_of
+from tests.support.fakes.kopf_in_memory import KopfInMemory
+from tests.support.fakes.reconciler_parts import FakeAccess, FakeMeter, FakePolicies, FakeStore
+from tests.support.objects.builders import UID, request, signature, signed, workload
+from tests.support.virtual_time import FakeClock, LoopClock, settle
+
+SCALE = "kubectl scale deployment/web --replicas=5"
+SWEEP = 60.0
+UNWATCHED: dict[str, Any] = {"action": SCALE, "verify": {"enabled": False}}
+
+
+@dataclass(frozen=True)
+class Step:
+    """What a step has written, its Events, and when the request is reconciled again."""
+
+    status: ApprovalRequestStatus | None = None
+    events: tuple[EventDraft, ...] = ()
+    requeue_at: datetime | None = None
+
+
+class ReconcilerHarness:
+    """One Deployment ``web`` of 3 replicas, and one request about it."""
+
+    def __init__(
+        self,
+        of: ApprovalRequest | None = None,
+        *,
+        clock: FakeClock | LoopClock | None = None,
+        parallel: int = 32,
+        check_helped: bool = False,
+        notifier: Notifier | None = None,
+        language: Language = ENGLISH,
+        journal: list[str] | None = None,
+        **spec: Any,
+    ) -> None:
+        self._request = of or request(**spec)
+        self.journal: list[str] = journal if journal is not None else []
+        self.cluster = FakeApiServer(self.journal)
+        self.path = self.cluster.put(workload())
+        self.status_writer = FakeStatusWriter(self.journal)
+        self.store = FakeStore(self.journal)
+        self.incident_repository = FakeIncidentRepository(self.journal)
+        self.clock = clock or FakeClock()
+        self.meter = FakeMeter()
+        self.policies = FakePolicies()
+        self.access = FakeAccess("sre")
+        self.prometheus: Any = None
+        self.writers: set[str] = set()
+        self.approver_groups: tuple[str, ...] = ()
+        self._deciding: FakePolicies | PolicyCache = self.policies
+        self._trust: TrustProvider | None = None
+        self._notifier = notifier
+        self._check_helped = check_helped
+        self._language = language
+        self._parallel = parallel
+        self.reconciler = self.started()
+
+    @property
+    def request(self) -> ApprovalRequest:
+        """As the API server has it."""
+        return self.status_writer.live(self._request)
+
+    @request.setter
+    def request(self, request: ApprovalRequest) -> None:
+        """Somebody writes it."""
+        self._request = self.status_writer.put(request)
+
+    def started(self, notifier: Notifier | None = None) -> Reconciler:
+        """The reconciler of a new process."""
+        backends = Backends(
+            self.cluster, self.store, self.incident_repository, self.clock, self._language
+        )
+        notifier = notifier or self._notifier
+        self.outbox = Outbox(
+            backends,
+            self.status_writer,
+            self.meter,
+            notifier=notifier,
+            check_helped=self._check_helped,
+        )
+        approvers = ApproverFinder(self.access, self._deciding, self.approver_groups)  # type: ignore[arg-type]
+        undone = UndoneRequests(self.incident_repository, self.access)  # type: ignore[arg-type]
+        return Reconciler(
+            self.cluster,
+            self.clock,
+            self.status_writer,
+            self.outbox,
+            self.meter,
+            Decider(self._deciding, self.clock, self._trust, approvers, undone),  # type: ignore[arg-type]
+            parallel=self._parallel,
+            is_writer=self._is_writer,
+            prometheus=self.prometheus,
+        )
+
+    async def _is_writer(self, account: ServiceAccount) -> bool:
+        return str(account) in self.writers
+
+    def decided_by(self, policies: PolicyCache, trust: TrustProvider | None = None) -> None:
+        """Restart with these policies instead of the fake ones."""
+        self._deciding, self._trust = policies, trust
+        self.reconciler = self.started()
+
+    # --- Steps ------------------------------------------------------------------------------------
+
+    async def reconcile(self) -> Step:
+        """Take the next step, which for an approved request is an attempt."""
+        before, posted = self.request, len(self.status_writer.posted)
+        result = await self.reconciler.execute(before, Stop())
+        saved, events = result.saved, tuple(self.status_writer.posted[posted:])
+        if saved is None:
+            return Step(events=events, requeue_at=result.requeue_at)
+        again = saved.status.next_attempt_at or self.outbox.next_run(saved)
+        return Step(saved.status, events, again)
+
+    def sign(self, *signers: str) -> None:
+        """Sign the plan there is."""
+        made = self.request.status.plan
+        entries = (signature(signer, plan=made.digest if made else None) for signer in signers)
+        self.request = signed(self.request, *self.request.spec.signatures, *entries)
+
+    async def approve(self) -> None:
+        """Plan it, sign it, and claim it."""
+        await self.reconcile()
+        self.sign("alice", "bob")
+        await self.reconcile()
+        assert self.request.phase is Phase.APPROVED, self.request.status.message
+        self.journal.clear()
+        self.cluster.calls.clear()
+        self.status_writer.saved.clear()
+
+    # --- What can be seen afterwards --------------------------------------------------------------
+
+    @property
+    def phase(self) -> Phase:
+        return self.request.phase
+
+    @property
+    def message(self) -> str:
+        return self.request.status.message or ""
+
+    def condition(self, kind: str) -> str | None:
+        """``status/reason``, or None."""
+        found = self.request.status.condition(ConditionType(kind))
+        return f"{found.status}/{found.reason}" if found else None
+
+    @property
+    def replicas(self) -> int:
+        return int(self.cluster.objects[self.path]["spec"]["replicas"])
+
+    async def entry(self) -> KnowledgeEntry | None:
+        return await self.store.get(UID)
+
+    def events(self) -> list[tuple[str, str, str]]:
+        return [
+            (event_draft.step, event_draft.type, event_draft.reason)
+            for event_draft in self.status_writer.posted
+        ]
+
+    async def until(self, moment: datetime | None) -> None:
+        """Wait until the request is reconciled again."""
+        assert moment is not None, f"it is not looked at again: {self.phase}, {self.message}"
+        await self.pass_time((moment - self.clock.now()).total_seconds())
+
+    async def pass_time(self, seconds: float) -> None:
+        """By hand, or by sleeping in virtual time."""
+        if isinstance(self.clock, FakeClock):
+            self.clock.advance(seconds=seconds)
+        else:
+            await asyncio.sleep(timedelta(seconds=seconds).total_seconds())
+
+
+class OperatorHarness(ReconcilerHarness):
+    """The same, but with Kopf and the controller: watch events and timers cause the next steps."""
+
+    def __init__(self, of: ApprovalRequest | None = None, **spec: Any) -> None:
+        super().__init__(of, clock=LoopClock(), **spec)
+        self.policy_cache = PolicyCache(self.clock)
+        self.policy_cache.replace_policies([])
+        self.policy_cache.history_loaded(self.policy_cache.required_history)
+        self.policy_cache.signers["alice"] = ("sre",)
+        self._deciding = self.policy_cache
+        self.start()
+
+    def start(self) -> None:
+        """Start a new process, which watches all requests that are not complete."""
+        self.reconciler = self.started()
+        self.controller = RequestController(
+            self.reconciler,
+            self.status_writer,  # type: ignore[arg-type]
+            self.outbox,
+            self.policy_cache,
+            self.clock,
+            sweep=SWEEP,
+        )
+        self.kopf = KopfInMemory(self.controller)
+        self.status_writer.watchers = [self.kopf.deliver]
+        for live in self.status_writer.incomplete():
+            self.kopf.deliver(None, body_of(live))
+
+    async def propose(self) -> None:
+        """Create the request, and wait until it is planned."""
+        self.status_writer.put(self._request)
+        await settle()
+
+    async def sign_it(self, *signers: str) -> None:
+        """Sign the plan, and wait for what follows at once."""
+        self.sign(*(signers or ("alice",)))
+        await settle(100)
+
+    async def carried_out(self) -> None:
+        """From the proposal to the end."""
+        await self.propose()
+        await self.sign_it()
+
+
+async def approved_harness(of: ApprovalRequest | None = None, **spec: Any) -> ReconcilerHarness:
+    """With an approved request, which scales the Deployment unless ``spec`` says otherwise."""
+    harness = ReconcilerHarness(of, clock=LoopClock(), **({"action": SCALE} | spec))
+    await harness.approve()
+    return harness
+
+
+PODS = ("a", "b", "c")
+NAMES = [f"Pod/{name}" for name in PODS]
+
+
+class FakeExecutor:
+    """What an operation has done to pods; ``fails`` names what to raise for one of them."""
+
+    def __init__(self) -> None:
+        self.ran: list[str] = []
+        self.fails: dict[str, Exception] = {}
+        self.unchanged: set[str] = set()
+        self.ends: dict[str, Progress] = {}
+        self.changes = (Change(field="pod", before="Running"),)
+        self.output = ""
+        self.notes = ""
+        self.hangs = False
+
+    def operation(self, type_: str) -> type[Operation]:
+        """An operation of this type that only writes down that it was executed."""
+        of, executor = OPERATIONS[type_], self
+
+        class Recorded(of):  # type: ignore[valid-type, misc]
+            async def plan(self, api: Any) -> Draft:
+                path = ObjectPath("v1", "pods", "shop", self.one.name or "")
+                live = {
+                    "metadata": {
+                        "name": path.name,
+                        "uid": f"uid-{path.name}",
+                        "resourceVersion": "1",
+                    }
+                }
+                changes = () if path.name in executor.unchanged else executor.changes
+                return Draft(
+                    reference(path, "Pod", live), changes, f"Do it to Pod {path.name}", live
+                )
+
+            async def execute(self, api: Any, planned: PlannedChange, stamp: Stamp) -> Outcome:
+                return await executor.execute(planned.target.name)
+
+            async def trace(self, api: Any, planned: PlannedChange, stamp: Stamp) -> Trace:
+                return Trace.DONE if planned.target.name in executor.ran else Trace.NONE
+
+            def progress(self, planned: PlannedChange, live: Any) -> Progress:
+                return executor.ends[planned.target.name]
+
+            def gone(self, planned: PlannedChange) -> Progress:
+                return executor.ends[planned.target.name]
+
+        Recorded.__name__ = type_
+        OPERATIONS[type_] = Recorded  # ``tests/unit/conftest.py`` puts the real one back.
+        return Recorded
+
+    async def execute(self, name: str) -> Outcome:
+        if name in self.fails:
+            raise self.fails[name]
+        self.ran.append(name)
+        if self.hangs:
+            await asyncio.Event().wait()
+        changed = name not in self.unchanged
+        if name in self.ends:
+            path = ObjectPath("v1", "pods", "shop", name)
+            live = {"metadata": {"name": name, "resourceVersion": "1"}}
+            return Outcome(changed=changed, live=live, watched=path)
+        return Outcome(changed=changed, message=self.notes, output=self.output)
+
+
+class Steps(ReconcilerHarness):
+    """A harness whose request is about three pods."""
+
+    def __init__(self, type_: str = "DeletePod", **spec: Any) -> None:
+        names = PODS if type_ != "Exec" else PODS[:1]
+        self.executor = FakeExecutor()
+        self.type = self.executor.operation(type_)
+        given: dict[str, Any] = {"targets": tuple(Target(kind="Pod", name=name) for name in names)}
+        if type_ == "Exec":
+            given["parameters"] = ExecParameters(command=("date",))
+        super().__init__(clock=LoopClock(), action=None, operation=self.type(**given), **spec)
+
+    @property
+    def outcomes(self) -> list[tuple[str, str]]:
+        assert self.request.status.result is not None
+        return [(each.target, each.outcome) for each in self.request.status.result.steps]
+
+
+async def approved_steps(type_: str = "DeletePod", **spec: Any) -> Steps:
+    """Its request has been approved."""
+    harness = Steps(type_, **spec)
+    await harness.approve()
+    return harness

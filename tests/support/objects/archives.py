@@ -1,0 +1,28 @@
+"""Requests that have ended, and what an archive has of them."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+from countersign.stores.archive import Archive
+from tests.support.objects.builders import NOW, item
+
+JsonObject = dict[str, Any]
+EVER = (datetime.min.replace(tzinfo=UTC), datetime.max.replace(tzinfo=UTC))
+
+
+def ended(name: str, *, days: int = 0, **metadata: Any) -> JsonObject:
+    finished = {
+        "type": "Finished",
+        "status": "True",
+        "reason": "x",
+        "lastTransitionTime": f"{NOW - timedelta(days=days):%Y-%m-%dT%H:%M:%SZ}",
+    }
+    about = {"uid": name, "labels": {"why": "重啟 \0🙂"}, **metadata}
+    return item(name=name, phase="Denied", status={"conditions": [finished]}, metadata=about)
+
+
+async def found(archive: Archive, namespace: str | None = None) -> list[JsonObject]:
+    items = [each async for page in archive.pages(namespace, *EVER) for each in page]
+    return sorted(items, key=lambda each: str(each["metadata"]["name"]))

@@ -1,0 +1,24 @@
+"""Requests with a plan of given steps."""
+
+from countersign.operations.model.plan import PlanStep
+from tests.support.objects.builders import item, pending, plan_step
+
+
+def step(type_, name="web", *, kind="Deployment", with_=None, **parts):
+    """A step of any operation. ``with_`` are its parameters."""
+    parameters = {} if with_ is None else {f"{type_[0].lower()}{type_[1:]}": with_}
+    target = {"kind": kind, "name": name, **({} if kind == "Node" else {"namespace": "shop"})}
+    made = plan_step(name)
+    return {
+        **made,
+        "operation": {"type": type_, "target": target, **parameters},
+        "target": {"apiVersion": "v1", "uid": made["target"]["uid"], **target},
+        **parts,
+    }
+
+
+def with_steps(*steps, plan=None, **radius):
+    """A pending request that affects three pods, unless ``radius`` differs."""
+    read = [PlanStep.model_validate(each).to_json() for each in steps]
+    made = {"steps": read, "blastRadius": {"pods": 3, **radius}, **(plan or {})}
+    return pending(status={"plan": item()["status"]["plan"] | made})

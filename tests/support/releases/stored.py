@@ -1,0 +1,64 @@
+"""What each release has stored: objects in every phase, knowledge bases and archives.
+
+``tests/compat/stored`` has a folder for each release. ``tests/compat/record.py`` writes a new one.
+"""
+
+from __future__ import annotations
+
+import base64
+import functools
+import json
+from collections.abc import Iterable
+from pathlib import Path
+from typing import Any
+
+import httpx
+import yaml
+
+from devcluster import Cluster
+from tests.support.cluster.caller import OWN, place
+from tests.support.releases.released import FIRST, RELEASES
+
+JsonObject = dict[str, Any]
+ROOT = Path(__file__).parents[3]
+FOLDER = ROOT / "tests" / "compat" / "stored"
+RECORDED = [each for each in RELEASES if each != FIRST]
+"""The releases whose folders have the scenario of ``record.py``. The first one has its own."""
+
+
+@functools.cache
+def stored(name: str, release: str = FIRST) -> tuple[JsonObject, ...]:
+    """The objects in a file, as ``kubectl get -o yaml`` has printed them."""
+    text = (FOLDER / release / f"{name}.yaml").read_text("utf-8")
+    return tuple(yaml.load_all(text, yaml.CSafeLoader))
+
+
+def key_of(item: JsonObject) -> str:
+    """An object's kind, namespace and name: ``ApprovalRequest shop/scaled``."""
+    metadata = item["metadata"]
+    return f"{item['kind']} {metadata.get('namespace', '')}/{metadata['name']}"
+
+
+def restore(cluster: Cluster, objects: Iterable[JsonObject]) -> None:
+    """Write objects to etcd, with their UIDs, signatures and status, as an upgrade finds them.
+
+    The API server would give them new UIDs, and reject the signatures of others.
+    """
+    transport = httpx.HTTPTransport(uds=str(cluster.state / "etcd.sock"))
+    with httpx.Client(transport=transport, base_url="http://etcd") as etcd:
+        for each in objects:
+            pair = {"key": _encoded(_key(each)), "value": _encoded(json.dumps(each))}
+            etcd.post("/v3/kv/put", json=pair).raise_for_status()
+
+
+def _key(item: JsonObject) -> str:
+    """Where the API server keeps an object; those of a custom kind in a folder of their group."""
+    group = "countersign.dev" if item["apiVersion"] == OWN else ""
+    plural = place(item["kind"], "").rpartition("/")[2]
+    metadata = item["metadata"]
+    parts = (group, plural, metadata.get("namespace"), metadata["name"])
+    return "/".join(("/registry", *filter(None, parts)))
+
+
+def _encoded(text: str) -> str:
+    return base64.b64encode(text.encode()).decode()

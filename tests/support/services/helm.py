@@ -1,0 +1,54 @@
+"""Runs Helm with the project's chart."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+from collections.abc import Mapping
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from devcluster.programs.builder import build
+from devcluster.programs.pins import HELM_BUNDLE
+
+CHART = Path(__file__).parents[3] / "charts" / "countersign"
+NAMESPACE = ("-n", "countersign-system")
+RELEASE = ("countersign", "charts/countersign", *NAMESPACE)
+JsonObject = dict[str, Any]
+
+
+@dataclass(frozen=True)
+class Helm:
+    """Helm with files of its own, and with the cluster of ``env`` if that names one."""
+
+    files: Path
+    env: Mapping[str, str]
+
+    def run(
+        self, *arguments: str, values: JsonObject | None = None, check: bool = True
+    ) -> subprocess.CompletedProcess[str]:
+        """Run a command, with a file of ``values`` if there are any."""
+        command = [str(build(HELM_BUNDLE) / "helm"), *arguments]
+        if values is not None:
+            file = self.files / "values.yaml"
+            file.write_text(yaml.safe_dump(values), "utf-8")
+            command += ["--values", str(file)]
+        folders = {f"HELM_{name}_HOME": str(self.files) for name in ("CACHE", "CONFIG", "DATA")}
+        done = subprocess.run(
+            command,
+            env={**os.environ, **self.env, **folders},
+            capture_output=True,
+            text=True,
+            check=False,
+        )
+        if check and done.returncode:
+            raise RuntimeError(f"helm {' '.join(arguments)}: {done.stderr}")
+        return done
+
+    def template(self, *arguments: str, values: JsonObject | None = None) -> list[JsonObject]:
+        """The objects that the chart makes of some values, without a cluster."""
+        text = self.run("template", *RELEASE, *arguments, values=values).stdout
+        return [each for each in yaml.load_all(text, yaml.CSafeLoader) if each]

@@ -1,0 +1,87 @@
+"""Builds container images with podman. They need no registry of images: `make image`.
+
+Debian's Python takes the place of the image python:3.13-slim, which is Debian's as well.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import ssl
+import subprocess
+import tempfile
+from importlib.metadata import version
+from pathlib import Path
+
+from tests.support.releases.released import ROOT, check_out
+
+IMAGE = f"localhost/countersign:{version('countersign-operator')}"
+"""The image of this checkout."""
+_BASE = (
+    "--variant=minbase",
+    "--include=ca-certificates,python3-venv",
+    # The commands `python` and `pip`, with packages that are not Debian's.
+    '--customize-hook=chroot "$1" python3 -m venv /usr/local',
+    "trixie",
+)
+
+
+def build(source: Path = ROOT, name: str = IMAGE) -> str:
+    """Build the image of a checkout with its own Dockerfile, and return its name."""
+    certificates = ssl.get_default_verify_paths().cafile  # as of all other programs here
+    replaced = _podman("images", "--quiet", name)
+    _podman(
+        "build",
+        "--network=host",
+        f"--volume={certificates}:/etc/ssl/certs/ca-certificates.crt:ro",
+        f"--build-arg=PYTHON={_base()}",
+        f"--tag={name}",
+        str(source),
+    )
+    if replaced and replaced != _podman("images", "--quiet", name):
+        _podman("rmi", replaced)
+    return name
+
+
+def build_released(release: str) -> str:
+    """Build the image of a release, unless it is there, and return its name."""
+    name = f"localhost/countersign-released:{release}"
+    if not _exists(name):
+        with tempfile.TemporaryDirectory() as folder:
+            build(check_out(Path(folder) / "released", release), name)
+    return name
+
+
+def save(name: str, archive: Path) -> None:
+    """Write an image to a file that containerd can import."""
+    _podman("save", f"--output={archive}", name)
+
+
+def _base() -> str:
+    """Make an image with Debian's Python, unless it is there."""
+    name = f"localhost/countersign-base:{hashlib.sha256(repr(_BASE).encode()).hexdigest()[:12]}"
+    if not _exists(name):
+        with tempfile.TemporaryDirectory() as folder:
+            root = f"{folder}/root.tar"
+            _run("mmdebstrap", *_BASE, root)
+            _podman("import", root, name)
+    return name
+
+
+def _exists(name: str) -> bool:
+    return not subprocess.run(["podman", "image", "exists", name], check=False).returncode
+
+
+def _podman(*args: str) -> str:
+    return _run("podman", *args)
+
+
+def _run(*command: str) -> str:
+    """Run a command and return its output. If it fails, the error contains what it has said."""
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    if done.returncode:
+        raise RuntimeError(f"{command[0]} {command[1]} failed:\n{done.stdout}{done.stderr}")
+    return done.stdout.strip()
+
+
+if __name__ == "__main__":
+    print(build())

@@ -1,0 +1,174 @@
+"""``propose`` with files, directories, kustomizations and commands that name them."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from countersign.cli.plugin.commands import propose
+from countersign.cli.plugin.inputs.action_source import ActionSource
+from countersign.cli.plugin.output.screen import Screen
+from countersign.client.errors import ClientError
+from countersign.errors import ApiError
+from countersign.operations.bases.manifest import read_manifest
+from tests.support.fakes.connection import Server
+from tests.support.for_each import for_each
+from tests.support.objects.builders import item
+from tests.unit.mcp.test_tools import connected
+
+
+def config(name: str, data: str = "{}") -> str:
+    return f"apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: {name}}}\ndata: {data}\n"
+
+
+def write(name: str, text: str) -> None:
+    Path(name).parent.mkdir(parents=True, exist_ok=True)
+    Path(name).write_text(text, "utf-8", newline="")
+
+
+@pytest.fixture(autouse=True)
+def files(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    for name in ("a.yaml", "b.yml", "all/d.yaml", "all/c.yaml", "all/e.txt", "all/sub/f.yaml"):
+        write(name, config(Path(name).stem))
+    write("all/empty.yaml", "---\n# Nothing yet.\n")
+
+
+def body(*action: str, namespace: str | None = None, **options: Any) -> Any:
+    return ActionSource(**options).read([*action], {}, None, namespace)[0]
+
+
+def manifest(*action: str, **options: Any) -> str:
+    return str(body(*action, **options)["spec"]["operation"]["apply"]["manifest"])
+
+
+@for_each(
+    ("command", "names"),
+    [
+        ("kubectl apply -f b.yml -f a.yaml", "ba"),
+        ("kubectl apply --filename=a.yaml,b.yml --server-side=true", "ab"),
+        ("kubectl -n shop apply -f all", "cd"),
+        ("$ kubectl apply \\\n -Rf all/", "cdf"),
+    ],
+)
+def test_a_command_names_files_as_it_does_for_kubectl(command: str, names: str) -> None:
+    assert "".join(each["metadata"]["name"] for each in read_manifest(manifest(command))) == names
+
+
+def test_options_mean_the_same_as_a_command() -> None:
+    typed = body("kubectl apply -f a.yaml -f b.yml -n shop --force-conflicts")
+    options: dict[str, Any] = {"file": ["a.yaml", "b.yml"], "force_conflicts": True}
+    assert typed == body(namespace="shop", **options)
+    assert typed == body("kubectl", "apply", namespace="shop", **options)
+    assert typed["metadata"]["namespace"] == "shop"
+    assert typed["spec"]["operation"]["apply"]["clientSide"] is True
+
+
+@for_each(
+    ("command", "says"),
+    [
+        ("kubectl apply", "either -f FILE or -k"),
+        ("kubectl apply -f a.yaml -k all", "either -f FILE or -k"),
+        ("kubectl apply -f a.yaml --prune", "--prune is not supported"),
+        ("kubectl apply -f a.yaml --context=prod", "--context is not supported"),
+        ("kubectl apply -f a.yaml && true", "Step 2: The action was rejected"),
+        ("kubectl apply -f a.yaml -n other", "for namespace other"),
+        ("kubectl apply -f a.yaml -f a.yaml", "twice"),
+        ("kubectl apply -f https://example.invalid/a.yaml", "URLs are not supported"),
+        ("kubectl apply -k https://example.invalid/a", "local directory"),
+        ("kubectl apply -f base", "with -k"),
+        ("kubectl apply -f large.yaml", "too large for one request"),
+        ("kubectl apply -f a.yaml -f mode.yaml", "mode.yaml: line 4: .* write 288"),
+        ("kubectl apply -f login.yaml", "DB_PASSWORD in login.yaml looks like a password"),
+        ("kubectl patch cm a --patch-file", "requires the name"),
+    ],
+)
+def test_what_cannot_be_proposed_is_rejected(command: str, says: str) -> None:
+    write("base/kustomization.yaml", "resources: []")
+    write("large.yaml", config("large", f"{{a: {'x' * 90_000}}}"))
+    write("mode.yaml", config("mode", "{mode: 0440}"))
+    write("login.yaml", config("login", "{DB_PASSWORD: hunter22}"))
+    with pytest.raises(ClientError, match=says):
+        body(command, namespace="shop")
+
+
+def test_a_file_from_windows_gives_the_same_request_and_keeps_its_comments() -> None:
+    text = "# Why.\n" + config("a", "\n  conf: |\n    one\n    🚀")
+    write("a.yaml", "\ufeff" + text.replace("\n", "\r\n"))
+    assert manifest(file=["a.yaml"]) == text
+
+
+def test_joining_files_does_not_change_their_values() -> None:
+    write("a.yaml", config("a", "\n  conf: |\n    no newline").rstrip())
+    first, _ = read_manifest(manifest(file=["a.yaml", "b.yml"]))
+    assert first["data"] == {"conf": "no newline"}
+
+
+@for_each(
+    "text",
+    [
+        "resources: [https://example.invalid/a.yaml]",
+        "Resources: [example.invalid/org/repo//base]",
+        "components: ['git@example.invalid:org/repo']",
+        "patches: [{path: 'http://example.invalid/a.yaml'}]",
+        "configMapGenerator: [{name: a, files: ['key=https://example.invalid/a']}]",
+        "transformers: [plugin.yaml]",
+        "transformers: ['{kind: PatchTransformer, path: \"https://example.invalid/a\"}']",
+    ],
+)
+def test_a_kustomization_cannot_include_anything_remote(
+    text: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("PATH", "")  # Nothing can be downloaded, even if the check fails.
+    write("prod/kustomization.yaml", "resources: [../base, ../prod]")
+    write("base/kustomization.yaml", text)
+    write("base/plugin.yaml", "kind: PatchTransformer\npath: https://example.invalid/a.yaml")
+    with pytest.raises(ClientError, match="is not a local file or directory"):
+        body(kustomize="prod")
+
+
+@for_each("command", ["kubectl apply -f a.yaml", "kubectl patch cm a --patch-file a.yaml"])
+async def test_the_mcp_server_does_not_read_the_file_of_a_command(command: str) -> None:
+    write("a.yaml", config("a", "{only: in-the-file}"))
+    assert "in-the-file" in json.dumps(body(command))
+    async with connected() as (agent, server):
+        text = await agent.refused("propose_action", action=command, reason="Because.")
+    assert "in-the-file" not in text
+    assert not server.calls
+
+
+async def test_an_older_crd_gets_a_server_side_apply_and_the_user_a_warning(
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    unknown = ApiError('unknown field "spec.operation.apply.clientSide"', code=400)
+    nothing: list[Any] = [{"items": []}, {"items": []}]
+    server = Server(*nothing, unknown, *nothing, item())
+    request, read = ActionSource(file=["a.yaml"]).read([], {}, None, None)
+    await propose._propose(server.client, request, read, Screen())
+    assert server.calls[-1].body["spec"]["operation"]["apply"] == {"manifest": config("a")}
+    assert "server-side apply" in capsys.readouterr().err
+
+
+def test_steps_can_name_files() -> None:
+    write("patch.yaml", "data: {a: b}")
+    sent = body(
+        "kubectl apply -f a.yaml -n shop # It's new.\r\n"
+        "kubectl patch cm a -n shop --patch-file patch.yaml && kubectl cordon a"
+    )
+    applied, patched, _ = sent["spec"]["steps"]
+    assert applied == body("kubectl apply\n -f a.yaml")["spec"]
+    assert patched["action"].endswith("""-p '{"data":{"a":"b"}}'""")
+    assert sent["metadata"] == {"generateName": "apply-a-", "namespace": "shop"}
+
+
+def test_the_namespace_of_one_step_does_not_become_that_of_another() -> None:
+    restart = "kubectl rollout restart deployment/web"
+    assert "namespace" not in body(f"{restart} -n pay && {restart}")["metadata"]
+    for chosen in (None, "shop"):
+        with pytest.raises(ClientError, match="Step 1 applies files in namespace pay"):
+            body(f"kubectl apply -f a.yaml -n pay && {restart}", namespace=chosen)
+    with pytest.raises(ClientError, match="With several steps"):
+        body(f"kubectl apply && {restart}", file=["a.yaml"])

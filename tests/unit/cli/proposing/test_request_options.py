@@ -1,0 +1,27 @@
+"""How the options of ``propose`` are read."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime
+
+import pytest
+
+from countersign.cli.plugin.app import invoke
+from countersign.cli.plugin.exits import Exit
+from tests.support.fakes.api_over_http import StoringApi
+
+
+@pytest.mark.parametrize(
+    ("time", "hour", "warns"),
+    [("2036-12-28 10:00", 10, True), ("2036-12-28T10:00+08:00", 2, False)],
+)
+def test_a_time_without_a_zone_is_read_as_utc_with_a_warning(
+    time: str, hour: int, api: StoringApi, capsys: pytest.CaptureFixture[str], *, warns: bool
+) -> None:
+    command = ["propose", "restart deployment web", "--not-before", time, "-o", "name"]
+    assert invoke(command) == Exit.DONE
+    stored = datetime.fromisoformat(api.created[-1]["spec"]["notBefore"])
+    assert stored == datetime(2036, 12, 28, hour, tzinfo=UTC)
+    printed = capsys.readouterr()
+    assert ("no time zone, so it was read as UTC: 2036-12-28T10:00:00Z" in printed.err) is warns
+    assert len(printed.out.splitlines()) == 1
