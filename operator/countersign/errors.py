@@ -70,7 +70,7 @@ class NotAllowedError(ApiError):
         super().__init__(message, code=HTTPStatus.FORBIDDEN, reason="Forbidden")
 
 
-class RefusedError(CountersignError):
+class RejectedError(CountersignError):
     """The action is impossible or not allowed, so it is not retried.
 
     ``reason`` is the reason of the condition that reports it.

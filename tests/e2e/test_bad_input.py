@@ -10,7 +10,7 @@ import pytest
 
 from devcluster import Cluster, OperatorProcess
 from devcluster.errors import CommandError
-from tests.support.cluster.caller import RefusedError, request_object
+from tests.support.cluster.caller import RejectedError, request_object
 from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import eventually
 
@@ -150,9 +150,9 @@ def test_bad_input_ends_in_a_condition_that_says_what_to_change(
 def test_what_the_schema_excludes_is_refused_by_the_api_server(
     team: Team, spec: dict[str, Any], words: str
 ) -> None:
-    with pytest.raises(RefusedError) as refusal:
+    with pytest.raises(RejectedError) as rejection:
         team.propose("r", **spec)
-    assert words in str(refusal.value)
+    assert words in str(rejection.value)
 
 
 def test_two_hundred_requests_at_once_all_end(team: Team, operator: OperatorProcess) -> None:

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from tests.support.cluster.caller import RefusedError, request_object
+from tests.support.cluster.caller import RejectedError, request_object
 from tests.support.cluster.team import Team, condition
 from tests.support.eventually import eventually
 
@@ -52,7 +52,7 @@ def test_one_denial_decides(web: Team) -> None:
     assert (approved["status"], approved["reason"]) == ("False", "Denied")
     assert "bob" in approved["message"]
     assert "not on a Friday" in approved["message"]
-    with pytest.raises(RefusedError, match="has been decided"):
+    with pytest.raises(RejectedError, match="has been decided"):
         web.sign("r", user="dave")
     [event] = eventually(lambda: web.events("r"), what="an Event")  # It follows the status.
     assert event["reason"] == "Denied"
@@ -76,14 +76,14 @@ def test_a_forged_phase_approves_nothing_and_people_can_still_sign(web: Team) ->
 def test_the_requester_can_cancel_a_request(web: Team) -> None:
     web.propose("r", action=RESTART)
     web.planned("r")
-    with pytest.raises(RefusedError):
+    with pytest.raises(RejectedError):
         call_off(web, "r", "eve")
     call_off(web, "r", "agent")
     status = web.ended("r")
     assert status["phase"] == "Cancelled"
     assert condition(status, "Approved")["reason"] == "Cancelled"
     assert "nothing was done" in status["message"]
-    with pytest.raises(RefusedError, match="has been decided"):
+    with pytest.raises(RejectedError, match="has been decided"):
         web.sign("r")
     assert untouched(web)
 
@@ -113,7 +113,7 @@ def test_a_request_of_high_risk_needs_two_signatures_of_those_who_may(web: Team)
     web.propose("r", action="kubectl scale deployment/web --replicas=0")
     planned = web.planned("r")
     assert (planned["riskLevel"], planned["signed"]) == ("high", "0/2")
-    with pytest.raises(RefusedError, match="is high risk"):
+    with pytest.raises(RejectedError, match="is high risk"):
         web.sign("r", user="alice")
     web.sign("r", user="carol")
     web.when("r", lambda status: status["signed"] == "1/2")
@@ -129,7 +129,7 @@ def test_the_requester_can_raise_the_risk_and_not_lower_it(web: Team) -> None:
     raised, lowered = web.planned("raised"), web.planned("lowered")
     assert (raised["riskLevel"], raised["requiredSignatures"]) == ("critical", 2)
     assert (lowered["riskLevel"], lowered["requiredSignatures"]) == ("medium", 1)
-    with pytest.raises(RefusedError, match="is critical risk"):
+    with pytest.raises(RejectedError, match="is critical risk"):
         web.sign("raised", user="bob")
 
 
@@ -155,7 +155,7 @@ def test_a_request_expires_by_itself(web: Team) -> None:
     approved = condition(status, "Approved")
     assert (approved["status"], approved["reason"]) == ("False", "Expired")
     assert "create a new request" in approved["message"]
-    with pytest.raises(RefusedError, match="has been decided"):
+    with pytest.raises(RejectedError, match="has been decided"):
         web.sign("r")
     assert untouched(web)
 
@@ -197,7 +197,7 @@ def test_a_dry_run_is_planned_and_no_more(web: Team) -> None:
 def test_a_signature_on_another_plan_is_refused(web: Team) -> None:
     web.propose("r", action=RESTART)
     web.planned("r")
-    with pytest.raises(RefusedError, match="is for a different plan"):
+    with pytest.raises(RejectedError, match="is for a different plan"):
         web.sign("r", plan=OTHER_PLAN)
     assert untouched(web)
 

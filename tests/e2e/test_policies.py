@@ -10,7 +10,7 @@ import pytest
 
 from devcluster import Cluster, OperatorProcess
 from tests.support.cluster.audit_trail import AuditTrail, assert_cost, now
-from tests.support.cluster.caller import Caller, RefusedError, request_object
+from tests.support.cluster.caller import Caller, RejectedError, request_object
 from tests.support.cluster.own_operators import kill
 from tests.support.cluster.policies import apply_policy, delete_policies, policy_object, verdict
 from tests.support.cluster.team import JsonObject, Team, condition
@@ -331,10 +331,10 @@ def let_break_glass(team: Team, user: str) -> None:
 def test_in_an_emergency_one_signature_with_a_reason_stands_for_the_quorum(web: Team) -> None:
     apply_policy(web, signatures=3, breakGlass={"groups": ["sre"]})
     propose(web)
-    with pytest.raises(RefusedError, match="A break-glass approval takes the verb break-glass"):
+    with pytest.raises(RejectedError, match="A break-glass approval takes the verb break-glass"):
         web.sign("r", breakGlass=True, comment="Site is down.")
     let_break_glass(web, "alice")
-    with pytest.raises(RefusedError, match="breakGlass requires a comment"):
+    with pytest.raises(RejectedError, match="breakGlass requires a comment"):
         web.sign("r", breakGlass=True)
     web.sign("r", breakGlass=True, comment="Site is down.")
     status = web.ended("r")
@@ -355,7 +355,7 @@ def test_nobody_breaks_the_glass_in_another_user_s_name(web: Team) -> None:
     apply_policy(web, signatures=3, breakGlass={"groups": ["sre"]})
     propose(web, requestedBy="agent")
     entry = {"signer": "alice", "groups": ["sre"], "recordedBy": "gitops", "comment": "Down."}
-    with pytest.raises(RefusedError, match="cannot be combined with recordedBy"):
+    with pytest.raises(RejectedError, match="cannot be combined with recordedBy"):
         web.sign("r", user="gitops", breakGlass=True, **entry)
     assert untouched(web)
 

@@ -8,7 +8,7 @@ import sys
 
 import pytest
 
-from countersign.errors import ApiError, RefusedError, StoreError, is_transient
+from countersign.errors import ApiError, RejectedError, StoreError, is_transient
 from countersign.stores.opening import open_store
 from countersign.stores.store import StoreOptions
 from tests.support.for_each import for_each
@@ -28,7 +28,7 @@ def test_no_answer_or_one_that_says_so_allows_another_attempt_whatever_the_text(
 
 
 def test_what_is_refused_by_us_is_not_tried_again() -> None:
-    assert not is_transient(RefusedError("Invalid", "Deployment shop/web is paused: timed out"))
+    assert not is_transient(RejectedError("Invalid", "Deployment shop/web is paused: timed out"))
 
 
 def test_a_missing_library_is_named_with_the_extra_that_installs_it(

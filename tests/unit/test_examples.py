@@ -16,7 +16,7 @@ from countersign.cli.app import app as operator
 from countersign.cli.plugin.app import create_app
 from countersign.client.actions import _flags, from_parts
 from countersign.operations.model.operation import OPERATIONS, Operation
-from countersign.parsing import Refusal, parse
+from countersign.parsing import Rejection, parse
 from countersign.parsing.verbs import COMMANDS
 from tests.support.for_each import for_each
 from tests.unit.parsing import test_chinese, test_commands, test_flags, test_texts, test_verbs
@@ -93,12 +93,14 @@ def test_our_programs_take_every_command_that_is_shown(command: str) -> None:
         given = group.commands[name].make_context(name, arguments).params
         texts = [given["text"]] if name == "parse" else given.get("action") or ()
         steps = (step for text in texts for step in text.split(" && "))
-        assert all(isinstance(parse(each), Refusal) is (each in SHOWN_AS_REFUSED) for each in steps)
+        assert all(
+            isinstance(parse(each), Rejection) is (each in SHOWN_AS_REFUSED) for each in steps
+        )
 
 
 @for_each("action", ACTIONS)
 def test_every_action_that_is_shown_is_understood(action: str) -> None:
-    assert isinstance(parse(action), Refusal) is (action in SHOWN_AS_REFUSED)
+    assert isinstance(parse(action), Rejection) is (action in SHOWN_AS_REFUSED)
 
 
 def test_there_are_examples_of_all_kinds() -> None:
@@ -130,7 +132,7 @@ def test_sentences_and_commands_that_refusals_tell_to_write_are_understood() -> 
         for each in advice(pattern)
     }
     verbs = {" ".join(path) for path in COMMANDS}
-    refused = {each for each in suggested - verbs if isinstance(parse(each), Refusal)}
+    refused = {each for each in suggested - verbs if isinstance(parse(each), Rejection)}
     assert refused == set()
     assert len(suggested) > 20
 

@@ -118,7 +118,7 @@ class ApprovalRequest(Model):
     @property
     def awaits_check(self) -> bool:
         """Whether the check whether it helped is still to come."""
-        return REVERT_CHECK in pending(self.status.effects)
+        return REVERT_CHECK in pending(self.status.tasks)
 
     @property
     def is_inconclusive(self) -> bool:

@@ -10,7 +10,7 @@ from countersign.api.conditions import Condition, ConditionType, condition
 from countersign.api.helped import Helped
 from countersign.api.hold import HoldStatus
 from countersign.api.phase import TRANSITIONS, Phase
-from countersign.api.progress import SequenceProgress
+from countersign.api.progress import ExecutionProgress
 from countersign.api.signature import MAX_SIGNATURES
 from countersign.api.status import (
     Approval,
@@ -23,7 +23,7 @@ from countersign.api.status import (
     TimelineEvent,
     UndoneStep,
 )
-from countersign.api.tasks import MAX_EFFECTS, EffectStatus
+from countersign.api.tasks import MAX_TASKS, TaskStatus
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import MAX_STEPS, Plan
 from countersign.operations.model.risk import Risk
@@ -124,7 +124,7 @@ class ApprovalRequestStatus(Model):
     next_attempt_at: Time | None = Field(
         default=None, description="When the operator retries after a transient error."
     )
-    progress: SequenceProgress | None = Field(
+    progress: ExecutionProgress | None = Field(
         default=None,
         description="For a request with steps or safeguards: the state of each step, of the "
         "observation and of the rollback.",
@@ -146,10 +146,11 @@ class ApprovalRequestStatus(Model):
     knowledge: KnowledgeReference | None = Field(
         default=None, description="The request's entry in the knowledge base."
     )
-    effects: dict[str, EffectStatus] = Field(
+    tasks: dict[str, TaskStatus] = Field(
+        alias="effects",
         default={},
         description="Follow-up tasks, such as notifications, and their state.",
-        json_schema_extra={"maxProperties": MAX_EFFECTS},
+        json_schema_extra={"maxProperties": MAX_TASKS},
     )
     completed_on: date | None = Field(
         default=None,

@@ -25,8 +25,11 @@ class Reversal(Model):
     changes: tuple[Change, ...] = Field(
         default=(), description="The fields that are restored.", max_length=MAX_CHANGES
     )
-    effect: str | None = Field(
-        default=None, description="SHA-256 digest of all changes in full.", max_length=80
+    changes_digest: str | None = Field(
+        alias="effect",
+        default=None,
+        description="SHA-256 digest of all changes in full.",
+        max_length=80,
     )
 
 
@@ -72,7 +75,7 @@ class Failure(Model):
     roll_back: bool = Field(description="Whether the failure triggers the rollback.")
 
 
-class SequenceProgress(Model):
+class ExecutionProgress(Model):
     """The record from which an operator continues after a restart."""
 
     writer: str = Field(description="Identifies the attempt that wrote the record.", max_length=64)

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import Literal
 
-from countersign.api.progress import SequenceProgress
+from countersign.api.progress import ExecutionProgress
 
 RollbackOutcome = Literal["rolled back", "partly rolled back", "rollback failed"]
 
 
-def rollback_outcome(progress: SequenceProgress | None) -> RollbackOutcome | None:
+def rollback_outcome(progress: ExecutionProgress | None) -> RollbackOutcome | None:
     """The outcome for a request that has ended; None if no rollback was started.
 
     It is "rolled back" only if no step is still applied, or may be, and no rollback step failed.

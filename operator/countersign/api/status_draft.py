@@ -77,5 +77,5 @@ def _is_complete(status: ApprovalRequestStatus) -> bool:
         status.phase is not None
         and status.phase.terminal
         and (recorded is None or recorded.status == "True")
-        and all(each.state.settled for each in status.effects.values())
+        and all(each.state.settled for each in status.tasks.values())
     )

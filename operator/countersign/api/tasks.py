@@ -14,7 +14,7 @@ from countersign.api.status import KnowledgeReference
 from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.schema.models import Model, Time
 
-MAX_EFFECTS = 32
+MAX_TASKS = 32
 KNOWLEDGE = "knowledge"
 INCIDENT = "incident"
 PLAYBOOK = "playbook"
@@ -28,7 +28,7 @@ MESSAGE = "message-"
 """Prefix of tasks that send a message; the rest is the name of the message."""
 
 
-class EffectState(StrEnum):
+class TaskState(StrEnum):
     """The state of a follow-up task."""
 
     PENDING = "Pending"
@@ -39,13 +39,13 @@ class EffectState(StrEnum):
     @property
     def settled(self) -> bool:
         """Whether the task is no longer pending."""
-        return self is not EffectState.PENDING
+        return self is not TaskState.PENDING
 
 
-class EffectStatus(Model):
+class TaskStatus(Model):
     """A follow-up task, for example a knowledge entry or a message."""
 
-    state: EffectState = Field(
+    state: TaskState = Field(
         description="State of the task. Pending tasks are retried, Skipped tasks had nothing to "
         "do, and Dead tasks were abandoned."
     )
@@ -61,7 +61,7 @@ class EffectStatus(Model):
 class TaskResult:
     """The result of a follow-up task."""
 
-    state: EffectState
+    state: TaskState
     message: str | None = None
     knowledge: KnowledgeReference | None = None
     """The location of the knowledge entry, if the task has written it."""
@@ -71,6 +71,6 @@ class TaskResult:
     """The state of the hold, if the task follows one."""
 
 
-def pending(tasks: Mapping[str, EffectStatus]) -> tuple[str, ...]:
+def pending(tasks: Mapping[str, TaskStatus]) -> tuple[str, ...]:
     """The names of the tasks that are pending."""
     return tuple(name for name, each in tasks.items() if not each.state.settled)

@@ -40,9 +40,9 @@ def happened(
     return (*timeline, event)[-MAX_EVENTS:]
 
 
-def translated(event: TimelineEvent, say: Callable[[str], str]) -> TimelineEvent:
-    """Return an event in the language of ``say``. The requester's text is not translated."""
-    update = {"title": clip(say(event.title), 256)}
+def translated(event: TimelineEvent, translate: Callable[[str], str]) -> TimelineEvent:
+    """Return an event in the language of ``translate``. The requester's text is not translated."""
+    update = {"title": clip(translate(event.title), 256)}
     if event.type != "propose":
-        update["description"] = clip(say(event.description), VALUE_LIMIT)
+        update["description"] = clip(translate(event.description), VALUE_LIMIT)
     return event.model_copy(update=update)

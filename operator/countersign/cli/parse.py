@@ -10,9 +10,9 @@ import typer
 
 from countersign.cli.plugin.output.screen import Screen
 from countersign.operations.model.operation import Operation
-from countersign.parsing import Foreign, Refusal, RefusalClass, parse
+from countersign.parsing import Foreign, Rejection, RejectionClass, parse
 
-_REFUSED = 2
+_REJECTED = 2
 """Exit status if the action is rejected or cannot be executed."""
 
 
@@ -43,29 +43,29 @@ def parse_command(
     outcome = parse(text)
     _print(outcome)
     if not isinstance(outcome, Operation):
-        raise typer.Exit(_REFUSED)
+        raise typer.Exit(_REJECTED)
 
 
-def _parse_line(line: bytes) -> Operation | Foreign | Refusal:
+def _parse_line(line: bytes) -> Operation | Foreign | Rejection:
     try:
         action = json.loads(line)["action"]
     except (ValueError, LookupError, TypeError, RecursionError):
         action = None
     if not isinstance(action, str):
-        return Refusal(
-            RefusalClass.MALFORMED,
+        return Rejection(
+            RejectionClass.MALFORMED,
             'The line is not a JSON object with a string "action". Expected {"action": "kubectl '
             '…"}.',
         )
     return parse(action)
 
 
-def _print(outcome: Operation | Foreign | Refusal) -> None:
+def _print(outcome: Operation | Foreign | Rejection) -> None:
     from countersign.parsing.render import describe
 
     match outcome:
-        case Refusal():
-            fields = {"refused": outcome.refused.value, "message": outcome.message}
+        case Rejection():
+            fields = {"refused": outcome.rejected.value, "message": outcome.message}
         case Foreign():
             fields = {**outcome.described, "unsupported": outcome.message}
         case Operation():

@@ -14,7 +14,7 @@ from countersign.client.errors import ClientError
 from countersign.client.proposals import request_body, without_empty
 from countersign.client.proposing.manifests import ManifestFile, combined
 from countersign.cluster.interface import JsonObject
-from countersign.errors import ConfigError, RefusedError
+from countersign.errors import ConfigError, RejectedError
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.objects.documents import DocumentError, document
 from countersign.parsing import parse
@@ -178,7 +178,7 @@ def with_targets(apply: Operation, namespace: str = "") -> Operation:
     """
     try:
         targets = tuple(each.one for each in apply.split(namespace))
-    except RefusedError as error:
+    except RejectedError as error:
         raise ClientError(f"The file cannot be proposed. {error}") from error
     return apply.model_copy(update={"targets": targets})
 

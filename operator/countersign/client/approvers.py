@@ -89,10 +89,10 @@ async def missing_role(client: Client, tier: Tier) -> str:
     others = [Tier(each, tier.namespace) for each in Risk if each != tier.risk]
     allowed = await client.may_sign(others)
     known = " and ".join(each.risk for each in others if each in allowed)
-    refusal = (
+    rejection = (
         f"approve {known} risk, but not {tier.risk}" if known else f"not approve {tier.risk} risk"
     )
-    return f"you may {refusal}; that requires the role {APPROVER_ROLE}{tier.risk}"
+    return f"you may {rejection}; that requires the role {APPROVER_ROLE}{tier.risk}"
 
 
 async def to_sign(client: Client, items: Sequence[JsonObject], person: Person) -> list[JsonObject]:
@@ -155,7 +155,7 @@ async def _look(client: Client, step: PlanStep) -> Targets:
         return Targets()
     path = ObjectPath(target.api_version, resource.plural, target.namespace, target.name)
     # Other plans depend on more than their target.
-    is_compared = not operation.other_rights and target.kind != "Secret"
+    is_compared = not operation.other_permissions and target.kind != "Secret"
     accept = "application/json" if is_compared else METADATA_ONLY
     try:
         live = await client.connection.request(Call("GET", path.url, accept=accept))

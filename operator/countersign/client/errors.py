@@ -116,15 +116,15 @@ def _forbidden(text: str) -> str:
     if found is None or _DENIED.search(text):
         return _sentence(text)
     where = f" in namespace {found['where']}" if found["where"] else ""
-    refusal = f"{found['who']} may not {found['verb']} {found['what']}{where}."
+    rejection = f"{found['who']} may not {found['verb']} {found['what']}{where}."
     if found["what"] == "configmaps":
-        return f"{refusal} {_KNOWLEDGE.format(**found.groupdict())}"
+        return f"{rejection} {_KNOWLEDGE.format(**found.groupdict())}"
     if found["verb"].startswith("impersonate"):  # The server in the cluster, for an agent.
-        return f"{refusal} See docs/guides/agents.md for how an administrator can allow it."
+        return f"{rejection} See docs/guides/agents.md for how an administrator can allow it."
     role = _ROLES.get(found["verb"])
     if role is None or not found["what"].startswith("approvalrequests"):
-        return f"{refusal} Ask an administrator for this permission."
-    return f"{refusal} This requires a role such as {role}."
+        return f"{rejection} Ask an administrator for this permission."
+    return f"{rejection} This requires a role such as {role}."
 
 
 def _sentence(text: str) -> str:

@@ -10,9 +10,9 @@ from countersign.cluster.access import is_allowed
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.objects import part
 from countersign.errors import ApiError
-from countersign.schema.resources import right_to_sign
+from countersign.schema.resources import permission_to_approve
 
-_EVERYBODY = "system:authenticated"
+_ALL_USERS = "system:authenticated"
 _MAX_GROUPS, _MAX_GROUP = 64, 256
 """The most groups in a signature and characters in each, as in the admission policy."""
 
@@ -31,7 +31,7 @@ class Person:
         Empty for users with more groups than a signature can contain: they have to choose.
         """
         groups = tuple(
-            each for each in self.groups if each != _EVERYBODY and len(each) <= _MAX_GROUP
+            each for each in self.groups if each != _ALL_USERS and len(each) <= _MAX_GROUP
         )
         return groups if len(groups) <= _MAX_GROUPS else ()
 
@@ -71,11 +71,13 @@ async def may_sign(connection: Connection, tiers: Iterable[Tier]) -> set[Tier]:
 
 
 async def may_break_glass(connection: Connection, tier: Tier) -> bool:
-    return await is_allowed(connection, right_to_sign(tier.risk, tier.namespace, "break-glass"))
+    return await is_allowed(
+        connection, permission_to_approve(tier.risk, tier.namespace, "break-glass")
+    )
 
 
 async def _allowed(connection: Connection, tiers: set[Tier]) -> set[Tier]:
     asked = sorted(tiers)
-    rights = (right_to_sign(each.risk, each.namespace) for each in asked)
+    rights = (permission_to_approve(each.risk, each.namespace) for each in asked)
     answers = await gather(*(is_allowed(connection, each) for each in rights))
     return {each for each, allowed in zip(asked, answers, strict=True) if allowed}

@@ -11,12 +11,12 @@ from typing import Any, TypeVar
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.incident import Incident, IncidentPhase
 from countersign.api.playbook import Playbook, PlaybookState, PlaybookStep
-from countersign.api.tasks import PLAYBOOK, EffectState
+from countersign.api.tasks import PLAYBOOK, TaskState
 from countersign.client.api import Client, connection_options, gather
 from countersign.client.errors import ClientError, NotFoundError
 from countersign.client.steps import ProposedStep, steps_body
 from countersign.cluster.interface import JsonObject
-from countersign.errors import ApiError, RefusedError
+from countersign.errors import ApiError, RejectedError
 from countersign.incidents.links import incident_reference, locate_incident
 from countersign.incidents.matching import describe, differences, fill
 from countersign.incidents.playbooks import extract_playbook
@@ -73,7 +73,7 @@ async def repair_body(
         )
     try:
         steps = [ProposedStep.of(fill(each, playbook, incident)) for each in operations]
-    except RefusedError as error:
+    except RejectedError as error:
         raise ClientError(
             f"Nothing was proposed: {error}. Propose the action for an object that you name."
         ) from error
@@ -265,8 +265,8 @@ async def read_links(client: Client, request: ApprovalRequest) -> Links:
 
 
 async def _draft(client: Client, request: ApprovalRequest, links: Links) -> Playbook | None:
-    saved, incident = request.status.effects.get(PLAYBOOK), links.incident
-    if saved is None or saved.state is not EffectState.DONE or not isinstance(incident, Incident):
+    saved, incident = request.status.tasks.get(PLAYBOOK), links.incident
+    if saved is None or saved.state is not TaskState.DONE or not isinstance(incident, Incident):
         return None
     found = [links.playbook]
     if extracted := extract_playbook(incident, request, client.now()):

@@ -26,7 +26,7 @@ ALONE = (
 _MAX_MANAGER = 128
 """Bytes. The API server rejects longer field managers."""
 _WITHDRAWAL_ATTEMPTS = 5
-_REFUSALS = (HTTPStatus.FORBIDDEN, HTTPStatus.UNPROCESSABLE_ENTITY, HTTPStatus.CONFLICT)
+_REJECTIONS = (HTTPStatus.FORBIDDEN, HTTPStatus.UNPROCESSABLE_ENTITY, HTTPStatus.CONFLICT)
 
 
 class Decision(StrEnum):
@@ -91,7 +91,7 @@ async def sign(
     try:
         return await client.patch(request.key, body, PatchType.APPLY, manager=field_manager(person))
     except ApiError as error:
-        if error.code not in _REFUSALS:
+        if error.code not in _REJECTIONS:
             raise
         # If the request has changed, that explains more than the server's message.
         latest = await client.request(request.key)

@@ -13,7 +13,7 @@ from countersign.client.proposals import request_body
 from countersign.cluster.interface import JsonObject
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.target import Target
-from countersign.parsing import Refusal, steps
+from countersign.parsing import Rejection, steps
 
 
 @dataclass(frozen=True)
@@ -59,14 +59,14 @@ def read_steps(actions: Sequence[str | JsonObject]) -> list[ProposedStep]:
 def texts_of(text: str) -> tuple[str, ...]:
     """The text of each step. Raises ``ClientError``."""
     found = steps.split(text)
-    if isinstance(found, Refusal):
+    if isinstance(found, Rejection):
         raise ClientError(f"The action was rejected: {found.message}")
     return found
 
 
-def _reject(refusal: Refusal | None) -> None:
-    if refusal is not None:
-        raise ClientError(refusal.message)
+def _reject(rejection: Rejection | None) -> None:
+    if rejection is not None:
+        raise ClientError(rejection.message)
 
 
 @contextmanager

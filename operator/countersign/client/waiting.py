@@ -93,7 +93,7 @@ async def followed_up(client: Client, request: ApprovalRequest, task: str) -> No
             aclosing(versions(client, request)) as all_versions,
         ):
             async for latest in all_versions:
-                if task not in pending(latest.status.effects):
+                if task not in pending(latest.status.tasks):
                     return
 
 

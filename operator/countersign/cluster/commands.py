@@ -20,13 +20,13 @@ from countersign.cluster.interface import (
     ServiceAccount,
 )
 from countersign.cluster.transport.https import HttpsConnection
-from countersign.errors import ApiError, RefusedError
+from countersign.errors import ApiError, RejectedError
 from countersign.text.untrusted import ending, one_line
 
 _PROTOCOL = "v5.channel.k8s.io"
 _STDOUT, _STDERR, _STATUS = 1, 2, 3
 _BYTES_KEPT = 4 * OUTPUT_LIMIT
-_REFUSED_CODES = (*range(400, 500), HTTPStatus.SERVICE_UNAVAILABLE)
+_REJECTED_CODES = (*range(400, 500), HTTPStatus.SERVICE_UNAVAILABLE)
 """HTTP codes after which the command has not been started. After others (500, 502, 504) it may have
 been, because a proxy on the way to the node may have sent them."""
 _NOT_STARTED = re.compile(
@@ -63,7 +63,7 @@ async def run_in_pod(
             if channel in output:
                 output[channel] = (output[channel] + data)[-_BYTES_KEPT:]
     except ApiError as error:
-        if error.code is not None and error.code not in _REFUSED_CODES:
+        if error.code is not None and error.code not in _REJECTED_CODES:
             _check_started(str(error))
             raise ApiError(f"the command may have started: {error}") from error
         raise
@@ -76,10 +76,10 @@ async def run_in_pod(
 
 
 def _check_started(message: str) -> None:
-    """Raise ``RefusedError`` if an error of the API server shows that nothing has run."""
+    """Raise ``RejectedError`` if an error of the API server shows that nothing has run."""
     if found := _NOT_STARTED.search(message):
         cause = ending(one_line(found[1] or found[2] or ""), _CAUSE_LIMIT)
-        raise RefusedError("NotStarted", f"The command did not start: {cause}")
+        raise RejectedError("NotStarted", f"The command did not start: {cause}")
 
 
 def _exit_code(status: bytes) -> int:

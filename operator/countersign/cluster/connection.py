@@ -137,13 +137,13 @@ class Connection(ABC):
 
     async def request(self, call: Call) -> JsonObject:
         """Send a request and return the JSON object in the response."""
-        return _parse(await self._send_checking_refusals(call))
+        return _parse(await self._send_checking_rejections(call))
 
     async def text(self, call: Call) -> str:
         """Send a request and return the response as text."""
-        return (await self._send_checking_refusals(call)).decode("utf-8", "replace")
+        return (await self._send_checking_rejections(call)).decode("utf-8", "replace")
 
-    async def _send_checking_refusals(self, call: Call) -> bytes:
+    async def _send_checking_rejections(self, call: Call) -> bytes:
         """Send a request; repeat it after a 403 once the API server is ready.
 
         An API server that has just started does not know any roles and forbids everything. And it

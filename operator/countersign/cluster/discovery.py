@@ -10,7 +10,7 @@ from difflib import get_close_matches
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ServiceAccount
 from countersign.cluster.kinds import BUILT_IN, Resource
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 
 REMEMBERED = 60.0
 """Seconds for which the result is cached. Later a CRD may have another version."""
@@ -32,7 +32,7 @@ class Discovery:
     ) -> Resource:
         """Return the resource with a name. Raises the errors of ``find``."""
         if time.monotonic() - self._cached_at < REMEMBERED:
-            with suppress(RefusedError):  # The kind may have been installed since.
+            with suppress(RejectedError):  # The kind may have been installed since.
                 return find(name, api_version, self._cache)
         self._cache = await served(self._connection, account)
         self._cached_at = time.monotonic()
@@ -51,7 +51,7 @@ def find(name: str, api_version: str | None, resources: Iterable[Resource]) -> R
     """Return the resource with a name such as ``crontabs``, ``CronTab``, ``ct``, ``crontabs.x.io``.
 
     As in kubectl, the beginning of a group is enough if no other group has such a resource. Of
-    several versions of a group, it is the first in ``resources``. Raises ``RefusedError`` if there
+    several versions of a group, it is the first in ``resources``. Raises ``RejectedError`` if there
     is no such resource, or if several API groups have one.
     """
     word, _, group = name.lower().partition(".")
@@ -67,7 +67,7 @@ def find(name: str, api_version: str | None, resources: Iterable[Resource]) -> R
     if preferred:
         versions = ", ".join(sorted(each.api_version for each in preferred.values()))
         names = " or ".join(sorted(f"{each.plural}.{each.group}" for each in preferred.values()))
-        raise RefusedError(
+        raise RejectedError(
             "Ambiguous",
             f"Several API groups have a kind {name} ({versions}). Write {names}, or the apiVersion "
             "in spec.operation.",
@@ -76,7 +76,7 @@ def find(name: str, api_version: str | None, resources: Iterable[Resource]) -> R
     known = {each.plural for each in (*BUILT_IN, *candidates)}
     similar = get_close_matches(word, known, cutoff=0.8)
     hint = f" Did you mean {similar[0]}?" if similar else ""
-    raise RefusedError(
+    raise RejectedError(
         "TargetNotFound",
         f"{where} no kind {name}.{hint} Check its spelling (kubectl api-resources).",
     )

@@ -186,7 +186,7 @@ class Api(Protocol):
         A custom kind can have any name that kubectl accepts: ``CronTab``, ``crontabs``, ``ct`` or
         ``crontabs.example.com``.
 
-        Raises ``RefusedError`` if there is no such kind, or if several API groups have it and
+        Raises ``RejectedError`` if there is no such kind, or if several API groups have it and
         ``api_version`` is not given.
         """
         ...

@@ -15,7 +15,7 @@ from countersign.cluster import pods
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import escape_field_value, listed, part, selector_query
 from countersign.cluster.pods import Workload
-from countersign.errors import ApiError, RefusedError
+from countersign.errors import ApiError, RejectedError
 from countersign.evidence.symptoms import (
     describe_event,
     describe_pod,
@@ -50,7 +50,7 @@ async def diagnose(
     try:
         async with asyncio.timeout(_TIMEOUT):
             reasons = await (_diagnose_pods(api, only) if only else _reasons(api, step, live))
-    except (ApiError, RefusedError, TimeoutError) as error:
+    except (ApiError, RejectedError, TimeoutError) as error:
         log.info("no diagnosis", error=str(error))
         return ""
     reasons = [each for each in reasons if each]

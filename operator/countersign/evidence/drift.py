@@ -10,7 +10,7 @@ from typing import Any, Literal
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.operations.bases.dry_run_operation import DryRunOperation
 from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.model.change import APPROVAL_TIME, Change, compact
@@ -90,7 +90,7 @@ def _still_to_do(
     """The planned fields that the operation would change again. It knows that 1Gi is 1024Mi."""
     try:
         now = {c.field: c.before for c in operation.changes(live) if _is_change(c)}
-    except RefusedError:
+    except RejectedError:
         yield from (Drift(each.field, "changed") for each in planned)
         return
     for change in planned:

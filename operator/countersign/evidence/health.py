@@ -10,7 +10,6 @@ from countersign.cluster.objects import listed, number, part, selector_query
 from countersign.evidence.finding import CHANGED_LATER, Finding
 from countersign.operations.objects.rollout_status import rollout_progress
 
-WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet")
 _MAX_PODS = 500
 _CLOCK_TOLERANCE = timedelta(seconds=1)
 _REPLACED = timedelta(seconds=10)

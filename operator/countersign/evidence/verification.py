@@ -11,7 +11,7 @@ import structlog
 
 from countersign.api.metadata import Metadata
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.errors import ApiError, RefusedError
+from countersign.errors import ApiError, RejectedError
 from countersign.evidence.diagnosis import diagnose, pods_of
 from countersign.evidence.expectation import Expectation
 from countersign.evidence.forced_rollback import deletion_of_blocking_pods
@@ -22,7 +22,7 @@ from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.model.operation import Polled
-from countersign.operations.model.outcome import Outcome, Progress, Stamp
+from countersign.operations.model.outcome import Outcome, Progress, StepContext
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.objects.conventions import UNVERIFIED
 from countersign.operations.rollback_rollout import rollback_of
@@ -50,7 +50,7 @@ class Verifier:
     api: Api
     plan: Plan
     step: PlanStep
-    stamp: Stamp
+    context: StepContext
     request: Metadata
     seen: str = ""
     """The latest message about the progress."""
@@ -90,7 +90,7 @@ class Verifier:
     async def _overwritten(self, outcome: Outcome, *, is_deletion: bool) -> Progress | None:
         try:
             live = await self.api.get(await path_of(self.api, self.step.target))
-        except RefusedError:  # The kind does not exist anymore.
+        except RejectedError:  # The kind does not exist anymore.
             return None
         except ApiError as error:
             is_gone = error.not_found and not is_deletion
@@ -134,7 +134,7 @@ class Verifier:
         if kind not in WORKLOADS or self.step.operation.type == "DeleteResource":
             return WorkloadPods()
         found = await pods_of(self.api, kind, live)
-        return WorkloadPods.of(self.step, live, found, self.stamp.approved_at)
+        return WorkloadPods.of(self.step, live, found, self.context.approved_at)
 
     async def stop(self, reason: str, continues: str = "") -> str:
         """Stop work in progress. Returns the reason, what was done, and the progress so far.
@@ -142,8 +142,8 @@ class Verifier:
         ``continues`` is reported if nothing could be stopped.
         """
         try:
-            ended = await self.step.operation.stop(self.api, self.step.planned, self.stamp)
-        except (ApiError, RefusedError) as error:
+            ended = await self.step.operation.stop(self.api, self.step.planned, self.context)
+        except (ApiError, RejectedError) as error:
             ended = f"the work in progress could not be stopped ({clip(str(error))})"
         return "; ".join(filter(None, (f"it was {reason}", ended or continues, self.seen)))
 
@@ -206,7 +206,7 @@ class Verifier:
                 while True:
                     try:
                         progress = await operation.poll(
-                            self.api, self.step.planned, outcome, self.stamp
+                            self.api, self.step.planned, outcome, self.context
                         )
                     except ApiError as error:
                         log.info("failed to poll the operation", error=str(error))
@@ -219,7 +219,7 @@ class Verifier:
         except TimeoutError:
             late = self._timed_out(seconds, self.seen)
         if isinstance(operation, RunJob):
-            return await operation.with_output(self.api, self.step.planned, self.stamp, late)
+            return await operation.with_output(self.api, self.step.planned, self.context, late)
         return late
 
     async def _watch_until_result(

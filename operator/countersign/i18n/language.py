@@ -1,9 +1,9 @@
 """The language and the time zone of the people who read chat messages and the knowledge base.
 
 The operator writes English everywhere else: the status of a request is for programs as well, and
-every version can read it. ``Language.say`` translates such a text when it is written for people.
-So messages that were stored before are translated too, and what the catalogue does not have stays
-English.
+every version can read it. ``Language.translate`` translates such a text when it is written for
+people. So messages that were stored before are translated too, and what the catalogue does not have
+stays English.
 
 A long text is put together from several entries of the catalogue: the parts between full stops,
 semicolons, colons and commas. People can write something that looks like a text of the operator,
@@ -58,7 +58,7 @@ class Language:
     def _catalogue(self) -> Catalogue:
         return read_catalogue("stored", translated=self._locale is not Locale.EN)
 
-    def say(self, text: str) -> str:
+    def translate(self, text: str) -> str:
         """Translate a text that the operator has written. It is one line."""
         if self._is_default:
             return text

@@ -40,32 +40,32 @@ def knowledge_entry(
 
     ``incident_name`` is the name of the linked incident, which may not exist.
     """
-    success, automatic, say = request.successful, is_automatic(request), language.say
-    mode = say(_mode(request))
+    success, automatic, translate = request.successful, is_automatic(request), language.translate
+    mode = translate(_mode(request))
     alert, category = _alert_and_category(incident)
     incident_name = request.spec.incident or incident_name
     heading = _joined(f"{'✅' if success else '❌'} {mode}", alert)
     rows = [
-        ("Alert name", alert or say("none")),
+        ("Alert name", alert or translate("none")),
         ("Category", category),
         ("Affected services", _services(incident, language)),
         ("Command", _as_code(action)),
-        ("Result", say(one_line(_result(request)))[:_RESULT_LIMIT]),
-        ("Risk level", say(str(request.status.risk_level or "unknown"))),
-        ("Path", say(_approval_path(request))),
+        ("Result", translate(one_line(_result(request)))[:_RESULT_LIMIT]),
+        ("Risk level", translate(str(request.status.risk_level or "unknown"))),
+        ("Path", translate(_approval_path(request))),
         ("Approved by", _signers(request, language)),
-        ("Incident ID", one_line(incident_name or "") or say("none")),
+        ("Incident ID", one_line(incident_name or "") or translate("none")),
         ("Approval ID", f"{request.key} ({request.metadata.uid})"),
     ]
     if links := request.spec.links:
         shown = language.listed(f"{each.name} `{each.url}`" for each in links)
         rows.append(("Requester's links", shown))
-    description = visible(request.spec.description or "") or say("no description")
+    description = visible(request.spec.description or "") or translate("no description")
     blocks = (_markdown(heading, rows, {}, language), *_steps(request, language))
     return KnowledgeEntry(
         id=request.metadata.uid,
         title=f"[{mode}] {_joined(alert, one_line(action)[:_TITLE_LIMIT])}",
-        content="\n\n".join((*blocks, f"## {say('Description')}", description)),
+        content="\n\n".join((*blocks, f"## {translate('Description')}", description)),
         category=category,
         tags=_tags(request, category),
         related_incident=incident_name,
@@ -120,23 +120,26 @@ def incident_entry(
     metadata, status, outcome = incident.metadata, incident.status, incident.status.outcome
     alert, category = _alert_and_category(incident)
     latest = status.dispositions[-1] if status.dispositions else None
-    kind, say = latest.disposition if latest else "human_approved", language.say
+    kind, translate = latest.disposition if latest else "human_approved", language.translate
     held = outcome is None or outcome.execution_success
-    title = say("Resolved incident" if held else "Reopened incident")
-    summary = one_line(incident.spec.summary) or say("no description")
+    title = translate("Resolved incident" if held else "Reopened incident")
+    summary = one_line(incident.spec.summary) or translate("no description")
     repairs = (
-        f"{'/'.join(filter(None, (each.namespace, each.request)))} ({say(each.disposition)})"
+        f"{'/'.join(filter(None, (each.namespace, each.request)))} ({translate(each.disposition)})"
         for each in status.dispositions
     )
     rows = [
-        ("Alert name", alert or say("none")),
+        ("Alert name", alert or translate("none")),
         ("Category", category),
         ("Affected services", _services(incident, language)),
-        ("Repaired by", language.listed(repairs) or say("nobody")),
-        ("Effectiveness", f"{outcome.effectiveness_score}/5" if outcome else say("not rated")),
+        ("Repaired by", language.listed(repairs) or translate("nobody")),
+        (
+            "Effectiveness",
+            f"{outcome.effectiveness_score}/5" if outcome else translate("not rated"),
+        ),
         ("Incident ID", f"{metadata.namespace}/{metadata.name}"),
     ]
-    learned = (outcome.learning_notes if outcome else "") or say("no description")
+    learned = (outcome.learning_notes if outcome else "") or translate("no description")
     sections = {
         "Description": summary,
         "What repaired it" if held else "What did not help": learned,
@@ -202,9 +205,9 @@ def _markdown(
     heading: str, rows: Iterable[tuple[str, str]], sections: dict[str, str], language: Language
 ) -> str:
     """Labels and titles are in English. Values are already translated."""
-    say = language.say
-    table = "\n".join(f"- **{say(label)}**: {value}" for label, value in rows)
-    parts = (part for title, text in sections.items() for part in (f"## {say(title)}", text))
+    translate = language.translate
+    table = "\n".join(f"- **{translate(label)}**: {value}" for label, value in rows)
+    parts = (part for title, text in sections.items() for part in (f"## {translate(title)}", text))
     return "\n\n".join((f"# {heading}", table, *parts))
 
 
@@ -223,12 +226,12 @@ def _alert_and_category(incident: Incident | None) -> tuple[str, str]:
 def _services(incident: Incident | None, language: Language) -> str:
     services = incident.spec.affected_services if incident is not None else ()
     names = filter(None, (clip(each, _SERVICE_LIMIT) for each in services))
-    return one_line(language.listed(names)) or language.say("not linked")
+    return one_line(language.listed(names)) or language.translate("not linked")
 
 
 def _signers(request: ApprovalRequest, language: Language) -> str:
     signers = request.status.approval.signers if request.status.approval else ()
-    return one_line(language.listed(signers)) or language.say("nobody")
+    return one_line(language.listed(signers)) or language.translate("nobody")
 
 
 def _result(request: ApprovalRequest) -> str:

@@ -7,7 +7,7 @@ from datetime import datetime
 
 from countersign.api.incident import Incident, Signal
 from countersign.api.playbook import Playbook, PlaybookState
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.incidents.anomalies import identifying_labels
 from countersign.incidents.trust import per_object, playbook_trust
 from countersign.operations.model.operation import Operation
@@ -43,7 +43,7 @@ def _differing_labels(symptoms: Mapping[str, str], signal: Signal) -> list[str]:
 def fill(operation: Operation, playbook: Playbook, incident: Incident) -> Operation:
     """Replace the placeholders of a playbook's operation by labels of the alert that it is for.
 
-    Raises ``RefusedError`` if a label is missing, or is not a name.
+    Raises ``RejectedError`` if a label is missing, or is not a name.
     """
     if not any(each.placeholder for each in operation.all_targets):
         return operation
@@ -109,7 +109,7 @@ def _local_operations(playbook: Playbook, incident: Incident) -> list[Operation]
             return []
         try:
             operation = fill(step.operation, playbook, incident)
-        except RefusedError:
+        except RejectedError:
             return []
         targets = [each.one for each in per_object(operation, namespace) or ()]
         if not targets or not all(each.name and each.namespace == namespace for each in targets):

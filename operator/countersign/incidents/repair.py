@@ -14,7 +14,7 @@ import structlog
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.incident import Incident, IncidentStatus
 from countersign.api.playbook import Playbook, PlaybookSpec
-from countersign.api.tasks import PLAYBOOK, EffectState, TaskResult, pending
+from countersign.api.tasks import PLAYBOOK, TaskResult, TaskState, pending
 from countersign.api.timeline import translated
 from countersign.errors import ApiError
 from countersign.incidents.backends import Backends
@@ -55,7 +55,7 @@ class ExecutedRequest:
 
     def waits_for(self, task: str) -> bool:
         """Whether a follow-up task of the request is still pending."""
-        return task in pending(self.request.status.effects)
+        return task in pending(self.request.status.tasks)
 
     def update(self, written: Incident | Playbook) -> None:
         """Replace an object in the cache after a write."""
@@ -151,9 +151,9 @@ async def save_knowledge(executed: ExecutedRequest) -> TaskResult:
         incident_name=name,
         playbook=request.spec.playbook or (extracted[0] if extracted else None),
     )
-    timeline = [translated(each, executed.language.say) for each in request.status.timeline]
+    timeline = [translated(each, executed.language.translate) for each in request.status.timeline]
     written = await executed.store.save(entry, execution, timeline)
-    return TaskResult(EffectState.DONE, knowledge=written)
+    return TaskResult(TaskState.DONE, knowledge=written)
 
 
 async def resolve_incident(executed: ExecutedRequest) -> TaskResult:
@@ -227,7 +227,7 @@ async def save_playbook(executed: ExecutedRequest, *, create: bool = True) -> Ta
 async def count_outcome(executed: ExecutedRequest) -> TaskResult:
     """Count the success or failure in the playbook that was followed, or in the repair's own."""
     if executed.request.awaits_check:
-        return TaskResult(EffectState.PENDING, "Waiting to check whether the change helped.")
+        return TaskResult(TaskState.PENDING, "Waiting to check whether the change helped.")
     if executed.request.is_inconclusive:
         return _skipped("It is not known whether the change helped.")
     playbook = await executed.followed_playbook()
@@ -278,7 +278,7 @@ async def _why_no_playbook(executed: ExecutedRequest) -> str:
 def _without_playbook(executed: ExecutedRequest) -> TaskResult:
     name = executed.request.spec.playbook
     if executed.waits_for(PLAYBOOK):
-        return TaskResult(EffectState.PENDING, "Waiting for the playbook to be created.")
+        return TaskResult(TaskState.PENDING, "Waiting for the playbook to be created.")
     if name is None:
         return _skipped("There is no playbook for this repair.")
     return _skipped(f"Playbook {name} does not exist, or its steps differ from the executed ones.")
@@ -297,8 +297,8 @@ async def _no_incident(executed: ExecutedRequest) -> str:
 
 
 def _done(message: str) -> TaskResult:
-    return TaskResult(EffectState.DONE, message)
+    return TaskResult(TaskState.DONE, message)
 
 
 def _skipped(message: str) -> TaskResult:
-    return TaskResult(EffectState.SKIPPED, message)
+    return TaskResult(TaskState.SKIPPED, message)

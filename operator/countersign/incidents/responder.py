@@ -88,7 +88,7 @@ class Responder:
             **({"steps": steps} if len(steps) > 1 else steps[0]),
             "playbook": playbook.metadata.name,
             "incident": incident.metadata.name,
-            "description": self._language.say(describe(playbook, incident, remark=remark)),
+            "description": self._language.translate(describe(playbook, incident, remark=remark)),
             "requestedBy": api.account.user,
         }
         if problem := secret_problem(spec):

@@ -11,7 +11,7 @@ from math import sqrt
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.playbook import Playbook, PlaybookOutcome, PlaybookState
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import SEVERAL_OPERATIONS, Plan
 from countersign.policy.requirement import TrustScore
@@ -97,7 +97,7 @@ def per_object(operation: Operation, namespace: str) -> tuple[Operation, ...] | 
     """Split an operation into one per object, as in plans. None if its manifest is invalid."""
     try:
         parts = operation.in_namespace(namespace).split(namespace)
-    except RefusedError:
+    except RejectedError:
         return None
     singles = (part.on(target) for part in parts for target in part.all_targets)
     return tuple(each.in_namespace(namespace) for each in singles)

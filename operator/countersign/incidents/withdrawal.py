@@ -14,8 +14,8 @@ from countersign.api.tasks import (
     LEARNING,
     REVERT_CHECK,
     WITHDRAWAL,
-    EffectState,
-    EffectStatus,
+    TaskState,
+    TaskStatus,
 )
 
 _ROUTINE = ("CordonNode", "DrainNode", "PauseRollout", "SuspendFlux")
@@ -27,7 +27,7 @@ def is_routine(request: ApprovalRequest) -> bool:
     return plan is not None and all(step.operation.type in _ROUTINE for step in plan.steps)
 
 
-def add_answer(draft: StatusDraft, helped: Helped) -> dict[str, EffectStatus]:
+def add_answer(draft: StatusDraft, helped: Helped) -> dict[str, TaskStatus]:
     """Add the answer to a status. Returns the tasks that have to run because of it."""
     draft.fields["helped"] = helped
     if helped.answer == "Unknown":
@@ -39,8 +39,8 @@ def add_answer(draft: StatusDraft, helped: Helped) -> dict[str, EffectStatus]:
             title = "Reverted"
             draft.set(ConditionType.REVERTED, "True", "Reverted", helped.message)
         draft.add_event("verify", "warning", title, helped.message)
-        names += [WITHDRAWAL, *({LEARNING} & draft.request.status.effects.keys())]
-    return dict.fromkeys(names, EffectStatus(state=EffectState.PENDING, since=draft.now))
+        names += [WITHDRAWAL, *({LEARNING} & draft.request.status.tasks.keys())]
+    return dict.fromkeys(names, TaskStatus(state=TaskState.PENDING, since=draft.now))
 
 
 def withdrawn(
@@ -49,9 +49,9 @@ def withdrawn(
     """Return the status with the answer No. Its pending tasks make the operator read it again."""
     if not request.successful:
         return request.status
-    draft, tasks = StatusDraft(request, now), dict(request.status.effects)
+    draft, tasks = StatusDraft(request, now), dict(request.status.tasks)
     if request.awaits_check:
-        tasks[REVERT_CHECK] = EffectStatus(state=EffectState.SKIPPED, message=message, since=now)
+        tasks[REVERT_CHECK] = TaskStatus(state=TaskState.SKIPPED, message=message, since=now)
     helped = Helped(answer="No", reason=reason, message=message, at=now)
-    draft.fields["effects"] = tasks | add_answer(draft, helped)
+    draft.fields["tasks"] = tasks | add_answer(draft, helped)
     return draft.done(request.status.message or "")

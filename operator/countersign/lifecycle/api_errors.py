@@ -10,9 +10,9 @@ from countersign.api.phase import Phase
 from countersign.cluster.interface import ServiceAccount
 from countersign.cluster.kinds import resource_name
 from countersign.cluster.objects import ALLOWED_OPERATIONS
-from countersign.errors import ApiError, NoAccountError, NotAllowedError, RefusedError
+from countersign.errors import ApiError, NoAccountError, NotAllowedError, RejectedError
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.permissions import rights
+from countersign.operations.model.permissions import permissions_of
 from countersign.operations.model.roles import EXECUTOR
 from countersign.schema.resources import REQUEST_EXTRA
 from countersign.text.untrusted import clip
@@ -21,30 +21,30 @@ _OPERATOR_FORBIDDEN = ("cannot impersonate", 'cannot get resource "serviceaccoun
 """Errors if the operator may not impersonate or read a service account."""
 _UNKNOWN_FIELD = 'strict decoding error: unknown field "'
 _FIELDS_LIMIT = 300
-_REFUSALS = (HTTPStatus.BAD_REQUEST, HTTPStatus.FORBIDDEN, HTTPStatus.UNPROCESSABLE_ENTITY)
+_REJECTIONS = (HTTPStatus.BAD_REQUEST, HTTPStatus.FORBIDDEN, HTTPStatus.UNPROCESSABLE_ENTITY)
 
 
 def explanation(
-    request: ApprovalRequest, operation: Operation, error: ApiError | RefusedError
+    request: ApprovalRequest, operation: Operation, error: ApiError | RejectedError
 ) -> tuple[str, str]:
     """The reason for a condition and a message, for an error of planning or execution."""
     account = request.service_account
-    if isinstance(error, RefusedError):
+    if isinstance(error, RejectedError):
         return error.reason, str(error)
     if isinstance(error, NoAccountError | NotAllowedError):
         return "Forbidden", _explain_account(account, operation, error)
     if error.not_found:
         what = operation.one.described
         return "TargetNotFound", f"{what} was not found. Check the kind, name and namespace."
-    if error.code == HTTPStatus.FORBIDDEN and _is_missing_right(error, account):
-        return "Forbidden", _explain_missing_right(account, operation, error)
+    if error.code == HTTPStatus.FORBIDDEN and _is_missing_permission(error, account):
+        return "Forbidden", _explain_missing_permission(account, operation, error)
     if str(error).startswith(_UNKNOWN_FIELD):
         return "Invalid", _explain_unknown(operation, error)
     return _quote(request, error)
 
 
 def _quote(request: ApprovalRequest, error: ApiError) -> tuple[str, str]:
-    if error.code in _REFUSALS:
+    if error.code in _REJECTIONS:
         reason = "DryRunBlocked" if request.phase is Phase.PENDING else "Blocked"
         return reason, f"The API server rejected the change: {error}"
     return "Invalid", f"The API server cannot process the change: {error}"
@@ -61,7 +61,7 @@ def _explain_unknown(operation: Operation, error: ApiError) -> str:
     )
 
 
-def _is_missing_right(error: ApiError, account: ServiceAccount) -> bool:
+def _is_missing_permission(error: ApiError, account: ServiceAccount) -> bool:
     """Whether RBAC forbids it, not an admission policy or a webhook."""
     phrases = (f'User "{account.user}" cannot ', *_OPERATOR_FORBIDDEN)
     return any(phrase in str(error) for phrase in phrases)
@@ -104,7 +104,9 @@ def _setup(account: ServiceAccount, operation: Operation) -> str:
     return f"kubectl countersign setup -n {account.namespace} --allow {operation.type}"
 
 
-def _explain_missing_right(account: ServiceAccount, operation: Operation, error: ApiError) -> str:
+def _explain_missing_permission(
+    account: ServiceAccount, operation: Operation, error: ApiError
+) -> str:
     if REQUEST_EXTRA in str(error):
         return (
             "The operator's ClusterRole is from an earlier version. Apply the manifests of this "
@@ -120,7 +122,7 @@ def _explain_missing_right(account: ServiceAccount, operation: Operation, error:
     if instead := _elsewhere(account, operation):
         return f"{error}. {instead}"
     resource = resource_name(operation.one.group_kind)
-    if resource not in rights(operation.role):
+    if resource not in permissions_of(operation.role):
         verbs = ",".join(("get", "list", "watch", *operation.verbs))
         role = "role" if operation.one.namespace else "clusterrole"
         return (

@@ -139,8 +139,8 @@ def message_due(before: ApprovalRequest, after: ApprovalRequest) -> str | None:
         return _due_after_approval(before, after)
     match after.phase:
         case Phase.PENDING:
-            asked_before = _waits_for_people(before) and _digest(before) == _digest(after)
-            if asked_before or not _waits_for_people(after):
+            asked_before = _waits_for_approvers(before) and _digest(before) == _digest(after)
+            if asked_before or not _waits_for_approvers(after):
                 return None
             return f"signature-wanted-{_revision(after)}"
         case Phase.APPROVED | Phase.EXECUTING:
@@ -161,7 +161,7 @@ def _hold_expires_soon(request: ApprovalRequest) -> bool:
 
 def _is_withdrawn(request: ApprovalRequest) -> bool:
     """Whether the task that withdraws a success has run at least once. Each run has a message."""
-    task = request.status.effects.get(WITHDRAWAL)
+    task = request.status.tasks.get(WITHDRAWAL)
     return task is not None and task.message is not None
 
 
@@ -329,7 +329,7 @@ def _failed_plan_reason(request: ApprovalRequest) -> str | None:
     return planned.reason if planned is not None and planned.status == "False" else None
 
 
-def _waits_for_people(request: ApprovalRequest) -> bool:
+def _waits_for_approvers(request: ApprovalRequest) -> bool:
     """Whether there is a plan that needs manual approval."""
     planned = request.status.condition(ConditionType.PLANNED)
     has_plan = planned is not None and planned.status == "True"

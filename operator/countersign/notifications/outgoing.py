@@ -16,7 +16,7 @@ import structlog
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import Phase
-from countersign.api.tasks import MESSAGE, EffectState, TaskResult, pending
+from countersign.api.tasks import MESSAGE, TaskResult, TaskState, pending
 from countersign.notifications.message import message_due, message_of, reminder
 from countersign.notifications.notifier import Notifier
 from countersign.parsing.request_secrets import public_action
@@ -73,14 +73,14 @@ class OutgoingMessages:
         uid, status = request.metadata.uid, request.status
         if self._notifier is not None and request.phase is not Phase.PENDING:
             self._notifier.forget(uid)
-        due = [name for name in pending(status.effects) if name.startswith(MESSAGE)]
+        due = [name for name in pending(status.tasks) if name.startswith(MESSAGE)]
         if not due:
             self._sending.pop(uid, None)
             return
         sending = self._sending.setdefault(uid, _Sending(request))
         sending.request = request
         sending.results = {name: sending.results[name] for name in due if name in sending.results}
-        for name in sorted(due, key=lambda name: (status.effects[name].since, name)):
+        for name in sorted(due, key=lambda name: (status.tasks[name].since, name)):
             if name not in sending.results:
                 self._send(sending, name)
 
@@ -96,7 +96,7 @@ class OutgoingMessages:
     def unsent(self, request: ApprovalRequest) -> bool:
         """Whether sending a pending message has failed."""
         sending = self._sending.get(request.metadata.uid)
-        names = (name for name in pending(request.status.effects) if name.startswith(MESSAGE))
+        names = (name for name in pending(request.status.tasks) if name.startswith(MESSAGE))
         return any(sending is None or name not in sending.results for name in names)
 
     def remind(self, request: ApprovalRequest) -> None:
@@ -119,9 +119,9 @@ class OutgoingMessages:
             request, now = sending.request, self._clock.now()
             message = message_of(request, name.removeprefix(MESSAGE), public_action(request), now)
             if message is None:
-                sending.results[name] = TaskResult(EffectState.SKIPPED, _OUTDATED)
+                sending.results[name] = TaskResult(TaskState.SKIPPED, _OUTDATED)
             elif self._notifier is None or not self._notifier.wants(message):
-                sending.results[name] = TaskResult(EffectState.SKIPPED, _NO_CHANNEL)
+                sending.results[name] = TaskResult(TaskState.SKIPPED, _NO_CHANNEL)
             else:
                 self._notifier.notify(message, partial(self._settled, sending, name))
                 sending.results[name] = None
@@ -133,8 +133,8 @@ class OutgoingMessages:
         if not sending.settled:  # Otherwise the request is about to be reconciled already.
             uid = sending.request.metadata.uid
             asyncio.get_running_loop().call_later(_BATCH_SECONDS, self._report, uid)
-        dead = TaskResult(EffectState.DEAD, f"Abandoned: {', '.join(given_up)}.")
-        sending.results[name] = dead if given_up else TaskResult(EffectState.DONE)
+        dead = TaskResult(TaskState.DEAD, f"Abandoned: {', '.join(given_up)}.")
+        sending.results[name] = dead if given_up else TaskResult(TaskState.DONE)
 
     def _report(self, uid: str) -> None:
         if (sending := self._sending.get(uid)) is not None and sending.settled:
@@ -145,6 +145,6 @@ class OutgoingMessages:
         try:
             yield
         except Exception as error:  # noqa: BLE001 - messages must not affect the request
-            self._meter.failed_effect("notification")
+            self._meter.failed_task("notification")
             # The text of the error is left out, because it may contain a URL, which is a secret.
             log.warning("message could not be sent", error=type(error).__name__)

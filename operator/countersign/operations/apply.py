@@ -13,7 +13,7 @@ from pydantic import Field
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import part, strings
-from countersign.errors import ApiError, RefusedError
+from countersign.errors import ApiError, RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.dry_run_operation import DryRunOperation, name_fields
 from countersign.operations.bases.hold_marks import write
@@ -22,7 +22,7 @@ from countersign.operations.bases.stamp import STAMP, reference, stamp_after
 from countersign.operations.model.change import Change, compact
 from countersign.operations.model.first_format import NEW_OBJECT
 from countersign.operations.model.operation import OPERATIONS, Operation, register
-from countersign.operations.model.outcome import Stamp
+from countersign.operations.model.outcome import StepContext
 from countersign.operations.model.parameters import MANIFEST_LIMIT, Parameters
 from countersign.operations.model.roles import OBJECTS
 from countersign.operations.model.target import Target
@@ -91,7 +91,7 @@ class Apply(DryRunOperation):
         for manifest in found:
             target = target_of(manifest).in_namespace(namespace)
             if target in parts:
-                raise _refused(f"The manifest has {target.described} twice. Specify it once.")
+                raise _rejected(f"The manifest has {target.described} twice. Specify it once.")
             # The text of a single object is kept as it was written.
             text = self.parameters.manifest if len(found) == 1 else _text(manifest, target)
             parameters = self.parameters.model_copy(update={"manifest": text})
@@ -101,7 +101,7 @@ class Apply(DryRunOperation):
     def form(self) -> PatchType:
         return PatchType.APPLY
 
-    def body(self, live: JsonObject | None, stamp: str) -> JsonObject:
+    def body(self, live: JsonObject | None, context: str) -> JsonObject:
         """The manifest with the stamp, and the version of an existing object as a precondition."""
         manifest = _manifest(self)
         metadata = dict(manifest["metadata"])
@@ -114,7 +114,7 @@ class Apply(DryRunOperation):
             metadata["annotations"] = {**own, LAST_APPLIED: f"{applied}\n"}
         if live is not None:
             metadata |= {field: live["metadata"][field] for field in ("uid", "resourceVersion")}
-        metadata["annotations"] = {**metadata.get("annotations", {}), STAMP: stamp}
+        metadata["annotations"] = {**metadata.get("annotations", {}), STAMP: context}
         return {**manifest, "metadata": metadata}
 
     @property
@@ -127,15 +127,15 @@ class Apply(DryRunOperation):
         api: Api,
         path: ObjectPath,
         live: JsonObject | None,
-        stamp: Stamp,
+        context: StepContext,
         *,
         dry_run: bool = False,
     ) -> JsonObject:
         if live is None or not self._is_client_side:
-            return await super()._write(api, path, live, stamp, dry_run=dry_run)
+            return await super()._write(api, path, live, context, dry_run=dry_run)
         executed = reference(path, self.one.kind, live).executed
-        patch = apply_patch(self.body(live, stamp_after(stamp.mark, executed)), live)
-        after = await write(api, path, patch, live, stamp, form=PatchType.MERGE, dry_run=dry_run)
+        patch = apply_patch(self.body(live, stamp_after(context.stamp, executed)), live)
+        after = await write(api, path, patch, live, context, form=PatchType.MERGE, dry_run=dry_run)
         if not dry_run:  # It follows a dry run on the same version of the object.
             return after
         taken = [f'"{manager}": {field}' for manager, field in taken_fields(live, after)]
@@ -143,8 +143,8 @@ class Apply(DryRunOperation):
             raise self._conflict(", ".join(taken))
         return _with_last_applied_of(live, after)
 
-    def _conflict(self, owners: str) -> RefusedError:
-        return RefusedError(
+    def _conflict(self, owners: str) -> RejectedError:
+        return RejectedError(
             "Conflict",
             f"{self.one.described} has fields owned by other field managers: "
             f"{clip(owners, _MESSAGE)}. Change them through their manager, remove them from the "
@@ -164,14 +164,14 @@ class Apply(DryRunOperation):
         """
         return _is_field_conflict(error) and set(_MANAGERS.findall(str(error))) == {f'"{MANAGER}"'}
 
-    def explain(self, error: ApiError) -> ApiError | RefusedError:
+    def explain(self, error: ApiError) -> ApiError | RejectedError:
         """Distinguish conflicts between field managers, which persist, from version conflicts."""
         where, text = self.one.described, str(error)
         if _is_field_conflict(error):
             return self._conflict(text.partition(": ")[2])
         if text.startswith(_SCHEMA_ERROR):
             what = clip(text.partition("): ")[2] or text, _MESSAGE)
-            return RefusedError(
+            return RejectedError(
                 "Invalid",
                 f"The manifest is not valid for {where}: {what}. Correct it and try again.",
             )
@@ -180,7 +180,7 @@ class Apply(DryRunOperation):
                 f"{where} cannot be created yet: {clip(text, _MESSAGE)}. Create the missing "
                 "resource first."
             )
-            return RefusedError("TargetNotFound", message)
+            return RejectedError("TargetNotFound", message)
         return error
 
     def changes(self, live: JsonObject | None, after: JsonObject) -> tuple[Change, ...]:
@@ -236,7 +236,7 @@ def _manifest(operation: Apply) -> JsonObject:
         target.kind,
         target.name,
     ):
-        raise RefusedError(
+        raise RejectedError(
             "Invalid", f"The manifest must contain {target.described} and no other object."
         )
     return found[0]
@@ -245,9 +245,9 @@ def _manifest(operation: Apply) -> JsonObject:
 def _text(manifest: JsonObject, target: Target) -> str:
     text = json.dumps(manifest, ensure_ascii=False)
     if len(text) > MANIFEST_LIMIT:
-        raise _refused(f"{target.described} is longer than {MANIFEST_LIMIT} characters.")
+        raise _rejected(f"{target.described} is longer than {MANIFEST_LIMIT} characters.")
     return text
 
 
-def _refused(message: str) -> RefusedError:
-    return RefusedError("Invalid", message)
+def _rejected(message: str) -> RejectedError:
+    return RejectedError("Invalid", message)

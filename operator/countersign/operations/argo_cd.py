@@ -11,7 +11,7 @@ from pydantic import Field
 
 from countersign.cluster.interface import Api, JsonObject
 from countersign.cluster.objects import part
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.patch_operation import DRY_RUN
 from countersign.operations.bases.simulation import unplannable
@@ -58,7 +58,7 @@ class _ApplicationOperation(SyncOperation):
 
     @abstractmethod
     def release(self, live: JsonObject) -> Release:
-        """What Argo CD is to apply. Raises ``RefusedError``."""
+        """What Argo CD is to apply. Raises ``RejectedError``."""
 
     @abstractmethod
     def summary(self, revision: str) -> str: ...
@@ -133,17 +133,17 @@ class _ApplicationOperation(SyncOperation):
     def _check(self, live: JsonObject) -> None:
         where = self.one.described
         if part(live, "metadata").get("deletionTimestamp"):
-            raise RefusedError("Invalid", f"{where} is being deleted.")
+            raise RejectedError("Invalid", f"{where} is being deleted.")
         if part(live, "spec", "sourceHydrator"):
             message = f"{where} uses the source hydrator, which is not supported."
-            raise RefusedError("Unsupported", f"{message} Sync it in Argo CD.")
+            raise RejectedError("Unsupported", f"{message} Sync it in Argo CD.")
         if len(", ".join(application.namespaces(live))) > VALUE_LIMIT:  # A plan could shorten it.
             message = f"{where} has objects in too many namespaces for one plan."
-            raise RefusedError("Unsupported", f"{message} Sync it in Argo CD.")
+            raise RejectedError("Unsupported", f"{message} Sync it in Argo CD.")
 
     def _check_not_automated(self, live: JsonObject) -> None:
         if application.is_automated(live):
-            raise RefusedError(
+            raise RejectedError(
                 "Invalid",
                 f"{self.one.described} has automated sync, so Argo CD would return to the tracked "
                 "revision. Revert the commit in Git, or turn off automated sync first.",
@@ -182,7 +182,7 @@ def _some(names: Sequence[str]) -> str:
 
 def _commit(text: str) -> str:
     if not COMMIT.fullmatch(text):
-        raise RefusedError(
+        raise RejectedError(
             "Invalid",
             "--revision requires a full commit ID of 40 characters, because a branch or tag can "
             "move. Omit it to sync the tracked revision.",
@@ -225,7 +225,7 @@ class SyncApplication(_ApplicationOperation):
         if current is not None and (commit is None or current.revisions == (commit,)):
             return current
         if commit is None:
-            raise RefusedError(
+            raise RejectedError(
                 "Invalid",
                 f"Argo CD has not compared {where} with its source, so the tracked revision is "
                 "unknown. Check the conditions of the Application, and refresh it.",
@@ -233,7 +233,7 @@ class SyncApplication(_ApplicationOperation):
         wanted = Release.of(part(live, "spec"), {"revision": commit, "revisions": [commit]})
         if len(wanted.sources) > 1 or not application.is_git(wanted.sources[0]):
             message = f"--revision requires that the only source of {where} is a Git repository."
-            raise RefusedError("Unsupported", f"{message} Remove it.")
+            raise RejectedError("Unsupported", f"{message} Remove it.")
         self._check_not_automated(live)
         return wanted
 
@@ -284,7 +284,7 @@ class RollbackApplication(_ApplicationOperation):
     def check_parameters(self) -> None:
         if len(self.all_targets) > 1:
             message = "A rollback takes one Application, and optionally an ID from its history."
-            raise RefusedError("Ambiguous", f"{message} Use several requests.")
+            raise RejectedError("Ambiguous", f"{message} Use several requests.")
 
     @property
     def depends_on_present(self) -> bool:
@@ -303,7 +303,7 @@ class RollbackApplication(_ApplicationOperation):
         earlier = list(syncs.values())[-2:-1]
         found = next(iter(earlier), None) if wanted is None else syncs.get(wanted)
         if found is None or not found.is_pinned:
-            raise RefusedError(
+            raise RejectedError(
                 "Invalid",
                 f"The history of {self.one.described} has no such sync to return to. Choose an ID "
                 "that argocd app history lists.",

@@ -15,7 +15,7 @@ from pydantic import Field
 
 from countersign.cluster.interface import Api, JsonObject, PatchType
 from countersign.cluster.objects import number, part
-from countersign.errors import RefusedError, StaleError
+from countersign.errors import RejectedError, StaleError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.bases.status_command import StatusCommand
@@ -24,7 +24,7 @@ from countersign.operations.model.affected_pods import NO_PODS, AffectedPods
 from countersign.operations.model.change import Change
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Operation, register
-from countersign.operations.model.outcome import Outcome, Progress, Stamp
+from countersign.operations.model.outcome import Outcome, Progress, StepContext
 from countersign.operations.model.parameters import Flag, Parameters
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason, Risk
@@ -60,7 +60,7 @@ class _OnRollout(Operation):
     def read_objects(cls, words: Sequence[str]) -> Sequence[str]:
         """Read ``web`` and ``rollout web``."""
         if len(words) > 1 and words[0] in ("experiment", "experiments", "exp"):
-            raise RefusedError("Unsupported", "Experiments are not supported. Name a Rollout.")
+            raise RejectedError("Unsupported", "Experiments are not supported. Name a Rollout.")
         names = words[1:] if len(words) > 1 and words[0] in _KIND_WORDS else words
         kind = "Rollout.v1alpha1.argoproj.io"
         return [f"{kind}/{name}" for name in names] or [kind]
@@ -75,7 +75,7 @@ class _OnRollout(Operation):
         now, status = rollout.pod_hash, rollout.status
         if not now:
             where = self.one.described
-            raise RefusedError("Invalid", f"Argo Rollouts has not reported on {where} yet.")
+            raise RejectedError("Invalid", f"Argo Rollouts has not reported on {where} yet.")
         others = (status.get("stableRS"), status.get("currentStepHash"), rollout.active_hash)
         revision = Change(
             field=_HASH, before=now, after=now, signed=(now, rollout.revision, *others)
@@ -96,14 +96,14 @@ class _OnRollout(Operation):
 
 
 class _RolloutCommand(_OnRollout, StatusCommand):
-    other_rights = ("patch rollouts.argoproj.io/status",)
+    other_permissions = ("patch rollouts.argoproj.io/status",)
     earns_trust = False  # The revision differs each time.
 
     def is_current(self, live: JsonObject) -> bool:
         return ArgoRollout(live).is_observed
 
-    def has_moved(self, live: JsonObject, stamp: Stamp) -> bool:
-        return ArgoRollout(live).last_transition > _seconds(stamp.approved_at)
+    def has_moved(self, live: JsonObject, context: StepContext) -> bool:
+        return ArgoRollout(live).last_transition > _seconds(context.approved_at)
 
     def affected_pods(self, changes: Sequence[Change], live: JsonObject) -> AffectedPods:
         """All pods of earlier revisions: without another pause, the rollout replaces them."""
@@ -151,7 +151,7 @@ class AbortArgoRollout(_RolloutCommand):
         bound = self._bound(rollout)
         if rollout.is_complete:
             message = f"{self.one.described} has no update in progress, so nothing can be aborted."
-            raise RefusedError("Invalid", message)
+            raise RejectedError("Invalid", message)
         abort = Change(field="status.abort", before="false", after="true")
         return () if rollout.is_aborted else (abort, *bound)
 
@@ -256,13 +256,13 @@ class PromoteArgoRollout(_RolloutCommand):
     def _check(self, rollout: ArgoRollout) -> None:
         where = self.one.described
         if rollout.is_aborted:
-            raise RefusedError("Invalid", f"{where} is aborted; retry it first.")
+            raise RejectedError("Invalid", f"{where} is aborted; retry it first.")
         if part(rollout.live, "spec").get("paused"):
             message = f"{where} was paused by a user; first set spec.paused to false with a patch."
-            raise RefusedError("Invalid", message)
+            raise RejectedError("Invalid", message)
         is_waiting = rollout.pauses or (rollout.current_step and not rollout.is_resuming)
         if not (is_waiting or self.parameters.full):
-            raise RefusedError("Invalid", f"{where} is not waiting at a pause or a step.")
+            raise RejectedError("Invalid", f"{where} is not waiting at a pause or a step.")
 
     def status_patch(self, live: JsonObject) -> JsonObject:
         rollout = ArgoRollout(live)
@@ -316,9 +316,9 @@ class RestartArgoRollout(_OnRollout, PatchOperation):
         own = Change(field=_RESTART_AT, before=before, after=_EXECUTION_TIME, signed=signed)
         return (own, *self._bound(ArgoRollout(live)))
 
-    async def execute(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Outcome:
+    async def execute(self, api: Api, planned: PlannedChange, context: StepContext) -> Outcome:
         """Restart all pods that exist now, also those that have started since the approval."""
-        now = replace(stamp, approved_at=datetime.now(UTC))
+        now = replace(context, approved_at=datetime.now(UTC))
         return await super().execute(api, planned, now)
 
     def patch(self, live: JsonObject, approved_at: datetime) -> JsonObject:

@@ -11,7 +11,7 @@ from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import built_in
 from countersign.cluster.objects import number, part
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.delete_operation import (
     DeleteOperation,
@@ -22,7 +22,7 @@ from countersign.operations.bases.delete_operation import (
 from countersign.operations.model import affected_pods, phrases, risk
 from countersign.operations.model.affected_pods import (
     NO_PODS,
-    WORKLOADS,
+    POD_CONTROLLERS,
     AffectedPods,
     PodSearch,
     runs,
@@ -115,7 +115,7 @@ class DeleteResource(DeleteOperation):
         orphans = self.parameters.cascade == "orphan"
         if built_in(kind, self.one.api_version) is None:
             found = NO_PODS if orphans else affected_pods.of_unknown_kind(self.one)
-        elif kind in WORKLOADS | _BATCH:
+        elif kind in POD_CONTROLLERS | _BATCH:
             disruption = None if orphans else affected_pods.deleted(kind, live)
             found = AffectedPods(disruption=disruption)
         elif kind == "Pod":
@@ -142,7 +142,7 @@ class DeleteResource(DeleteOperation):
         is_crd = self.one.kind == "CustomResourceDefinition"
         defined = str(part(live, "spec").get("group")) if is_crd else ""
         if is_our_group(group) or is_our_group(defined):
-            raise RefusedError(
+            raise RejectedError(
                 "Invalid",
                 f"{self.one.described} belongs to Countersign and cannot be deleted by a request. "
                 "Use kubectl.",

@@ -18,7 +18,7 @@ from pydantic import Field
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import escape_field_value, part
 from countersign.cluster.pods import controller_of, has_empty_dir, has_ended, is_static, name_of
-from countersign.errors import ApiError, RefusedError, StaleError
+from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.eviction import dry_run_evictions, evict_all
 from countersign.operations.bases.patch_operation import PatchOperation
@@ -26,10 +26,10 @@ from countersign.operations.bases.stamp import check_not_reverted, is_stamped, p
 from countersign.operations.cordon_node import UncordonNode
 from countersign.operations.model import phrases, risk
 from countersign.operations.model.affected_pods import AffectedPods, on_node, runs
-from countersign.operations.model.change import Change, effect_of
+from countersign.operations.model.change import Change, digest_of_changes
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Draft, Operation, register
-from countersign.operations.model.outcome import Outcome, Progress, Stamp
+from countersign.operations.model.outcome import Outcome, Progress, StepContext
 from countersign.operations.model.parameters import Flag, GracePeriod, Parameters
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason, Risk
@@ -85,7 +85,7 @@ class DrainNode(PatchOperation):
         sentences={"{object}": ("_DRAIN object _reason?", "_BA object _DRAIN")},
     )
     role = NODES
-    other_rights = ("get pods", "create pods/eviction")
+    other_permissions = ("get pods", "create pods/eviction")
     earns_trust = True
     needs_live = False
     leaves = "the node stays cordoned"
@@ -143,15 +143,15 @@ class DrainNode(PatchOperation):
         changes = self._all_changes(draft.live or {}, pods)
         return replace(draft, changes=changes, summary=f"{draft.summary}: {_counted(pods)}")
 
-    async def execute(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Outcome:
+    async def execute(self, api: Api, planned: PlannedChange, context: StepContext) -> Outcome:
         """Cordon the node, unless that was done before, and try once to evict each pod."""
         path = await path_of(api, planned.target)
         live = await api.get(path)
         planned.check_same_object(live)
-        earlier = is_stamped(live, stamp)
+        earlier = is_stamped(live, context)
         if not earlier:
-            check_not_reverted(planned, stamp, live)
-            outcome = await self._cordon(api, planned, path, live, stamp)
+            check_not_reverted(planned, context, live)
+            outcome = await self._cordon(api, planned, path, live, context)
             live, earlier = outcome.live or live, outcome.earlier
         if not planned.changes and not earlier:
             return Outcome(changed=False, live=live)
@@ -163,7 +163,7 @@ class DrainNode(PatchOperation):
         return Outcome(changed=True, live=live, earlier=earlier, message=message)
 
     async def poll(
-        self, api: Api, planned: PlannedChange, outcome: Outcome, stamp: Stamp
+        self, api: Api, planned: PlannedChange, outcome: Outcome, context: StepContext
     ) -> Progress:
         """Evict the remaining pods, until none is left or the node is uncordoned."""
         path = await path_of(api, planned.target)
@@ -206,10 +206,15 @@ class DrainNode(PatchOperation):
         return (*changes, pods_change)
 
     async def _cordon(
-        self, api: Api, planned: PlannedChange, path: ObjectPath, live: JsonObject, stamp: Stamp
+        self,
+        api: Api,
+        planned: PlannedChange,
+        path: ObjectPath,
+        live: JsonObject,
+        context: StepContext,
     ) -> Outcome:
         """Cordon the node if it and its pods are still as approved."""
-        with planned.stale_if_refused():
+        with planned.stale_if_rejected():
             pods = await self._pods(api)
         changes = self._all_changes(live, pods)
         if not planned.is_signed(changes):
@@ -219,13 +224,13 @@ class DrainNode(PatchOperation):
             return Outcome(changed=False, live=live)
         target = reference(path, planned.target.kind, live)
         changes = self.changes(live)
-        cordon = PlannedChange(self.type, target, changes, effect_of(changes))
-        return await super().execute(api, cordon, stamp)
+        cordon = PlannedChange(self.type, target, changes, digest_of_changes(changes))
+        return await super().execute(api, cordon, context)
 
     async def _evict_pods(self, api: Api) -> Progress:
         try:
             pods = await self._pods(api)
-        except RefusedError as error:  # There is a new pod that must not be evicted.
+        except RejectedError as error:  # There is a new pod that must not be evicted.
             return Progress("degraded", str(error))
         grace = self.parameters.grace_period_seconds
         return await evict_all(api, pods.evicted, grace)
@@ -242,7 +247,7 @@ class DrainNode(PatchOperation):
             message = (
                 f"{where.described} has {_MOST_PODS} pods or more. Drain it with a podSelector."
             )
-            raise RefusedError("Unsupported", message)
+            raise RejectedError("Unsupported", message)
         return _classify(found, flags, where.described)
 
     def effect(self, steps: Sequence[PlannedChange], pods: int) -> tuple[Phrase, ...]:
@@ -289,7 +294,7 @@ class NodePods:
 
 
 def _classify(pods: Iterable[JsonObject], flags: DrainNodeParameters, where: str) -> NodePods:
-    """Raise ``RefusedError`` if there are pods that the flags do not allow, like kubectl."""
+    """Raise ``RejectedError`` if there are pods that the flags do not allow, like kubectl."""
     left, of_daemon_sets, evicted = [], [], []
     for pod in pods:
         if is_static(pod):
@@ -317,7 +322,7 @@ def _classify(pods: Iterable[JsonObject], flags: DrainNodeParameters, where: str
             "evict them anyway."
         )
     if refusals:
-        raise RefusedError("Invalid", f"{where} cannot be drained: {' '.join(refusals)}")
+        raise RejectedError("Invalid", f"{where} cannot be drained: {' '.join(refusals)}")
     return NodePods(
         evicted=evicted,
         left=len(left) + len(of_daemon_sets),

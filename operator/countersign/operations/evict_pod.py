@@ -8,7 +8,7 @@ from pydantic import Field
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.pods import is_static
-from countersign.errors import ApiError, RefusedError
+from countersign.errors import ApiError, RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.delete_operation import PodOperation, not_replaced
 from countersign.operations.bases.eviction import evict, with_budgets
@@ -38,14 +38,14 @@ class EvictPod(PodOperation):
         sentences={"{object}": ("_do{_EVICT}",)},
     )
     verbs = ()
-    other_rights = ("create pods/eviction",)
+    other_permissions = ("create pods/eviction",)
 
     def adds_risk(self, live: JsonObject | None) -> str | None:
         return risk.FORCED if self.parameters.grace_period_seconds == 0 else None
 
     def check(self, live: JsonObject) -> None:
         if is_static(live):
-            raise RefusedError(
+            raise RejectedError(
                 "Invalid",
                 f"{self.one.described} is a static pod: the kubelet recreates it immediately. "
                 "Remove its manifest from the node instead.",

@@ -16,7 +16,7 @@ from pydantic import Field
 from countersign.cluster.interface import Api, CommandResult, JsonObject, ObjectPath
 from countersign.cluster.kinds import resource_name
 from countersign.cluster.objects import listed, part, strings
-from countersign.errors import ApiError, RefusedError, StaleError
+from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.stamp import path_of, reference
 from countersign.operations.model.affected_pods import AffectedPods
@@ -24,7 +24,7 @@ from countersign.operations.model.change import Change
 from countersign.operations.model.command import Command
 from countersign.operations.model.lookup import WITH_PODS
 from countersign.operations.model.operation import Draft, Operation, register
-from countersign.operations.model.outcome import Outcome, Progress, Stamp, Trace
+from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
 from countersign.operations.model.parameters import (
     CONTAINER_PATTERN,
     LONGEST_TEXT,
@@ -82,7 +82,7 @@ class Exec(Operation):
     command = Command("exec", without_kind=True, runs_program=True, selector=False)
     role = Role("exec", "Run commands in containers. A command has all permissions of its pod.")
     verbs = ()
-    other_rights = (
+    other_permissions = (
         "get pods/exec",
         "create pods/exec",
         *(f"get {resource_name(kind)}" for kind in WITH_PODS),
@@ -110,13 +110,13 @@ class Exec(Operation):
     @classmethod
     def read_arguments(cls, words: Sequence[str]) -> dict[str, Any]:
         if is_bare_shell(words):
-            raise RefusedError(
+            raise RejectedError(
                 "Interactive",
                 "An interactive shell cannot be approved, because its commands are not known in "
                 "advance. Specify the command to run: kubectl exec POD -- COMMAND.",
             )
         if len(words) > _MAX_WORDS:
-            raise RefusedError("Invalid", f"Use a command of at most {_MAX_WORDS} words.")
+            raise RejectedError("Invalid", f"Use a command of at most {_MAX_WORDS} words.")
         return {"command": words}
 
     def write_arguments(self) -> list[str]:
@@ -128,7 +128,7 @@ class Exec(Operation):
         live = await api.get(path)
         container = _container(self, live)
         for verb in _VERBS:
-            await _check_right(api, verb, path)
+            await _check_permission(api, verb, path)
         line = clip(shlex.join(self.parameters.command), _LINE_LIMIT)
         return Draft(
             target=reference(path, self.one.kind, live),
@@ -137,27 +137,27 @@ class Exec(Operation):
             live=live,
         )
 
-    async def execute(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Outcome:
-        """Run the command; an exit status other than 0 raises ``RefusedError``."""
+    async def execute(self, api: Api, planned: PlannedChange, context: StepContext) -> Outcome:
+        """Run the command; an exit status other than 0 raises ``RejectedError``."""
         path = await path_of(api, planned.target)
         container = await _check_unchanged(api, self, planned, path)
         command = self.parameters.command
         try:
-            finished = await api.run(path, container, command, printed=stamp.printed)
+            finished = await api.run(path, container, command, printed=context.printed)
         except ApiError as error:
             if not error.not_found:
                 raise
-            raise RefusedError(
+            raise RejectedError(
                 "TargetNotFound",
                 f"{planned.described} no longer exists ({error}), so the command did not run. If "
                 "you still need the command, create a new request for a running pod.",
             ) from error
         output = labelled(finished.stdout, finished.stderr)
         if finished.code != 0:
-            raise RefusedError("CommandFailed", _failure(finished))
+            raise RejectedError("CommandFailed", _failure(finished))
         return Outcome(changed=True, message="exit status 0", output=output)
 
-    async def trace(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Trace:
+    async def trace(self, api: Api, planned: PlannedChange, context: StepContext) -> Trace:
         return Trace.NONE
 
     def progress(self, planned: PlannedChange, live: JsonObject) -> Progress:
@@ -199,14 +199,14 @@ async def _check_unchanged(
             raise StaleError(f"{where} was deleted after the plan was made.") from error
         raise
     planned.check_same_object(live)
-    with planned.stale_if_refused():
+    with planned.stale_if_rejected():
         container = _container(operation, live)
     if not planned.is_signed(_changes(operation, container)):
         raise StaleError(f"{where} has a different default container than in the plan.")
     return container
 
 
-async def _check_right(api: Api, verb: str, path: ObjectPath) -> None:
+async def _check_permission(api: Api, verb: str, path: ObjectPath) -> None:
     wanted = {
         "verb": verb,
         "resource": "pods",
@@ -221,7 +221,7 @@ async def _check_right(api: Api, verb: str, path: ObjectPath) -> None:
     }
     answer = await api.create(_REVIEWS, review, dry_run=True)
     if part(answer, "status").get("allowed") is not True:
-        raise RefusedError(
+        raise RejectedError(
             "Forbidden",
             f"Service account {api.account} does not have permission to {verb} pods/exec in "
             f"{path.namespace}. Bind it to a role with the rule {{apiGroups: [''], resources: "
@@ -236,7 +236,7 @@ def _changes(operation: Exec, container: str) -> tuple[Change, ...]:
 
 
 def _container(operation: Exec, live: JsonObject) -> str:
-    """Return the chosen or default container. Raises ``RefusedError`` if it does not run."""
+    """Return the chosen or default container. Raises ``RejectedError`` if it does not run."""
     where, wanted = operation.one.described, operation.parameters.container
     statuses = [each for field in _STATUSES for each in listed(part(live, "status"), field)]
     names = [str(each.get("name")) for each in listed(part(live, "spec"), "containers")]
@@ -246,12 +246,12 @@ def _container(operation: Exec, live: JsonObject) -> str:
     status = next((each for each in statuses if each.get("name") == name), None)
     if status is None:
         there = clip(", ".join(names), _NAMES_SHOWN) or "none"
-        raise RefusedError(
+        raise RejectedError(
             "Invalid", f"{where} has no container {clip(name, 63)} yet. Its containers: {there}."
         )
     if "running" not in part(status, "state"):
         state = clip(", ".join(part(status, "state")) or "unknown", _NAMES_SHOWN)
-        raise RefusedError(
+        raise RejectedError(
             "Invalid",
             f"Container {name} of {where} is not running (it is {state}). Specify a running pod.",
         )

@@ -15,7 +15,7 @@ from pydantic import Field
 
 from countersign.cluster.interface import Api, JsonObject, PatchType
 from countersign.cluster.objects import listed, number, part, strings
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.patch_operation import DRY_RUN, PatchOperation, SwitchOperation
 from countersign.operations.bases.stamp import path_of
@@ -23,7 +23,7 @@ from countersign.operations.model.affected_pods import NO_PODS, AffectedPods, of
 from countersign.operations.model.change import APPROVAL_TIME, Change
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Draft, Operation, register
-from countersign.operations.model.outcome import Outcome, Progress, Stamp
+from countersign.operations.model.outcome import Outcome, Progress, StepContext
 from countersign.operations.model.parameters import Flag, Parameters
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason, Risk
@@ -84,7 +84,7 @@ class _FluxOperation(PatchOperation):
     def check(self, live: JsonObject) -> None:
         """Reject objects that Flux does not reconcile, as they would never report completion."""
         if self.one.kind == "HelmRepository" and part(live, "spec").get("type") == "oci":
-            raise RefusedError(
+            raise RejectedError(
                 "Unsupported",
                 f"{self.one.described} is of type oci. Flux does not poll it, so it cannot be "
                 "suspended or reconciled. Specify the HelmRelease instead.",
@@ -116,7 +116,7 @@ def _named(words: str) -> str:
     if kind is None:
         known = ", ".join(_KINDS)
         message = f'"{clip(words, 40)}" is not a kind that Flux can suspend or reconcile.'
-        raise RefusedError("Unsupported", f"{message} Write one of {known}.")
+        raise RejectedError("Unsupported", f"{message} Write one of {known}.")
     group, _, version = kind[1].partition("/")
     return f"{kind[0]}.{version}.{group}"
 
@@ -208,7 +208,7 @@ class ReconcileFlux(_FluxOperation):
     def check_parameters(self) -> None:
         is_for_helm = self.parameters.force or self.parameters.reset
         if is_for_helm and any(each.kind != "HelmRelease" for each in self.all_targets):
-            raise RefusedError("Unsupported", "--force and --reset work only on a HelmRelease.")
+            raise RejectedError("Unsupported", "--force and --reset work only on a HelmRelease.")
 
     def affected_pods(self, changes: Sequence[Change], live: JsonObject) -> AffectedPods:
         return of_unknown_kind(self.one)
@@ -218,7 +218,7 @@ class ReconcileFlux(_FluxOperation):
         super().check(live)
         where = self.one.described
         if part(live, "spec").get("suspend"):
-            raise RefusedError("Invalid", f"{where} is suspended; resume it instead.")
+            raise RejectedError("Invalid", f"{where} is suspended; resume it instead.")
         if self.parameters.with_source:
             _source(self, live)
 
@@ -247,28 +247,28 @@ class ReconcileFlux(_FluxOperation):
             await self._reconcile_source(api, draft.live, DRY_RUN, dry_run=True)
         return draft
 
-    async def execute(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Outcome:
+    async def execute(self, api: Api, planned: PlannedChange, context: StepContext) -> Outcome:
         """Reconcile the object, then its source. Only the object has a stamp.
 
         If the execution is interrupted, the source is reconciled a second time, which is harmless.
         """
-        outcome = await super().execute(api, planned, stamp)
+        outcome = await super().execute(api, planned, context)
         if self.parameters.with_source:
-            await self._reconcile_source(api, outcome.live, stamp)
+            await self._reconcile_source(api, outcome.live, context)
         return outcome
 
     async def _reconcile_source(
-        self, api: Api, live: JsonObject | None, stamp: Stamp, *, dry_run: bool = False
+        self, api: Api, live: JsonObject | None, context: StepContext, *, dry_run: bool = False
     ) -> None:
         source = _source(self, live)
         path = await path_of(api, source)
-        body = self.patch({}, stamp.approved_at)
+        body = self.patch({}, context.approved_at)
         after = await api.patch(path, body, form=self.form, dry_run=dry_run)
         if part(after, "spec").get("suspend"):
-            raise RefusedError("Invalid", f"{source.described} is suspended; resume it first.")
+            raise RejectedError("Invalid", f"{source.described} is suspended; resume it first.")
 
     async def poll(
-        self, api: Api, planned: PlannedChange, outcome: Outcome, stamp: Stamp
+        self, api: Api, planned: PlannedChange, outcome: Outcome, context: StepContext
     ) -> Progress:
         """With its source, wait until the object has applied the source's new revision."""
         live = await api.get(await path_of(api, planned.target))
@@ -296,11 +296,11 @@ def _set_to_approval_time(live: JsonObject, annotation: str) -> Change:
 
 
 def _source(operation: Operation, live: JsonObject | None) -> Target:
-    """The source of a Kustomization. Raises ``RefusedError`` if it has none."""
+    """The source of a Kustomization. Raises ``RejectedError`` if it has none."""
     reference, where = part(live, "spec", "sourceRef"), operation.one
     kinds = [kind for kind, version in _KINDS.values() if version == _SOURCES]
     if where.kind != "Kustomization" or reference.get("kind") not in kinds:
-        raise RefusedError(
+        raise RejectedError(
             "Unsupported",
             f"The source of {where.described} cannot be reconciled with it. Remove --with-source, "
             "and reconcile the source first.",

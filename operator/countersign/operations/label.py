@@ -15,7 +15,7 @@ from pydantic import Field, ValidationError, field_validator
 from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject, PatchType
 from countersign.cluster.objects import part
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.model.affected_pods import NO_PODS, AffectedPods, single_pod, that_use
@@ -133,28 +133,28 @@ class _MetadataOperation(PatchOperation):
         keys = [*parameters.put, *parameters.remove]
         if not keys:
             message = f"{self.type} has no {self.entries}; specify set or remove."
-            raise RefusedError("Invalid", message)
+            raise RejectedError("Invalid", message)
         for key in keys:
             name = clip(key, 64)
             if not re.fullmatch(KEY, key) or len(key) > _LONGEST_KEY:
                 odd = odd_character(key)
                 why = f"has {odd}" if odd else "does not begin and end with a letter or digit"
                 message = f'"{name}" cannot be a key, because it {why}. Retype it.'
-                raise RefusedError("Invalid", message)
+                raise RejectedError("Invalid", message)
             if is_our_key(key):
-                raise RefusedError("Invalid", f"{name} is reserved for Countersign; remove it.")
+                raise RejectedError("Invalid", f"{name} is reserved for Countersign; remove it.")
             if key in parameters.put and key in parameters.remove:
                 message = f"{name} cannot be both set and removed; choose one."
-                raise RefusedError("Invalid", message)
+                raise RejectedError("Invalid", message)
             if key == LAST_APPLIED and key in parameters.put:
                 message = f"{name} belongs to kubectl apply and contains a copy of the object."
-                raise RefusedError("Invalid", f"{message} Remove it.")
+                raise RejectedError("Invalid", f"{message} Remove it.")
 
     def check(self, live: JsonObject) -> None:
         super().check(live)
         parameters, where = self.parameters, self.one.described
         if is_our_group(str(live.get("apiVersion", "")).rpartition("/")[0]):
-            raise RefusedError(
+            raise RejectedError(
                 "Invalid", f"{where} is reserved for Countersign; change it directly."
             )
         now = self._entries(live)
@@ -164,7 +164,7 @@ class _MetadataOperation(PatchOperation):
                     f"{where} has the {self.what} {clip(key, 64)} with another value; "
                     "set overwrite: true (--overwrite) to change it."
                 )
-                raise RefusedError("Invalid", message)
+                raise RejectedError("Invalid", message)
 
     def changes(self, live: JsonObject) -> tuple[Change, ...]:
         now = self._entries(live)
@@ -272,7 +272,9 @@ class Label(_MetadataOperation):
                 odd = odd_character(value)
                 why = f", because it has {odd}" if odd else ""
                 message = f'"{clip(value, 64)}" cannot be the value of a label{why}.'
-                raise RefusedError("Invalid", f"{message} Use kubectl annotate for free-form text.")
+                raise RejectedError(
+                    "Invalid", f"{message} Use kubectl annotate for free-form text."
+                )
 
 
 @register

@@ -15,7 +15,7 @@ from pydantic import Field
 
 from countersign.cluster.interface import JsonObject, PatchType
 from countersign.cluster.objects import part
-from countersign.errors import ApiError, RefusedError
+from countersign.errors import ApiError, RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.dry_run_changes import PATCH_LIMIT
 from countersign.operations.bases.dry_run_operation import DryRunOperation, name_fields
@@ -104,11 +104,11 @@ class Patch(DryRunOperation):
         """Check the form of the patch; ``body`` checks what it changes."""
         patch, form = _read(self), self.parameters.type
         if form != "json" and not isinstance(patch, dict):
-            raise _refused(
+            raise _rejected(
                 f"A {form} patch must be a mapping. For example, use spec: {{paused: true}}."
             )
         if form == "json" and not (isinstance(patch, list) and patch and all(map(_is_step, patch))):
-            raise _refused(
+            raise _rejected(
                 "A JSON patch must be a list of steps with op, path and value. For example, use "
                 '[{"op": "remove", "path": "/spec/paused"}].'
             )
@@ -116,17 +116,17 @@ class Patch(DryRunOperation):
     def form(self) -> PatchType:
         return _FORMS[self.parameters.type]
 
-    def body(self, live: JsonObject | None, stamp: str) -> JsonObject | list[JsonObject]:
+    def body(self, live: JsonObject | None, context: str) -> JsonObject | list[JsonObject]:
         metadata = part(live, "metadata")
         if self.form() is PatchType.JSON:
-            return _steps(self, metadata, stamp)
+            return _steps(self, metadata, context)
         patch = merge_of(self)
         own = dict(patch.get("metadata") or {})
         own |= {"uid": metadata.get("uid"), "resourceVersion": metadata.get("resourceVersion")}
-        own["annotations"] = {**own.get("annotations", {}), STAMP: stamp}
+        own["annotations"] = {**own.get("annotations", {}), STAMP: context}
         return {**patch, "metadata": own}
 
-    def explain(self, error: ApiError) -> ApiError | RefusedError:
+    def explain(self, error: ApiError) -> ApiError | RejectedError:
         """Explain errors of the API server that do not name their cause."""
         if error.code == HTTPStatus.UNSUPPORTED_MEDIA_TYPE:
             where = self.one.described
@@ -134,13 +134,13 @@ class Patch(DryRunOperation):
                 f"{where} does not support strategic merge patches. Write --type=merge "
                 "(patch.type: merge)."
             )
-            return RefusedError("Invalid", message)
+            return RejectedError("Invalid", message)
         if any(each in str(error) for each in _INVALID_STRATEGIC):
             message = (
                 f"The patch is not valid for {self.one.described}: {error}. Correct it and try "
                 "again."
             )
-            return RefusedError("Invalid", message)
+            return RejectedError("Invalid", message)
         hint = ""
         if error.code == HTTPStatus.UNPROCESSABLE_ENTITY and str(error) == _INVALID_JSON:
             hint = "a test in the JSON patch failed, or one of its paths does not exist"
@@ -170,7 +170,7 @@ def _of_other_types(operation: Patch, error: str) -> tuple[Change, ...]:
     return tuple(each for each in changes if like_number.fullmatch(each.after or ""))
 
 
-def _steps(operation: Patch, metadata: JsonObject, stamp: str) -> list[JsonObject]:
+def _steps(operation: Patch, metadata: JsonObject, context: str) -> list[JsonObject]:
     """The JSON patch with the stamp and preconditions.
 
     The API server answers 409 if a ``replace`` would change the resourceVersion.
@@ -184,27 +184,27 @@ def _steps(operation: Patch, metadata: JsonObject, stamp: str) -> list[JsonObjec
     adds_map = any(step["op"] == "add" and step["path"] == path for step in steps)
     if not metadata.get("annotations") and not adds_map:
         steps.append({"op": "add", "path": path, "value": {}})
-    steps.append({"op": "add", "path": f"{path}/{STAMP.replace('/', '~1')}", "value": stamp})
+    steps.append({"op": "add", "path": f"{path}/{STAMP.replace('/', '~1')}", "value": context})
     return preconditions + steps
 
 
 def merge_of(operation: Patch) -> JsonObject:
-    """Read a strategic or merge patch. Raises ``RefusedError`` if it changes what it must not."""
+    """Read a strategic or merge patch. Raises ``RejectedError`` if it changes what it must not."""
     patch: JsonObject = _read(operation)
     metadata = patch.get("metadata", {})
-    _refuse_directives("the object", patch)
+    _reject_directives("the object", patch)
     if not isinstance(metadata, dict):
         raise _untouchable("metadata as a whole")
-    _refuse_directives("metadata", metadata)
+    _reject_directives("metadata", metadata)
     for field, value in metadata.items():
-        _refuse_path("add", ("metadata", field), value)
+        _reject_path("add", ("metadata", field), value)
     if operation.one.kind == "Secret":
-        _refuse_secret_values(patch)
+        _reject_secret_values(patch)
     return patch
 
 
 def steps_of(operation: Patch) -> list[JsonObject]:
-    """Read a JSON patch. Raises ``RefusedError`` if it changes what it must not."""
+    """Read a JSON patch. Raises ``RejectedError`` if it changes what it must not."""
     return [_step(each, operation.one.kind) for each in _read(operation)]
 
 
@@ -215,25 +215,25 @@ def _read(operation: Patch) -> Any:
     except DocumentError as error:
         secret = any(target.kind == "Secret" for target in operation.all_targets)
         why = "it is not plain JSON or YAML" if secret else str(error)
-        raise _refused(f"The patch cannot be read: {why}.") from error
+        raise _rejected(f"The patch cannot be read: {why}.") from error
 
 
-def _refuse_directives(where: str, fields: Iterable[str]) -> None:
+def _reject_directives(where: str, fields: Iterable[str]) -> None:
     for field in fields:
         if field.startswith("$") and field not in _DIRECTIVES:
             raise _untouchable(f"{where} as a whole ({clip(field, _LONGEST)})")
 
 
-def _refuse_ours(field: str, entries: Any) -> None:
+def _reject_ours(field: str, entries: Any) -> None:
     if not isinstance(entries, dict):
         raise _untouchable(f"metadata.{field} as a whole")
-    _refuse_directives(f"metadata.{field}", entries)
+    _reject_directives(f"metadata.{field}", entries)
     for key in entries:
         if is_our_key(key):
             raise _untouchable(f"metadata.{field}[{clip(key, _LONGEST)}]")
 
 
-def _refuse_secret_values(patch: JsonObject) -> None:
+def _reject_secret_values(patch: JsonObject) -> None:
     for field in ("data", "stringData"):
         entries = patch.get(field)
         values = entries.values() if isinstance(entries, dict) else [entries]
@@ -256,13 +256,13 @@ def _step(step: JsonObject, kind: str) -> JsonObject:
     """
     op = step["op"]
     if op in ("copy", "move"):
-        raise _refused(f"A JSON patch cannot {op}. Write the value itself with add or replace.")
+        raise _rejected(f"A JSON patch cannot {op}. Write the value itself with add or replace.")
     kept = {name: step[name] for name in ("op", "path", _MEMBERS[op])}
     path = _pointer(kept["path"])
     if op == "test" and is_data(kind, "data") and _is_secret_path(path, kept["value"]):
-        raise _refused(f"A JSON patch cannot test the data of a {kind}. Remove the test.")
+        raise _rejected(f"A JSON patch cannot test the data of a {kind}. Remove the test.")
     if op != "test":
-        _refuse_path(op, path, kept.get("value"))
+        _reject_path(op, path, kept.get("value"))
     if kind == "Secret" and "value" in kept and _is_secret_path(path, kept["value"]):
         raise _holds_secret()
     return kept
@@ -271,15 +271,15 @@ def _step(step: JsonObject, kind: str) -> JsonObject:
 def _pointer(text: Any) -> tuple[str, ...]:
     """Parse a JSON pointer (RFC 6901)."""
     if not isinstance(text, str) or (text and not text.startswith("/")):
-        raise _refused(
+        raise _rejected(
             "A path in a JSON patch must begin with a slash. For example, use /spec/paused."
         )
     if "~" in text.replace("~0", "").replace("~1", ""):
-        raise _refused("In a JSON patch path, escape ~ as ~0, and / within a key as ~1.")
+        raise _rejected("In a JSON patch path, escape ~ as ~0, and / within a key as ~1.")
     return tuple(part.replace("~1", "/").replace("~0", "~") for part in text.split("/")[1:])
 
 
-def _refuse_path(op: str, path: tuple[str, ...], value: Any) -> None:
+def _reject_path(op: str, path: tuple[str, ...], value: Any) -> None:
     """Reject to change metadata that belongs to the API server or to Countersign."""
     match path:
         case () | ("metadata",):
@@ -289,7 +289,7 @@ def _refuse_path(op: str, path: tuple[str, ...], value: Any) -> None:
         case ("metadata", ("annotations" | "labels") as field):
             if op != "add":
                 raise _untouchable(f"metadata.{field} as a whole")
-            _refuse_ours(field, value)
+            _reject_ours(field, value)
         case ("metadata", ("annotations" | "labels") as field, key, *_):
             if is_our_key(key):
                 raise _untouchable(f"metadata.{field}[{clip(key, _LONGEST)}]")
@@ -309,16 +309,16 @@ def _is_secret_path(path: tuple[str, ...], value: Any) -> bool:
     )
 
 
-def _untouchable(what: str) -> RefusedError:
-    return _refused(f"A patch cannot change {what}. Remove it.")
+def _untouchable(what: str) -> RejectedError:
+    return _rejected(f"A patch cannot change {what}. Remove it.")
 
 
-def _holds_secret() -> RefusedError:
-    return _refused(
+def _holds_secret() -> RejectedError:
+    return _rejected(
         "The patch contains a Secret value, which anyone who can read this request would see. "
         "Change the Secret in another way; a request can remove keys."
     )
 
 
-def _refused(message: str) -> RefusedError:
-    return RefusedError("Invalid", message)
+def _rejected(message: str) -> RejectedError:
+    return RejectedError("Invalid", message)

@@ -6,7 +6,7 @@ from datetime import datetime
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part, strings
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.model.change import APPROVAL_TIME, Change
@@ -43,9 +43,9 @@ class RestartRollout(PatchOperation):
     def check(self, live: JsonObject) -> None:
         spec, where = part(live, "spec"), self.one.described
         if self.one.kind == "Deployment" and spec.get("paused"):
-            raise RefusedError("Invalid", f"{where} is paused; resume its rollout first.")
+            raise RejectedError("Invalid", f"{where} is paused; resume its rollout first.")
         if part(spec, "updateStrategy").get("type") == "OnDelete":
-            raise RefusedError(
+            raise RejectedError(
                 "Invalid",
                 f"{where} has the update strategy OnDelete: a restart would replace no pod. "
                 "Delete its pods instead.",

@@ -14,7 +14,7 @@ from pydantic import Field
 
 from countersign.cluster.interface import Api, JsonObject
 from countersign.cluster.objects import number, part, strings
-from countersign.errors import ApiError, RefusedError
+from countersign.errors import ApiError, RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.bases.stamp import STAMP, is_stamped, path_of
@@ -22,7 +22,7 @@ from countersign.operations.model import phrases
 from countersign.operations.model.change import Change
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Draft, Operation, register
-from countersign.operations.model.outcome import Outcome, Stamp
+from countersign.operations.model.outcome import Outcome, StepContext
 from countersign.operations.model.parameters import Flag, Parameters
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.planned_change import PlannedChange
@@ -81,7 +81,7 @@ class RollbackRollout(PatchOperation):
         },
     )
     role = ROLLOUTS
-    other_rights = ("list replicasets.apps", "list controllerrevisions.apps")
+    other_permissions = ("list replicasets.apps", "list controllerrevisions.apps")
     earns_trust = False  # The revision differs each time.
 
     _revisions: tuple[Revision, ...] = ()
@@ -97,7 +97,7 @@ class RollbackRollout(PatchOperation):
     def check(self, live: JsonObject) -> None:
         where = self.one.described
         if self.one.kind == "Deployment" and part(live, "spec").get("paused"):
-            raise RefusedError("Invalid", f"{where} is paused; resume its rollout first.")
+            raise RejectedError("Invalid", f"{where} is paused; resume its rollout first.")
         seen = number(part(live, "status"), "observedGeneration")
         if seen < number(live["metadata"], "generation"):
             raise ApiError(
@@ -159,10 +159,10 @@ class RollbackRollout(PatchOperation):
         if found:
             keepers = " and ".join(each.keeper for each in found[:4])
             message = f"{where} has revision {revision} more than once ({keepers}); delete one."
-            raise RefusedError("Ambiguous", message)
+            raise RejectedError("Ambiguous", message)
         there = ", ".join(str(each.number) for each in self._revisions[-_SHOWN:]) or "none"
         more = "…, " if len(self._revisions) > _SHOWN else ""
-        raise RefusedError("Invalid", f"{where} has no revision {revision}; it has {more}{there}.")
+        raise RejectedError("Invalid", f"{where} has no revision {revision}; it has {more}{there}.")
 
     def _previous(self, live: JsonObject) -> int:
         """The latest revision that is not current, or the last but one if none is current."""
@@ -170,14 +170,14 @@ class RollbackRollout(PatchOperation):
         others = [each for each in self._revisions if each is not current]
         if not others:
             message = f"{self.one.described} has no revision before the current one."
-            raise RefusedError("Invalid", message)
+            raise RejectedError("Invalid", message)
         return others[-1].number
 
     async def plan(self, api: Api) -> Draft:
         live = await api.get(await path_of(api, self.one))
         return await PatchOperation.plan(await self._with_revisions(api, live), api)
 
-    async def execute(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Outcome:
+    async def execute(self, api: Api, planned: PlannedChange, context: StepContext) -> Outcome:
         """Make the patch, unless an earlier attempt has done so.
 
         The stamp is checked before the revisions are read: a rollback renumbers them, so that
@@ -185,10 +185,10 @@ class RollbackRollout(PatchOperation):
         """
         path = await path_of(api, planned.target)
         live = await api.get(path)
-        if is_stamped(live, stamp):
+        if is_stamped(live, context):
             return Outcome(changed=True, live=live, watched=path, earlier=True)
         informed = await self._with_revisions(api, live)
-        return await PatchOperation.execute(informed, api, planned, stamp)
+        return await PatchOperation.execute(informed, api, planned, context)
 
     async def _with_revisions(self, api: Api, live: JsonObject) -> Self:
         informed = self.model_copy()

@@ -10,7 +10,7 @@ from typing import Any
 from pydantic import Field
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
-from countersign.errors import OUTCOME_UNKNOWN, ApiError, RefusedError, StaleError
+from countersign.errors import OUTCOME_UNKNOWN, ApiError, RejectedError, StaleError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.manual_job import LATE, job_changes, job_from, job_warnings
 from countersign.operations.bases.patch_operation import DRY_RUN
@@ -19,7 +19,7 @@ from countersign.operations.model.affected_pods import NO_PODS, AffectedPods
 from countersign.operations.model.change import Change
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Draft, Operation, register
-from countersign.operations.model.outcome import Outcome, Progress, Stamp, Trace
+from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
 from countersign.operations.model.parameters import NAME_PATTERN, Parameters
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason, Risk
@@ -74,7 +74,7 @@ class RunJob(Operation):
     )
     role = Role("jobs", "Create a Job from a CronJob.")
     verbs = ()
-    other_rights = (
+    other_permissions = (
         *("create jobs.batch", "get jobs.batch", "patch jobs.batch", "get pods/log"),
         # To set the CronJob as owner, where OwnerReferencesPermissionEnforcement is enabled.
         "update cronjobs.batch/finalizers",
@@ -96,7 +96,7 @@ class RunJob(Operation):
                 if words
                 else "The Job name is missing"
             )
-            raise RefusedError(
+            raise RejectedError(
                 "Invalid", f"{what}. Write kubectl create job NAME --from=cronjob/NAME."
             )
         return {"name": words[0]}
@@ -128,56 +128,56 @@ class RunJob(Operation):
             warnings=job_warnings(self.one.described, live),
         )
 
-    async def execute(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Outcome:
+    async def execute(self, api: Api, planned: PlannedChange, context: StepContext) -> Outcome:
         """Create the Job, unless an earlier attempt has done so."""
         path = await path_of(api, planned.target)
-        name = job_name(self, stamp)
+        name = job_name(self, context)
         where = f"Job {path.namespace}/{name}"
-        if stamp.applied:
-            found = await _own_job(api, path, name, stamp)
+        if context.applied:
+            found = await _own_job(api, path, name, context)
             if found is None:
-                raise RefusedError(
+                raise RejectedError(
                     OUTCOME_UNKNOWN,
                     f"{where} was created, but was deleted before its result was recorded. It "
                     "will not be created again: check whether it did its work, and create a new "
                     "request if necessary.",
                 )
-            return _effect(path, found, earlier=True)
+            return _outcome(path, found, earlier=True)
         # If it is late, a missing Job may have run and been removed. So it is not created any more,
         # and a dry run only tells whether it exists.
-        is_late = stamp.age > timedelta(seconds=LATE)
+        is_late = context.age > timedelta(seconds=LATE)
         try:
-            job = await _create(api, self, planned, path, stamp, dry_run=is_late)
+            job = await _create(api, self, planned, path, context, dry_run=is_late)
         except (StaleError, ApiError) as error:
             if isinstance(error, ApiError) and not (error.not_found or error.conflict):
                 raise
-            found = await _own_job(api, path, name, stamp)
+            found = await _own_job(api, path, name, context)
             if found is not None:
-                return _effect(path, found, earlier=True)
+                return _outcome(path, found, earlier=True)
             if isinstance(error, ApiError) and error.reason == _ALREADY_EXISTS:
                 raise _taken(path, name) from error
             raise  # Another conflict, for example of a quota, may not occur again.
         if is_late:
-            raise RefusedError(
+            raise RejectedError(
                 OUTCOME_UNKNOWN,
                 f"It was approved over {LATE // 60} minutes ago. {where} may have run and been "
                 "removed since, or may never have been created: check whether it did its work, "
                 "and create a new request if the Job is still needed.",
             )
-        return _effect(path, job)
+        return _outcome(path, job)
 
-    async def trace(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Trace:
+    async def trace(self, api: Api, planned: PlannedChange, context: StepContext) -> Trace:
         path = await path_of(api, planned.target)
-        name = job_name(self, stamp)
-        found = await _own_job(api, path, name, stamp)
+        name = job_name(self, context)
+        found = await _own_job(api, path, name, context)
         return Trace.NONE if found is None else Trace.DONE
 
     async def poll(
-        self, api: Api, planned: PlannedChange, outcome: Outcome, stamp: Stamp
+        self, api: Api, planned: PlannedChange, outcome: Outcome, context: StepContext
     ) -> Progress:
         """Read the Job, and its output when it has ended."""
         path = await path_of(api, planned.target)
-        job = _jobs(path, job_name(self, stamp))
+        job = _jobs(path, job_name(self, context))
         try:
             live = await api.get(job)
         except ApiError as error:
@@ -192,24 +192,24 @@ class RunJob(Operation):
         return await with_job_output(api, progress, job, live)
 
     async def with_output(
-        self, api: Api, planned: PlannedChange, stamp: Stamp, progress: Progress
+        self, api: Api, planned: PlannedChange, context: StepContext, progress: Progress
     ) -> Progress:
         """Add what a Job that has not ended has printed so far, if that can be read."""
         try:
             path = await path_of(api, planned.target)
-            name = job_name(self, stamp)
-            job = await _own_job(api, path, name, stamp)
+            name = job_name(self, context)
+            job = await _own_job(api, path, name, context)
         except ApiError:
             return progress
         if job is None:
             return progress
         return replace(progress, output=(await with_job_output(api, progress, path, job)).output)
 
-    async def stop(self, api: Api, planned: PlannedChange, stamp: Stamp) -> str:
+    async def stop(self, api: Api, planned: PlannedChange, context: StepContext) -> str:
         """Suspend the Job, which ends its pods."""
         path = await path_of(api, planned.target)
-        name = job_name(self, stamp)
-        job = await _own_job(api, path, name, stamp)
+        name = job_name(self, context)
+        job = await _own_job(api, path, name, context)
         if job is None or self.progress(planned, job).state != "underway":
             return ""
         body = {"metadata": {"uid": job["metadata"]["uid"]}, "spec": {"suspend": True}}
@@ -231,7 +231,7 @@ async def _create(
     operation: RunJob,
     planned: PlannedChange,
     path: ObjectPath,
-    stamp: Stamp,
+    context: StepContext,
     *,
     dry_run: bool,
 ) -> JsonObject:
@@ -240,11 +240,13 @@ async def _create(
     planned.check_same_object(cron_job)
     if not planned.is_signed(job_changes(operation.parameters.name, cron_job)):
         raise StaleError(f"{planned.described} has changed since the plan (its job template).")
-    body = job_from(cron_job, job_name(operation, stamp), stamp.mark)
+    body = job_from(cron_job, job_name(operation, context), context.stamp)
     return await api.create(_jobs(path), body, dry_run=dry_run)
 
 
-async def _own_job(api: Api, path: ObjectPath, name: str, stamp: Stamp) -> JsonObject | None:
+async def _own_job(
+    api: Api, path: ObjectPath, name: str, context: StepContext
+) -> JsonObject | None:
     """Return the Job of this name, if this request has created it."""
     try:
         live = await api.get(_jobs(path, name))
@@ -252,10 +254,10 @@ async def _own_job(api: Api, path: ObjectPath, name: str, stamp: Stamp) -> JsonO
         if error.not_found:
             return None
         raise
-    return live if is_stamped(live, stamp) else None
+    return live if is_stamped(live, context) else None
 
 
-def _effect(path: ObjectPath, job: JsonObject, *, earlier: bool = False) -> Outcome:
+def _outcome(path: ObjectPath, job: JsonObject, *, earlier: bool = False) -> Outcome:
     where = _jobs(path, job["metadata"]["name"])
     return Outcome(
         changed=True, live=job, watched=where, earlier=earlier, message=f"Job {where.name}"
@@ -266,18 +268,18 @@ def _jobs(cron_job: ObjectPath, name: str = "") -> ObjectPath:
     return ObjectPath("batch/v1", "jobs", cron_job.namespace, name)
 
 
-def _taken(path: ObjectPath, name: str) -> RefusedError:
+def _taken(path: ObjectPath, name: str) -> RejectedError:
     where = f"Job {path.namespace}/{name}"
-    return RefusedError(
+    return RejectedError(
         "Invalid",
         f"{where} already exists and was not created by this request. Choose another name.",
     )
 
 
-def job_name(operation: RunJob, stamp: Stamp) -> str:
+def job_name(operation: RunJob, context: StepContext) -> str:
     """The name in the parameters, or one that contains the beginning of the request's UID."""
     if operation.parameters.name:
         return str(operation.parameters.name)
-    end = stamp.request_uid[:_UID_SHOWN] + (f"-{stamp.position}" if stamp.position else "")
+    end = context.request_uid[:_UID_SHOWN] + (f"-{context.position}" if context.position else "")
     beginning = (operation.one.name or "")[: LONGEST_NAME - len(end) - 1]
     return f"{beginning.rstrip('-.')}-{end}"

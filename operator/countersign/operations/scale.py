@@ -18,17 +18,17 @@ from pydantic import Field
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import number, part
-from countersign.errors import ApiError, RefusedError
+from countersign.errors import ApiError, RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.patch_operation import TRIES, PatchOperation
-from countersign.operations.bases.pod_template import refuse_owned_replica_set
+from countersign.operations.bases.pod_template import reject_owned_replica_set
 from countersign.operations.bases.stamp import check_not_reverted, object_path, path_of, reference
 from countersign.operations.model import affected_pods, phrases
 from countersign.operations.model.affected_pods import AffectedPods
 from countersign.operations.model.change import Change
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Draft, Operation, register
-from countersign.operations.model.outcome import Outcome, Progress, Stamp, Trace
+from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
 from countersign.operations.model.parameters import Flag, Parameters
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason, Risk
@@ -98,8 +98,8 @@ class Scale(PatchOperation):
         now, expected = _replicas(live), self.parameters.current_replicas
         if expected is not None and expected != now:
             message = f"{self.one.described} has {now} replicas, not {expected}."
-            raise RefusedError("Invalid", message)
-        refuse_owned_replica_set(self, live)
+            raise RejectedError("Invalid", message)
+        reject_owned_replica_set(self, live)
 
     def changes(self, live: JsonObject) -> tuple[Change, ...]:
         before, after = _replicas(live), self.parameters.replicas
@@ -134,15 +134,15 @@ class Scale(PatchOperation):
             return await self._plan_custom(api)
         return await super().plan(api)
 
-    async def execute(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Outcome:
+    async def execute(self, api: Api, planned: PlannedChange, context: StepContext) -> Outcome:
         if self._is_custom():
-            return await _scale_custom(api, self.parameters.replicas, planned, stamp)
-        return await super().execute(api, planned, stamp)
+            return await _scale_custom(api, self.parameters.replicas, planned, context)
+        return await super().execute(api, planned, context)
 
-    async def trace(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Trace:
+    async def trace(self, api: Api, planned: PlannedChange, context: StepContext) -> Trace:
         if self._is_custom():
             return await _trace_custom(api, planned)
-        return await super().trace(api, planned, stamp)
+        return await super().trace(api, planned, context)
 
     def _is_custom(self) -> bool:
         return self.one.group_kind not in self.kinds
@@ -153,7 +153,7 @@ class Scale(PatchOperation):
         resource = await api.resource(target.kind, target.api_version)
         if not resource.scalable:
             message = f"{target.kind} has no scale subresource, so it cannot be scaled."
-            raise RefusedError("Unsupported", f"{message} Patch its replica count field instead.")
+            raise RejectedError("Unsupported", f"{message} Patch its replica count field instead.")
         path = object_path(resource, target.namespace, target.name or "")
         live, now = await _read(api, path)
         scale = {"spec": {"replicas": now}}
@@ -190,7 +190,9 @@ def _replicas(live: JsonObject) -> int:
     return number(part(live, "spec"), "replicas", 1)
 
 
-async def _scale_custom(api: Api, replicas: int, planned: PlannedChange, stamp: Stamp) -> Outcome:
+async def _scale_custom(
+    api: Api, replicas: int, planned: PlannedChange, context: StepContext
+) -> Outcome:
     """Set the replicas, unless an earlier attempt has done so or the object has changed."""
     path = await path_of(api, planned.target)
     for _ in range(TRIES):
@@ -198,7 +200,7 @@ async def _scale_custom(api: Api, replicas: int, planned: PlannedChange, stamp: 
         planned.check_same_object(live)
         if _is_done(planned, now, live):
             return Outcome(changed=True, earlier=True)
-        check_not_reverted(planned, stamp, live)
+        check_not_reverted(planned, context, live)
         planned.check_same_changes(_changes(now, replicas, live))
         if not planned.changes:
             return Outcome(changed=False)

@@ -15,7 +15,7 @@ from pydantic import Field
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import number, part
 from countersign.cluster.pods import name_of
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.model.affected_pods import NO_PODS, AffectedPods, Disruption
@@ -92,7 +92,7 @@ class SetBounds(PatchOperation):
         least, most = self.parameters.min_replicas, self.parameters.max_replicas
         if least > most:
             message = f"The minimum ({least}) is larger than the maximum ({most})."
-            raise RefusedError("Invalid", f"{message} Lower the minimum or raise the maximum.")
+            raise RejectedError("Invalid", f"{message} Lower the minimum or raise the maximum.")
 
     def changes(self, live: JsonObject) -> tuple[Change, ...]:
         before, after = _bounds(live), _wanted(self)

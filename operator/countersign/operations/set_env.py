@@ -12,7 +12,7 @@ from typing import Any, TypeAlias
 from pydantic import Field, ValidationError, field_validator
 
 from countersign.cluster.interface import JsonObject
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.pod_template import (
     WORKLOADS,
@@ -86,7 +86,7 @@ class SetEnv(TemplateOperation):
             message = (
                 "- reads standard input, which is not available to the operator. Write NAME=value."
             )
-            raise RefusedError("Unsupported", message)
+            raise RejectedError("Unsupported", message)
         return read_pairs(words, "name")
 
     def write_arguments(self) -> list[str]:
@@ -101,22 +101,22 @@ class SetEnv(TemplateOperation):
         parameters = self.parameters
         names = [*parameters.put, *parameters.remove]
         if not names:
-            raise RefusedError("Invalid", "SetEnv has no variables; specify set: {NAME: value}.")
+            raise RejectedError("Invalid", "SetEnv has no variables; specify set: {NAME: value}.")
         for name in names:
             if not _NAME.fullmatch(name):
                 message = (
                     f"{clip(name, 64)!r} is not a valid variable name; use letters, digits, _, - "
                     "and dots."
                 )
-                raise RefusedError("Invalid", message)
+                raise RejectedError("Invalid", message)
         for name, value in parameters.put.items():
             if len(value) > LONGEST_TEXT:
                 message = f"The value of {name} is longer than {LONGEST_TEXT} characters."
-                raise RefusedError("Invalid", f"{message} Put it into a ConfigMap.")
+                raise RejectedError("Invalid", f"{message} Put it into a ConfigMap.")
         both = sorted(set(parameters.put) & set(parameters.remove))
         if both:
             message = f"{', '.join(both[:8])} cannot be both set and removed; choose one."
-            raise RefusedError("Invalid", message)
+            raise RejectedError("Invalid", message)
 
     def check(self, live: JsonObject) -> None:
         parameters = self.parameters
@@ -129,7 +129,7 @@ class SetEnv(TemplateOperation):
                         f"Container {container.name} of {self.one.described} has {name} "
                         f"{times[name]} times; remove it first, then set it."
                     )
-                    raise RefusedError("Invalid", clip(message))
+                    raise RejectedError("Invalid", clip(message))
 
     def changes(self, live: JsonObject) -> tuple[Change, ...]:
         return tuple(

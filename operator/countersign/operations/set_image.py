@@ -10,7 +10,7 @@ from typing import Any
 from pydantic import Field, ValidationError, field_validator
 
 from countersign.cluster.interface import JsonObject
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.pod_template import (
     ALL,
@@ -102,7 +102,7 @@ class SetImage(TemplateOperation):
         """Read ``CONTAINER=IMAGE``."""
         pairs = read_pairs(words, "container")
         if pairs["remove"] or "" in pairs["set"].values():
-            raise RefusedError("Invalid", "There is no image to set. Write CONTAINER=IMAGE.")
+            raise RejectedError("Invalid", "There is no image to set. Write CONTAINER=IMAGE.")
         images = [{"container": name, "image": image} for name, image in pairs["set"].items()]
         return {"images": images}
 
@@ -120,14 +120,14 @@ class SetImage(TemplateOperation):
         parameters = self.parameters
         if len(parameters.images) > 1 and any(each.container == ALL for each in parameters.images):
             message = "* selects all containers; do not combine it with container names."
-            raise RefusedError("Invalid", message)
+            raise RejectedError("Invalid", message)
         for each in parameters.images:
             if not _IMAGE.fullmatch(each.image):
                 message = (
                     f'"{clip(each.image, 64)}" is not a valid image reference. For example, use '
                     "web:2."
                 )
-                raise RefusedError("Invalid", message)
+                raise RejectedError("Invalid", message)
 
     def check(self, live: JsonObject) -> None:
         super().check(live)

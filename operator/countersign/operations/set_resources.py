@@ -14,7 +14,7 @@ from pydantic import Field, ValidationError
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.pod_template import (
     WORKLOADS,
@@ -49,7 +49,7 @@ def read_quantities(text: str) -> dict[str, str]:
         name, is_pair, quantity = pair.partition("=")
         if not is_pair or name in quantities:
             message = f'"{clip(pair, 40)}" is not a RESOURCE=QUANTITY pair, or appears twice.'
-            raise RefusedError("Invalid", f"{message} For example, use cpu=500m,memory=1Gi.")
+            raise RejectedError("Invalid", f"{message} For example, use cpu=500m,memory=1Gi.")
         quantities[name] = _usual(quantity)
     return quantities
 
@@ -119,14 +119,14 @@ class SetResources(TemplateOperation):
         quantities = [*parameters.limits.items(), *parameters.requests.items()]
         if not quantities:
             message = "No limits or requests are specified. For example, use memory=1Gi."
-            raise RefusedError("Invalid", message)
+            raise RejectedError("Invalid", message)
         for resource, quantity in quantities:
             if not _NAME.fullmatch(resource):
                 message = f'"{clip(resource, 64)}" is not a valid resource name, such as cpu.'
-                raise RefusedError("Invalid", message)
+                raise RejectedError("Invalid", message)
             if not _is_quantity(quantity):
                 message = f'"{clip(quantity, 64)}" is not a valid quantity, such as 500m or 1Gi.'
-                raise RefusedError("Invalid", message)
+                raise RejectedError("Invalid", message)
 
     def check(self, live: JsonObject) -> None:
         super().check(live)

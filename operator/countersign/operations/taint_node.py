@@ -13,7 +13,7 @@ from pydantic import Field, ValidationError
 from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject, PatchType
 from countersign.cluster.objects import listed, part
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.model.affected_pods import NO_PODS, AffectedPods, on_node, runs
@@ -138,12 +138,12 @@ class TaintNode(PatchOperation):
                     "KEY:EFFECT- "
                 )
                 effects = ", ".join(get_args(Effect))
-                raise RefusedError(
+                raise RejectedError(
                     "Invalid", f"{message}to remove it; valid effects are {effects}."
                 )
             if taint["is_removal"] and not re.fullmatch(LABEL_VALUE, taint["value"] or ""):
                 message = f'"{clip(word, 40)}" has an invalid taint value. Write'
-                raise RefusedError("Invalid", f"{message} {taint['key']}:{taint['effect']}-.")
+                raise RejectedError("Invalid", f"{message} {taint['key']}:{taint['effect']}-.")
             body = {name: taint[name] for name in ("key", "value", "effect") if taint[name]}
             (remove if taint["is_removal"] else add).append(body)
         return {"add": add, "remove": remove}
@@ -162,16 +162,16 @@ class TaintNode(PatchOperation):
         parameters = self.parameters
         if not parameters.add and not parameters.remove:
             message = "No taint is given. For example, use dedicated=db:NoSchedule."
-            raise RefusedError("Invalid", message)
+            raise RejectedError("Invalid", message)
         times = Counter((each.key, each.effect) for each in parameters.add)
         for removal in parameters.remove:
             if any(_matches(removal, {"key": key, "effect": effect}) for key, effect in times):
                 message = f"The taint {_named(removal)} cannot be both added and removed."
-                raise RefusedError("Invalid", f"{message} Choose one.")
+                raise RejectedError("Invalid", f"{message} Choose one.")
         for (key, effect), count in times.items():
             if count > 1:
                 message = f"The taint {_label((key, effect))} appears twice; specify it once."
-                raise RefusedError("Invalid", message)
+                raise RejectedError("Invalid", message)
 
     def check(self, live: JsonObject) -> None:
         """Like kubectl, reject removing a missing taint, or changing one without overwrite."""
@@ -181,16 +181,16 @@ class TaintNode(PatchOperation):
         for removal in parameters.remove:
             found = [taint for taint in now.values() if _matches(removal, taint)]
             if not found:
-                raise RefusedError("Invalid", f"{where} has no taint {_named(removal)}.")
+                raise RejectedError("Invalid", f"{where} has no taint {_named(removal)}.")
             for taint in found:
                 value = taint.get("value") or ""
                 if removal.value is not None and removal.value != value:
                     message = f"{where} has {_described(taint)}, not the value {removal.value}."
-                    raise RefusedError("Invalid", message)
+                    raise RejectedError("Invalid", message)
         for added in parameters.add:
             old = now.get((added.key, added.effect))
             if old and not parameters.overwrite and (old.get("value") or "") != added.value:
-                raise RefusedError(
+                raise RejectedError(
                     "Invalid",
                     f"{where} has the taint {_described(old)}; set overwrite: true (--overwrite) "
                     "to change its value.",

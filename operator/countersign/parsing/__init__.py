@@ -16,16 +16,16 @@ from __future__ import annotations
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
-from countersign.parsing.rejection import Foreign, Refusal, RefusalClass
+from countersign.parsing.rejection import Foreign, Rejection, RejectionClass
 
 if TYPE_CHECKING:
     from countersign.operations.model.operation import Operation
 
-__all__ = ["Foreign", "Refusal", "RefusalClass", "parse"]
+__all__ = ["Foreign", "Rejection", "RejectionClass", "parse"]
 
 
 @lru_cache(256)
-def parse(text: str) -> Operation | Foreign | Refusal:
+def parse(text: str) -> Operation | Foreign | Rejection:
     """Parse the text of an action. Never raises.
 
     The latest results are kept, because each step of a request needs its action.

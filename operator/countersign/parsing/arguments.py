@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 
 from countersign.parsing.flags import BY_LETTER, BY_NAME, KubectlFlag
-from countersign.parsing.rejection import ParseError, RefusalClass, quote, similar
+from countersign.parsing.rejection import ParseError, RejectionClass, quote, similar
 from countersign.parsing.shell import Word
 
 _TRUE = frozenset({"", "1", "t", "T", "true", "TRUE", "True"})
@@ -35,7 +35,7 @@ class Arguments:
         if len(values) > 1:
             raise ParseError(
                 f"--{flag} is given twice, with different values. Specify it once.",
-                RefusalClass.AMBIGUOUS,
+                RejectionClass.AMBIGUOUS,
             )
         return values.pop() if values else None
 
@@ -143,23 +143,23 @@ def _next_value(flag: KubectlFlag, rest: Iterator[Word]) -> str:
     raise ParseError(f"--{flag.name} requires a value. Specify one, for example --{flag.name}=…")
 
 
-def refuse_read_only_flags(arguments: Arguments) -> None:
+def reject_read_only_flags(arguments: Arguments) -> None:
     """Reject flags with which no command changes anything."""
     for name in ("help", "dry-run"):
         if arguments.matters(name):
-            raise ParseError(f"--{name} {BY_NAME[name].why}.", RefusalClass.READ_ONLY)
+            raise ParseError(f"--{name} {BY_NAME[name].why}.", RejectionClass.READ_ONLY)
 
 
-def refuse_other_flags(arguments: Arguments, used: Collection[str]) -> None:
+def reject_other_flags(arguments: Arguments, used: Collection[str]) -> None:
     """Reject flags that the command does not use."""
     for name in arguments.flags:
         flag = BY_NAME[name]
         if not flag.ignored and name not in used and arguments.matters(name):
-            raise ParseError(f"--{name} {flag.why}.", flag.refused)
+            raise ParseError(f"--{name} {flag.why}.", flag.rejected)
     for unknown in arguments.unknown_flags:
         meant = similar(unknown.lstrip("-"), used)
         raise ParseError(
             f"The flag {quote(unknown)} is not known for this command. "
             f"{f'Did you mean --{meant}?' if meant else 'Leave it out.'}",
-            RefusalClass.UNSUPPORTED,
+            RejectionClass.UNSUPPORTED,
         )

@@ -70,7 +70,7 @@ def with_plain_patch(text: str) -> str:
     return text
 
 
-def refuse_odd_spaces(text: str) -> None:
+def reject_odd_spaces(text: str) -> None:
     """Raise ``ParseError`` for a space that looks like a plain one: approvers could not see it."""
     if odd := next((each for each in _ODD_SPACES if each in text), None):
         raise ParseError(

@@ -10,17 +10,17 @@ from countersign.parsing import argocd, other_programs, shell
 from countersign.parsing.arguments import (
     Arguments,
     parse_arguments,
-    refuse_other_flags,
-    refuse_read_only_flags,
+    reject_other_flags,
+    reject_read_only_flags,
 )
-from countersign.parsing.prose import refuse_prose
+from countersign.parsing.prose import reject_prose
 from countersign.parsing.rejection import (
     APPLY,
     GENERATE,
     SUPPORTED,
     Foreign,
     ParseError,
-    RefusalClass,
+    RejectionClass,
     one_of,
     quote,
     similar,
@@ -100,7 +100,7 @@ def read_command(text: str) -> Operation | Foreign:
     other = _OTHER_PROGRAM.match(text)
     start = other or _KUBECTL.match(text)
     words = shell.split(text[start.end() if start else 0 :])
-    refuse_prose([word.text for word in words if not word.quoted], names=False)
+    reject_prose([word.text for word in words if not word.quoted], names=False)
     match other and other["name"]:
         case "ssh":
             return other_programs.ssh([word.text for word in words])
@@ -117,16 +117,16 @@ def _read_words(program: str, words: Sequence[shell.Word]) -> Operation | Foreig
     if verb is None or not verb.runs_program:
         arguments.positionals += arguments.after_dashes or ()
         arguments.after_dashes = None
-    refuse_read_only_flags(arguments)
+    reject_read_only_flags(arguments)
     rest = arguments.positionals[len(path) :]
     if verb is None:
         raise _unsupported_verb(program, path, arguments)
-    refuse_other_flags(arguments, verb.flags.union(_CLUSTER_FLAGS))
+    reject_other_flags(arguments, verb.flags.union(_CLUSTER_FLAGS))
     unquoted = {word.text for word in words if not word.quoted}
     # The kind may look like a common word, such as "no", which is short for nodes.
     has_kind = rest and not verb.without_kind and rest[0].lower() in _KINDS_LIKE_WORDS
     names = rest[1:] if has_kind else rest
-    refuse_prose([name for name in names if name in unquoted], names=True)
+    reject_prose([name for name in names if name in unquoted], names=True)
     arguments.positionals = rest
     return _for_cluster(verb.build(arguments), arguments)
 
@@ -135,7 +135,7 @@ def _verb(arguments: Arguments) -> tuple[str, ...]:
     """The words of the verb, such as ``("rollout", "restart")``."""
     words = arguments.positionals or arguments.after_dashes or []
     if not words:
-        raise ParseError(f"The command has no verb. {SUPPORTED}", RefusalClass.NO_TARGET)
+        raise ParseError(f"The command has no verb. {SUPPORTED}", RejectionClass.NO_TARGET)
     length = 2 if words[0].lower() in _VERB_GROUPS else 1
     if [word.lower() for word in words[:2]] == ["argo", "rollouts"]:
         length = 3
@@ -147,21 +147,21 @@ def _unsupported_verb(program: str, path: tuple[str, ...], arguments: Arguments)
     if verb in _READ_ONLY or path[0] in _READ_ONLY:
         return ParseError(
             f"{quote(verb)} changes nothing, so there is nothing to approve. Run it yourself.",
-            RefusalClass.READ_ONLY,
+            RejectionClass.READ_ONLY,
         )
     if path[0] in _INTERACTIVE:
         return ParseError(
             f"{quote(verb)} is interactive, so its effect cannot be approved in advance. "
             f"{_INTERACTIVE[path[0]]}",
-            RefusalClass.INTERACTIVE,
+            RejectionClass.INTERACTIVE,
         )
     if path[0] in _VERB_GROUPS and len(path) == 1 and not arguments.flags:
         return ParseError(
-            f"{quote(verb)} is an incomplete command. Enter it in full.", RefusalClass.NO_TARGET
+            f"{quote(verb)} is an incomplete command. Enter it in full.", RejectionClass.NO_TARGET
         )
     return ParseError(
         f"{program} {quote(verb)} is not supported. {_next_step(program, path, arguments)}",
-        RefusalClass.UNSUPPORTED,
+        RejectionClass.UNSUPPORTED,
     )
 
 

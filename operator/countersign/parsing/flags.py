@@ -6,17 +6,17 @@ from dataclasses import dataclass
 
 from countersign.operations.model.operation import OPERATIONS
 from countersign.operations.model.parameters import Flag
-from countersign.parsing.rejection import GENERATE, RefusalClass
+from countersign.parsing.rejection import GENERATE, RejectionClass
 
 
 @dataclass(frozen=True, slots=True)
 class KubectlFlag:
-    """A flag of kubectl. A command that does not use it rejects it with ``refused`` and ``why``."""
+    """A flag of kubectl. Commands that do not use it reject it with ``rejected`` and ``why``."""
 
     name: str
     short: str = ""
     takes_value: bool = True
-    refused: RefusalClass = RefusalClass.UNSUPPORTED
+    rejected: RejectionClass = RejectionClass.UNSUPPORTED
     why: str = "is not supported for this command. Remove it"
     ignored: bool = False
     """Allowed for every command: it changes what kubectl prints or how long it waits, no more."""
@@ -37,27 +37,27 @@ _DRY_RUN = (
 _FILE = "reads a file that the operator cannot access. Name the object instead"
 _LOCAL = "works on files and changes nothing in the cluster. Remove it"
 _OTHER_OBJECTS = "reads values from another source, which is not supported. Write NAME=value"
-_AMBIGUOUS, _READ_ONLY = RefusalClass.AMBIGUOUS, RefusalClass.READ_ONLY
+_AMBIGUOUS, _READ_ONLY = RejectionClass.AMBIGUOUS, RejectionClass.READ_ONLY
 
 _FLAGS = (
     KubectlFlag("namespace", "n"),
     KubectlFlag("context"),
     KubectlFlag("kubeconfig"),
-    KubectlFlag("selector", "l", refused=_AMBIGUOUS, why=_SEVERAL),
+    KubectlFlag("selector", "l", rejected=_AMBIGUOUS, why=_SEVERAL),
     KubectlFlag("container", "c"),
     KubectlFlag("patch", "p"),
     KubectlFlag("filename", "f", why=_FILE),
     KubectlFlag("kustomize", "k", why=_FILE),
     KubectlFlag("recursive", "R", takes_value=False, why=_FILE),
-    KubectlFlag("dry-run", takes_value=False, refused=_READ_ONLY, why=_DRY_RUN),
-    KubectlFlag("help", "h", takes_value=False, refused=_READ_ONLY, why="only prints help"),
-    KubectlFlag("list", takes_value=False, refused=_READ_ONLY, why="changes nothing"),
-    KubectlFlag("local", takes_value=False, refused=_READ_ONLY, why=_LOCAL),
+    KubectlFlag("dry-run", takes_value=False, rejected=_READ_ONLY, why=_DRY_RUN),
+    KubectlFlag("help", "h", takes_value=False, rejected=_READ_ONLY, why="only prints help"),
+    KubectlFlag("list", takes_value=False, rejected=_READ_ONLY, why="changes nothing"),
+    KubectlFlag("local", takes_value=False, rejected=_READ_ONLY, why=_LOCAL),
     KubectlFlag("server", "s", why=_USER),
     KubectlFlag("insecure-skip-tls-verify", takes_value=False, why=_USER),
-    KubectlFlag("field-selector", refused=_AMBIGUOUS, why=_UNLISTED),
-    KubectlFlag("all", takes_value=False, refused=_AMBIGUOUS, why=_UNLISTED),
-    KubectlFlag("all-namespaces", "A", takes_value=False, refused=_AMBIGUOUS, why=_UNLISTED),
+    KubectlFlag("field-selector", rejected=_AMBIGUOUS, why=_UNLISTED),
+    KubectlFlag("all", takes_value=False, rejected=_AMBIGUOUS, why=_UNLISTED),
+    KubectlFlag("all-namespaces", "A", takes_value=False, rejected=_AMBIGUOUS, why=_UNLISTED),
     KubectlFlag("env", "e", why="is not supported. Write NAME=value without it"),
     KubectlFlag("resolve", takes_value=False, why=_OTHER_OBJECTS),
     KubectlFlag("now", takes_value=False),

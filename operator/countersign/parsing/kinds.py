@@ -10,7 +10,7 @@ import re
 from dataclasses import dataclass
 
 from countersign.cluster.kinds import BUILT_IN, built_in
-from countersign.parsing.rejection import ParseError, RefusalClass, quote
+from countersign.parsing.rejection import ParseError, RejectionClass, quote
 
 _KIND = re.compile(
     r"(?P<name>[A-Za-z][A-Za-z0-9]{0,62})"
@@ -58,12 +58,12 @@ def parse_kind(word: str) -> Kind:
         return kind
     if word.lower() == "all":
         raise ParseError(
-            '"all" selects objects of many kinds. Name the objects.', RefusalClass.AMBIGUOUS
+            '"all" selects objects of many kinds. Name the objects.', RejectionClass.AMBIGUOUS
         )
     raise ParseError(
         f"{quote(word)} is not a valid kind. Write the kind and the name of the object, for "
         "example deployment/web.",
-        RefusalClass.AMBIGUOUS,
+        RejectionClass.AMBIGUOUS,
     )
 
 

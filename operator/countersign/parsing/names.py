@@ -6,7 +6,7 @@ import re
 
 from countersign.operations.model.parameters import CONTAINER_PATTERN, NAME_PATTERN
 from countersign.operations.model.target import NAMESPACE_PATTERN
-from countersign.parsing.rejection import ParseError, RefusalClass, quote
+from countersign.parsing.rejection import ParseError, RejectionClass, quote
 from countersign.text.untrusted import code_point
 
 _MAX_NAME = 253
@@ -58,7 +58,7 @@ def valid_selector(text: str) -> str:
     """Return the label selector as it is. Raises ``ParseError`` if it is empty or invalid."""
     if not text.strip():
         raise ParseError(
-            "An empty selector matches all objects. Name the objects.", RefusalClass.AMBIGUOUS
+            "An empty selector matches all objects. Name the objects.", RejectionClass.AMBIGUOUS
         )
     position = 0
     while len(text) <= _MAX_SELECTOR and (part := _REQUIREMENT.match(text, position)):
@@ -78,7 +78,7 @@ def _valid(what: str, text: str, pattern: re.Pattern[str], longest: int) -> str:
     if "*" in text or "?" in text:
         raise ParseError(
             f"{quote(text)} is a pattern that can match multiple objects. Name the objects.",
-            RefusalClass.AMBIGUOUS,
+            RejectionClass.AMBIGUOUS,
         )
     raise ParseError(f"{quote(text)} is not a valid {what}: {_problem(text)}.")
 

@@ -11,7 +11,7 @@ from countersign.operations.exec import is_bare_shell
 from countersign.parsing.arguments import whole_number
 from countersign.parsing.bastion import BASTION_SSH, bastion_command
 from countersign.parsing.names import valid_name, valid_namespace
-from countersign.parsing.rejection import MAX_MESSAGE, Foreign, ParseError, RefusalClass
+from countersign.parsing.rejection import MAX_MESSAGE, Foreign, ParseError, RejectionClass
 
 _SSH_MESSAGE = (
     "Countersign does not run commands on hosts. If you have a bastion pod "
@@ -47,7 +47,7 @@ class _Parser(argparse.ArgumentParser):
     def error(self, message: str) -> NoReturn:
         del message
         raise ParseError(
-            f"This command is not supported. Write {self.usage}.", RefusalClass.UNSUPPORTED
+            f"This command is not supported. Write {self.usage}.", RejectionClass.UNSUPPORTED
         )
 
 
@@ -86,7 +86,7 @@ def ssh(words: Sequence[str]) -> Foreign:
     if is_bare_shell(command):
         raise ParseError(
             "A shell on a host cannot be approved. Specify the command to run.",
-            RefusalClass.INTERACTIVE,
+            RejectionClass.INTERACTIVE,
         )
     described: dict[str, Any] = {
         "operation": "SSH",
@@ -112,7 +112,7 @@ def _on_bastion(described: Mapping[str, Any]) -> str:
 def helm(words: Sequence[str]) -> Foreign:
     """Parse ``helm rollback RELEASE [REVISION]``. Raises ``ParseError``."""
     if "rollback" not in words:
-        raise ParseError(_HELM_UNSUPPORTED, RefusalClass.UNSUPPORTED)
+        raise ParseError(_HELM_UNSUPPORTED, RejectionClass.UNSUPPORTED)
     parser = _Parser("helm rollback RELEASE [REVISION]")
     parser.add_argument("verb", choices=["rollback"])
     parser.add_argument("release")

@@ -11,7 +11,7 @@ import re
 from collections.abc import Sequence
 from itertools import pairwise
 
-from countersign.parsing.rejection import ParseError, RefusalClass, quote
+from countersign.parsing.rejection import ParseError, RejectionClass, quote
 
 
 def _words(text: str) -> frozenset[str]:
@@ -43,8 +43,8 @@ _SENTENCE_END = re.compile(r"[A-Za-z]{2,}[.!?]+")
 class ProseError(ParseError):
     """The text contains words that belong neither to a command nor to a known sentence."""
 
-    def __init__(self, message: str, refused: RefusalClass = RefusalClass.AMBIGUOUS) -> None:
-        super().__init__(message, refused)
+    def __init__(self, message: str, rejected: RejectionClass = RejectionClass.AMBIGUOUS) -> None:
+        super().__init__(message, rejected)
 
 
 def is_common(word: str) -> bool:
@@ -57,7 +57,7 @@ def is_prose(word: str) -> bool:
     return word.lower() in _FUNCTION_WORDS or _SENTENCE_END.fullmatch(word) is not None
 
 
-def refuse_prose(unquoted: Sequence[str], *, names: bool) -> None:
+def reject_prose(unquoted: Sequence[str], *, names: bool) -> None:
     """Raise ``ProseError`` for words of a sentence.
 
     ``names`` tells whether the words are names of objects, of which more are rejected.
@@ -65,8 +65,8 @@ def refuse_prose(unquoted: Sequence[str], *, names: bool) -> None:
     for before, word in pairwise(["", *unquoted]):
         plain = word.rstrip(",;:").lower()
         in_namespace = (before.lower(), plain) == ("in", "namespace")
-        refused = _FUNCTION_WORDS if names else _CONJUNCTIONS
-        if plain in refused or in_namespace or _SENTENCE_END.fullmatch(word):
+        rejected = _FUNCTION_WORDS if names else _CONJUNCTIONS
+        if plain in rejected or in_namespace or _SENTENCE_END.fullmatch(word):
             raise ProseError(
                 f"{quote(word)} looks like prose, not part of the command. Write only the "
                 "command, and quote the word if it is a name."

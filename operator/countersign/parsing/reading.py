@@ -13,10 +13,10 @@ import re
 from countersign.operations.model.operation import Operation
 from countersign.operations.objects.secrets import contains_secret
 from countersign.parsing import commands
-from countersign.parsing.characters import CJK, checked, refuse_odd_spaces, with_plain_spaces
+from countersign.parsing.characters import CJK, checked, reject_odd_spaces, with_plain_spaces
 from countersign.parsing.plain_language import words
 from countersign.parsing.prose import ProseError, is_prose
-from countersign.parsing.rejection import Foreign, ParseError, Refusal, RefusalClass
+from countersign.parsing.rejection import Foreign, ParseError, Rejection, RejectionClass
 from countersign.parsing.secret_data import NO_SECRETS, creates_secret
 from countersign.parsing.shell import USE_STEPS
 from countersign.parsing.verbs import COMMANDS
@@ -58,27 +58,27 @@ _WORD = re.compile(r"""(?:'[^']*+'|"[^"]*+"|[^\s'"])++""")
 _MAX_SUGGESTION = 300
 
 
-def read(text: str) -> Operation | Foreign | Refusal:
+def read(text: str) -> Operation | Foreign | Rejection:
     """Parse the text of an action."""
     try:
         outcome = _read(checked(text))
         values = outcome.to_json() if isinstance(outcome, Operation) else outcome.described
-        refuse_odd_spaces(json.dumps(values, ensure_ascii=False))
+        reject_odd_spaces(json.dumps(values, ensure_ascii=False))
     except ParseError as error:
         # Any other advice would lead to a request with the values in it.
         is_secret = creates_secret(text)
-        return Refusal(RefusalClass.UNSUPPORTED, NO_SECRETS) if is_secret else error.refusal
+        return Rejection(RejectionClass.UNSUPPORTED, NO_SECRETS) if is_secret else error.rejection
     return outcome
 
 
 def _read(text: str) -> Operation | Foreign:
     action = _strip(text)
     if not action:
-        raise ParseError("The action is empty. Write a kubectl command.", RefusalClass.NO_TARGET)
+        raise ParseError("The action is empty. Write a kubectl command.", RejectionClass.NO_TARGET)
     if _ASSIGNMENT.match(action):
         raise ParseError(
             "The command sets environment variables, which is not supported. Remove them.",
-            RefusalClass.UNSUPPORTED,
+            RejectionClass.UNSUPPORTED,
         )
     try:
         if commands.is_command(action):
@@ -120,7 +120,7 @@ def _among_words(text: str, error: ProseError) -> ParseError:
     starts = [found.start() for found in _COMMAND_START.finditer(text)]
     if len(starts) > 1:
         return ParseError(
-            f"The text contains more than one command. {USE_STEPS}", RefusalClass.COMPOUND
+            f"The text contains more than one command. {USE_STEPS}", RejectionClass.COMPOUND
         )
     command = _find_command(text[starts[0] :]) if starts else None
     if command is None:
@@ -128,8 +128,8 @@ def _among_words(text: str, error: ProseError) -> ParseError:
     others = text[: starts[0]] + text[starts[0] + len(command) :]
     only = "There are other words around the command. Write only the command"
     if words.say_nothing(others):
-        return ParseError(f"{only}: {command}", RefusalClass.AMBIGUOUS)
-    return ParseError(f"{only}, with every name and flag that it needs.", RefusalClass.AMBIGUOUS)
+        return ParseError(f"{only}: {command}", RejectionClass.AMBIGUOUS)
+    return ParseError(f"{only}, with every name and flag that it needs.", RejectionClass.AMBIGUOUS)
 
 
 def _find_command(text: str) -> str | None:

@@ -21,7 +21,7 @@ MAX_MESSAGE = 400
 _LONGEST_QUOTE = 40
 
 
-class RefusalClass(StrEnum):
+class RejectionClass(StrEnum):
     """Why a text is rejected."""
 
     READ_ONLY = "read-only"
@@ -34,13 +34,13 @@ class RefusalClass(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Refusal:
+class Rejection:
     """A text that was not understood.
 
     The message says why and what to write instead, in at most 400 characters.
     """
 
-    refused: RefusalClass
+    rejected: RejectionClass
     message: str
 
 
@@ -62,15 +62,15 @@ class Foreign:
 
 
 class ParseError(Exception):
-    """The text is rejected. Raised anywhere in the parser; ``parse`` returns a ``Refusal``.
+    """The text is rejected. Raised anywhere in the parser; ``parse`` returns a ``Rejection``.
 
-    ``errors.RefusedError`` is for actions that were understood but cannot be executed.
+    ``errors.RejectedError`` is for actions that were understood but cannot be executed.
     """
 
-    def __init__(self, message: str, refused: RefusalClass = RefusalClass.MALFORMED) -> None:
+    def __init__(self, message: str, rejected: RejectionClass = RejectionClass.MALFORMED) -> None:
         super().__init__(message)
         shortened = message if len(message) <= MAX_MESSAGE else message[: MAX_MESSAGE - 1] + "…"
-        self.refusal = Refusal(refused, shortened)
+        self.rejection = Rejection(rejected, shortened)
 
 
 def quote(text: str) -> str:

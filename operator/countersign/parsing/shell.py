@@ -13,7 +13,7 @@ from dataclasses import dataclass
 
 from countersign.parsing.characters import CJK
 from countersign.parsing.prose import ProseError, is_prose
-from countersign.parsing.rejection import APPLY, ParseError, RefusalClass, quote
+from countersign.parsing.rejection import APPLY, ParseError, RejectionClass, quote
 
 _VARIABLE = r"\$[\w{@*\#?$!-]"
 _IN_DOUBLE_QUOTES = rf'(?:[^"\\`$]|\\.|(?!{_VARIABLE}|\$\()\$)*+'
@@ -113,7 +113,7 @@ def split(text: str) -> list[Word]:
             ended = ended or (part.lastgroup == "newline" and bool(words))
             parts, quoted = [], False
         elif ended:
-            raise ParseError(f"The action has a second line. {USE_STEPS}", RefusalClass.COMPOUND)
+            raise ParseError(f"The action has a second line. {USE_STEPS}", RejectionClass.COMPOUND)
         else:
             quoted = quoted or part.lastgroup != "literal"
             parts.append(_unquoted(part))
@@ -154,7 +154,7 @@ def _error(text: str, position: int) -> ParseError:
     """The error for a text that cannot be split at this position."""
     quote_ = _OPEN_QUOTE.match(text, position)
     rest = text[quote_.end() if quote_ else position :]
-    for pattern, refused, message in _ERRORS:
+    for pattern, rejected, message in _ERRORS:
         if found := re.match(pattern, rest, re.DOTALL):
-            return ParseError(message.replace("{}", quote(found.group())), RefusalClass[refused])
+            return ParseError(message.replace("{}", quote(found.group())), RejectionClass[rejected])
     raise AssertionError("the last pattern matches anything")

@@ -11,7 +11,7 @@ import re
 from countersign.api.approval_request_spec import MAX_REQUEST_STEPS
 from countersign.parsing import parse
 from countersign.parsing.characters import MAX_TEXT
-from countersign.parsing.rejection import ParseError, Refusal, RefusalClass
+from countersign.parsing.rejection import ParseError, Rejection, RejectionClass
 from countersign.parsing.secret_data import creates_secret
 
 MAX_SCRIPT = 2 * MAX_REQUEST_STEPS * MAX_TEXT
@@ -34,7 +34,7 @@ _CODE_BLOCK = re.compile(r"```[a-z]{0,20}[ ]*\n(.*)\n[ ]*```", re.DOTALL)
 _MISSING_COMMAND = 'A command is missing before or after "&&". Add it, or remove the operator.'
 
 
-def split(text: str) -> tuple[str, ...] | Refusal:
+def split(text: str) -> tuple[str, ...] | Rejection:
     """The text of each step; at least one, which may not be a valid action.
 
     A text that is one action is returned as it is. Otherwise blank lines and comment lines are
@@ -42,8 +42,8 @@ def split(text: str) -> tuple[str, ...] | Refusal:
     """
     if len(text) > MAX_SCRIPT:
         message = f"The text is longer than {MAX_SCRIPT} characters. Write fewer or shorter steps."
-        return Refusal(RefusalClass.MALFORMED, message)
-    if not isinstance(parse(text), Refusal) or creates_secret(text):
+        return Rejection(RejectionClass.MALFORMED, message)
+    if not isinstance(parse(text), Rejection) or creates_secret(text):
         return (text,)
     plain = text.removeprefix("\ufeff").replace("\r\n", "\n").strip(" \t\n")
     block = _CODE_BLOCK.fullmatch(plain)
@@ -53,11 +53,11 @@ def split(text: str) -> tuple[str, ...] | Refusal:
     try:
         steps = _steps(tokens)
     except ParseError as error:
-        return error.refusal
+        return error.rejection
     return too_many(len(steps)) or steps or (text,)
 
 
-def too_many(count: int) -> Refusal | None:
+def too_many(count: int) -> Rejection | None:
     """The error for a request with so many steps; None if it can have them."""
     if count <= MAX_REQUEST_STEPS:
         return None
@@ -65,7 +65,7 @@ def too_many(count: int) -> Refusal | None:
         f"A request can have at most {MAX_REQUEST_STEPS} steps, and this has {count}. Split it "
         "into several requests."
     )
-    return Refusal(RefusalClass.COMPOUND, message)
+    return Rejection(RejectionClass.COMPOUND, message)
 
 
 def without_comments(text: str) -> str:

@@ -11,7 +11,7 @@ from countersign.operations.model.target import Target
 from countersign.parsing.arguments import Arguments
 from countersign.parsing.kinds import Kind, is_built_in, parse_kind
 from countersign.parsing.names import valid_name, valid_namespace, valid_selector
-from countersign.parsing.rejection import ParseError, RefusalClass, one_of, quote
+from countersign.parsing.rejection import ParseError, RejectionClass, one_of, quote
 from countersign.parsing.shell import command_line
 
 OperationTypes = Sequence[type[Operation]]
@@ -49,7 +49,7 @@ def parse_targets_of_kind(
         return (_selected(types, Kind(kind), arguments),)
     if not words:
         raise ParseError(
-            f"The command names no {kind}. Write its name after the verb.", RefusalClass.NO_TARGET
+            f"The command names no {kind}. Write its name after the verb.", RejectionClass.NO_TARGET
         )
     if "/" not in words[0] and is_built_in(words[0]) and len(words) > 1:
         raise ParseError(
@@ -63,7 +63,7 @@ def parse_targets_of_kind(
 def _selected(types: OperationTypes, kind: Kind, arguments: Arguments) -> Target:
     selector = valid_selector(arguments.value("selector") or "")
     target = _target(kind, "any", arguments).model_copy(update={"name": None, "selector": selector})
-    _refuse_other_kinds(types, [target], arguments)
+    _reject_other_kinds(types, [target], arguments)
     return target
 
 
@@ -73,10 +73,10 @@ def _named(
     if len(pairs) > MAX_TARGETS:
         raise ParseError(
             f"More than {MAX_TARGETS} objects are named. Use several requests.",
-            RefusalClass.AMBIGUOUS,
+            RejectionClass.AMBIGUOUS,
         )
     targets = tuple(_target(kind, name, arguments) for kind, name in pairs)
-    _refuse_other_kinds(types, targets, arguments)
+    _reject_other_kinds(types, targets, arguments)
     if len(set(targets)) < len(targets):
         raise ParseError("An object is named twice. Name it once.")
     return targets
@@ -92,7 +92,7 @@ def _target(kind: Kind, name: str, arguments: Arguments) -> Target:
     )
 
 
-def _refuse_other_kinds(
+def _reject_other_kinds(
     types: OperationTypes, targets: Sequence[Target], arguments: Arguments
 ) -> None:
     """Raise ``ParseError`` for an object that none of the operations works on."""
@@ -104,7 +104,7 @@ def _refuse_other_kinds(
             instead = _meant(types, targets, arguments) or "Specify one of those kinds."
             raise ParseError(
                 f"{names} works on {kinds} only, not on {target.kind}. {instead}",
-                RefusalClass.UNSUPPORTED,
+                RejectionClass.UNSUPPORTED,
             )
 
 
@@ -129,12 +129,12 @@ def _only_kind(words: Sequence[str]) -> Kind:
     match words:
         case []:
             raise ParseError(
-                "The selector has no kind. Specify one, for example pods.", RefusalClass.NO_TARGET
+                "The selector has no kind. Specify one, for example pods.", RejectionClass.NO_TARGET
             )
         case [word] if "," in word:
             raise ParseError(
                 f"{quote(word)} names several kinds. With a selector, create one request per kind.",
-                RefusalClass.AMBIGUOUS,
+                RejectionClass.AMBIGUOUS,
             )
         case [word] if "/" not in word:
             return parse_kind(word)
@@ -145,7 +145,7 @@ def _only_kind(words: Sequence[str]) -> Kind:
 def _kinds_and_names(words: Sequence[str]) -> list[tuple[Kind, str]]:
     """Read ``KIND/NAME …`` or ``KIND,… NAME …``."""
     if not words:
-        raise ParseError(f"The command names no object. {_FORM}.", RefusalClass.NO_TARGET)
+        raise ParseError(f"The command names no object. {_FORM}.", RejectionClass.NO_TARGET)
     if any("/" in word for word in words):
         return [_kind_and_name(word) for word in words]
     kinds, names = words[0].split(","), words[1:]
@@ -154,7 +154,7 @@ def _kinds_and_names(words: Sequence[str]) -> list[tuple[Kind, str]]:
         raise ParseError(
             f"{quote(words[0])} is {'a kind without a name' if known else 'a name without a kind'}."
             f" {_FORM}.",
-            RefusalClass.NO_TARGET if known else RefusalClass.AMBIGUOUS,
+            RejectionClass.NO_TARGET if known else RejectionClass.AMBIGUOUS,
         )
     return [(kind, name) for kind in map(parse_kind, kinds) for name in names]
 
@@ -166,7 +166,7 @@ def _kind_and_name(word: str) -> tuple[Kind, str]:
             f"{quote(word)} has no kind, but other arguments use the kind/name form. {_FORM}."
         )
     if not kind or not name:
-        raise ParseError(f"{quote(word)} names no object. {_FORM}.", RefusalClass.NO_TARGET)
+        raise ParseError(f"{quote(word)} names no object. {_FORM}.", RejectionClass.NO_TARGET)
     return parse_kind(kind), name
 
 

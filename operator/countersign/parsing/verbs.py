@@ -17,7 +17,7 @@ from annotated_types import Ge, Le
 from pydantic import ValidationError
 from pydantic.fields import FieldInfo
 
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.operations.model.command import Command
 from countersign.operations.model.lookup import stands_for_pod
 from countersign.operations.model.operation import OPERATIONS, Operation
@@ -26,7 +26,7 @@ from countersign.operations.model.target import Target
 from countersign.parsing.arguments import Arguments, whole_number
 from countersign.parsing.characters import with_plain_patch
 from countersign.parsing.names import valid_container, valid_namespace, valid_selector
-from countersign.parsing.rejection import APPLY, Foreign, ParseError, RefusalClass, one_of, quote
+from countersign.parsing.rejection import APPLY, Foreign, ParseError, RejectionClass, one_of, quote
 from countersign.parsing.targets import OperationTypes, parse_targets, parse_targets_of_kind
 from countersign.schema.models import first_problem
 from countersign.text.untrusted import odd_character
@@ -39,10 +39,10 @@ _CHECKS: dict[str, Callable[[str], str]] = {
     "pod-selector": valid_selector,
 }
 """What checks or corrects the values of certain flags."""
-_REFUSALS = {
-    "Ambiguous": RefusalClass.AMBIGUOUS,
-    "Interactive": RefusalClass.INTERACTIVE,
-    "Unsupported": RefusalClass.UNSUPPORTED,
+_REJECTIONS = {
+    "Ambiguous": RejectionClass.AMBIGUOUS,
+    "Interactive": RejectionClass.INTERACTIVE,
+    "Unsupported": RejectionClass.UNSUPPORTED,
 }
 _PATH = re.compile(r"[\w.~/:@%+=?&\\-]{1,1024}", re.ASCII)
 
@@ -63,9 +63,9 @@ class Verb:
 def _build(types: OperationTypes, command: Command, arguments: Arguments) -> Operation:
     try:
         return _operation(types, command, arguments)
-    except RefusedError as error:
-        refused = _REFUSALS.get(error.reason, RefusalClass.MALFORMED)
-        raise ParseError(str(error), refused) from error
+    except RejectedError as error:
+        rejected = _REJECTIONS.get(error.reason, RejectionClass.MALFORMED)
+        raise ParseError(str(error), rejected) from error
     except ValidationError as error:
         raise ParseError(_explain(error)) from error
 
@@ -104,9 +104,10 @@ def _operation(types: OperationTypes, command: Command, arguments: Arguments) ->
     chosen = next((each for each in types if all(map(each.works_on, targets))), None)
     if chosen is None:
         raise ParseError(
-            "These objects require separate commands. Use several requests.", RefusalClass.AMBIGUOUS
+            "These objects require separate commands. Use several requests.",
+            RejectionClass.AMBIGUOUS,
         )
-    _refuse_unsupported_values(chosen, arguments)
+    _reject_unsupported_values(chosen, arguments)
     parameters = _flag_parameters(chosen, arguments) | chosen.read_arguments(rest)
     target = {"target": targets[0]} if len(targets) == 1 else {"targets": targets}
     operation = chosen.model_validate({chosen.field(): parameters, **target})
@@ -133,7 +134,7 @@ def _split_arguments(
             raise ParseError(
                 f"--{command.object_flag}={kind}/NAME is missing; nothing else is supported. "
                 "Add it.",
-                RefusalClass.UNSUPPORTED,
+                RejectionClass.UNSUPPORTED,
             )
         return [target], words
     if command.runs_program:
@@ -176,7 +177,7 @@ def _flag_parameters(type_: type[Operation], arguments: Arguments) -> dict[str, 
         if len({arguments.value(each) for each in given}) > 1:
             raise ParseError(
                 f"--{given[0]} and --{given[1]} have different values. Use only one of them.",
-                RefusalClass.AMBIGUOUS,
+                RejectionClass.AMBIGUOUS,
             )
         if given:
             parameters[name] = _flag_value(field, flag, given[0], arguments)
@@ -207,7 +208,7 @@ def _flag_value(field: FieldInfo, flag: Flag, name: str, arguments: Arguments) -
     return _CHECKS[name](value) if name in _CHECKS else value
 
 
-def _refuse_unsupported_values(type_: type[Operation], arguments: Arguments) -> None:
+def _reject_unsupported_values(type_: type[Operation], arguments: Arguments) -> None:
     """Reject flags that the operation does not support, unless their value changes nothing."""
     without_effect = type_.command.without_effect if type_.command else {}
     for name, harmless in without_effect.items():
@@ -215,7 +216,7 @@ def _refuse_unsupported_values(type_: type[Operation], arguments: Arguments) -> 
         if value is not None and value not in harmless:
             raise ParseError(
                 f"--{name}={value} is not supported for this operation. Remove it.",
-                RefusalClass.UNSUPPORTED,
+                RejectionClass.UNSUPPORTED,
             )
 
 
@@ -263,17 +264,17 @@ def _apply(arguments: Arguments) -> Foreign:
             "kubectl apply -f FILE."
         )
     if not files:
-        raise ParseError(f"The command names no file. {APPLY}", RefusalClass.NO_TARGET)
+        raise ParseError(f"The command names no file. {APPLY}", RejectionClass.NO_TARGET)
     if len(files) > 1 or "," in files[0]:
-        raise ParseError(f"More than one file is named. {APPLY}", RefusalClass.AMBIGUOUS)
+        raise ParseError(f"More than one file is named. {APPLY}", RejectionClass.AMBIGUOUS)
     if files[0] == "-":
         raise ParseError(
             f"An action has no standard input. {APPLY}",
-            RefusalClass.UNSUPPORTED,
+            RejectionClass.UNSUPPORTED,
         )
     if not _PATH.fullmatch(files[0]):
         raise ParseError(
-            f"{quote(files[0])} is not a valid file name. {APPLY}", RefusalClass.UNSUPPORTED
+            f"{quote(files[0])} is not a valid file name. {APPLY}", RejectionClass.UNSUPPORTED
         )
     for flag in ("wait", "server-side"):
         arguments.is_set(flag)  # Raises an error if the value is not a boolean.

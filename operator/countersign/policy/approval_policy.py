@@ -116,8 +116,8 @@ class PolicyRequire(
         for each in self.requirements:
             yield from each.missing(policy, approvals)
 
-    def asks_people(self) -> bool:
-        return any(each.asks_people() for each in self.requirements)
+    def requires_approvers(self) -> bool:
+        return any(each.requires_approvers() for each in self.requirements)
 
     def objections(self, review: Review) -> Iterator[Objection]:
         """Why it does not approve a request without signatures."""

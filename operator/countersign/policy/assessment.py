@@ -164,7 +164,9 @@ class Assessment:
     def objections(self) -> tuple[Objection, ...]:
         """Why the request is not approved automatically; empty if it can be."""
         deciding = [
-            each for each in self.policies if each.require.asks_people() or self.exempts(each)
+            each
+            for each in self.policies
+            if each.require.requires_approvers() or self.exempts(each)
         ]
         automatic = [each for each in deciding if self.exempts(each)]
         if all(each.partial for each in automatic):
@@ -201,7 +203,9 @@ class Assessment:
     def break_glass_policies(self) -> tuple[ParsedPolicy, ...]:
         """The policies that have to allow breaking the glass; empty if it is not possible."""
         deciding = [
-            each for each in self.policies if each.require.asks_people() or each.require.break_glass
+            each
+            for each in self.policies
+            if each.require.requires_approvers() or each.require.break_glass
         ]
         return () if all(each.partial for each in deciding) else tuple(deciding)
 

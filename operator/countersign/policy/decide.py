@@ -21,7 +21,7 @@ from countersign.policy.decision import (
     MakePlan,
     PolicyDecision,
     Record,
-    Refuse,
+    Reject,
     Wait,
 )
 from countersign.policy.requirement import Denial
@@ -87,10 +87,10 @@ def _decide_pending(
 
 def _decide_unplanned(
     request: ApprovalRequest, now: datetime, expires: datetime | None
-) -> Wait | Refuse | MakePlan:
+) -> Wait | Reject | MakePlan:
     planned = request.status.condition(ConditionType.PLANNED)
     if planned is not None and planned.status == "True":
-        return Refuse("SchemaOutdated", _CRD_OUTDATED)
+        return Reject("SchemaOutdated", _CRD_OUTDATED)
     previous = request.status.plan
     return _plan_when_due(request, previous.revision + 1 if previous else 1, now, expires)
 
@@ -119,7 +119,7 @@ def _decide_planned(found: Assessment, expires: datetime | None) -> Wait | Deny 
             return Deny(policies, comment, by_policy=True, assessment=found)
         return Wait(blocker.reason, blocker.message, expires, found)
     if found.approval is None:
-        return _wait_for_people(found, expires)
+        return _wait_for_approvers(found, expires)
     if found.delays:
         last = max(found.delays, key=lambda each: each.until)
         message = f"{described(found.approval)}; {last.message}.{_expiry_warning(found, expires)}"
@@ -127,7 +127,7 @@ def _decide_planned(found: Assessment, expires: datetime | None) -> Wait | Deny 
     return Approve(found.approval, found)
 
 
-def _wait_for_people(found: Assessment, expires: datetime | None) -> Wait:
+def _wait_for_approvers(found: Assessment, expires: datetime | None) -> Wait:
     """Wait for signatures, or until all objections to automatic approval may have ended."""
     times = [each.until for each in found.objections if each.until is not None]
     retry_at = max(times) if len(times) == len(found.objections) else None
@@ -154,7 +154,7 @@ def _expiry_warning(found: Assessment, expires: datetime | None) -> str:
     )
 
 
-def waits_for_people(decision: PolicyDecision) -> bool:
+def waits_for_approvers(decision: PolicyDecision) -> bool:
     """Whether only signatures are missing, whatever the trust is."""
     return (
         isinstance(decision, Wait)

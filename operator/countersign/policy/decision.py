@@ -18,7 +18,7 @@ class MakePlan:
 
 
 @dataclass(frozen=True)
-class Refuse:
+class Reject:
     """The request can never be planned."""
 
     reason: str
@@ -119,7 +119,7 @@ class Done:
 
 PolicyDecision = (
     MakePlan
-    | Refuse
+    | Reject
     | Wait
     | Approve
     | Deny

@@ -29,7 +29,7 @@ from countersign.policy.decision import (
     MakePlan,
     PolicyDecision,
     Record,
-    Refuse,
+    Reject,
     Wait,
 )
 from countersign.policy.requirement import Blocker
@@ -222,7 +222,7 @@ _STEPS: dict[type[PolicyDecision], tuple[str, str]] = {
 def _next_step(decision: PolicyDecision) -> tuple[str, str]:
     """A decision in one word and in one sentence."""
     match decision:
-        case Wait(reason=reason, message=message) | Refuse(reason=reason, message=message):
+        case Wait(reason=reason, message=message) | Reject(reason=reason, message=message):
             return reason, message
         case Approve(approval=approval):
             how = described(approval)

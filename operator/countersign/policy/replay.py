@@ -98,7 +98,7 @@ def _signed_at(request: ApprovalRequest) -> datetime | None:
     return times[-1] if times and request.current_plan is not None else None
 
 
-class Effect(StrEnum):
+class DifferenceKind(StrEnum):
     """What would have become of a request, if not the same."""
 
     WITHOUT_PEOPLE = "WithoutPeople"
@@ -119,7 +119,7 @@ class ReplayDifference:
     condition Approved, and ``until`` is when it would have gone on, if that is known.
     """
 
-    effect: Effect
+    kind: DifferenceKind
     missing: tuple[MissingSignatures, ...] = ()
     reason: str | None = None
     message: str | None = None
@@ -188,7 +188,7 @@ class Replay:
         Returns a time if it may be approved without them then.
         """
         if self._context.unknown_namespaces(one.facts):
-            return _Fate(one.approval, ReplayDifference(Effect.NAMESPACE_UNKNOWN))
+            return _Fate(one.approval, ReplayDifference(DifferenceKind.NAMESPACE_UNKNOWN))
         found = self._assess(one, now, signed=False)
         if found.blockers:
             return None
@@ -201,7 +201,7 @@ class Replay:
         if start >= one.decided_at or _is_late(found, start):
             return None
         was_automatic = one.approval is not None and one.approval.automatic
-        difference = None if was_automatic else ReplayDifference(Effect.WITHOUT_PEOPLE)
+        difference = None if was_automatic else ReplayDifference(DifferenceKind.WITHOUT_PEOPLE)
         return _Fate(_approved(one, start, automatic=True), difference)
 
     def _unapproved(self, one: FinishedRequest, now: datetime) -> _Fate | None:
@@ -213,12 +213,12 @@ class Replay:
             is_signed = found.approval and found.approval.mode is not ApprovalMode.AUTOMATIC
             if found.blockers or not is_signed or not is_in_time:
                 return None
-            difference = ReplayDifference(Effect.ENOUGH_SIGNATURES)
+            difference = ReplayDifference(DifferenceKind.ENOUGH_SIGNATURES)
             return _Fate(_approved(one, start, automatic=False), difference)
         if one.denied_by_policy:
             found = self._assess(one, now, signed=True)
             if not any(isinstance(each, Denial) for each in found.blockers):
-                return _Fate(None, ReplayDifference(Effect.NOT_DENIED))
+                return _Fate(None, ReplayDifference(DifferenceKind.NOT_DENIED))
         return _Fate(None)
 
     def _with_people(self, one: FinishedRequest, now: datetime) -> _Fate | None:
@@ -234,10 +234,12 @@ class Replay:
         if (unknown := _unknown(found)) is not None:
             return _Fate(one.approval, ReplayDifference(unknown))
         if found.approval is None:
-            return _Fate(None, ReplayDifference(Effect.MORE_SIGNATURES, missing=found.missing))
+            return _Fate(
+                None, ReplayDifference(DifferenceKind.MORE_SIGNATURES, missing=found.missing)
+            )
         if found.approval.mode is ApprovalMode.AUTOMATIC and not one.approval.automatic:
             return _Fate(
-                _approved(one, now, automatic=True), ReplayDifference(Effect.WITHOUT_PEOPLE)
+                _approved(one, now, automatic=True), ReplayDifference(DifferenceKind.WITHOUT_PEOPLE)
             )
         return _Fate(one.approval)
 
@@ -248,30 +250,30 @@ class Replay:
         return Assessment(request, one.plan, facts, context, context.matching(facts), now)
 
 
-def _unknown(found: Assessment) -> Effect | None:
+def _unknown(found: Assessment) -> DifferenceKind | None:
     """What determines whether manual approval is needed, if its past value is unknown."""
     if found.approval is not None:
         return None
     undoes = found.facts.undoes is not None
     if undoes and any(each.require.undo_alone for each in found.policies):
-        return Effect.UNDO_UNKNOWN
+        return DifferenceKind.UNDO_UNKNOWN
     is_trust = all(each.until == found.now for each in found.objections)
-    return Effect.TRUST_UNKNOWN if is_trust else None
+    return DifferenceKind.TRUST_UNKNOWN if is_trust else None
 
 
 def _stopped(found: Assessment) -> ReplayDifference | None:
     """What keeps a request from starting, apart from signatures."""
     if _is_late(found, found.now) and found.expires_at is not None:
         message = f"not approved before {format_seconds(found.expires_at)}"
-        return ReplayDifference(Effect.STOPPED, reason="Expired", message=message)
+        return ReplayDifference(DifferenceKind.STOPPED, reason="Expired", message=message)
     if found.blockers:
         why = found.blockers[0]
-        return ReplayDifference(Effect.STOPPED, reason=why.reason, message=why.message)
+        return ReplayDifference(DifferenceKind.STOPPED, reason=why.reason, message=why.message)
     if found.approval is None or not found.delays:
         return None
     last = max(found.delays, key=lambda each: each.until)
     return ReplayDifference(
-        Effect.STOPPED, reason=last.reason, message=last.message, until=last.until
+        DifferenceKind.STOPPED, reason=last.reason, message=last.message, until=last.until
     )
 
 

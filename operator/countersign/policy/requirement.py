@@ -155,7 +155,7 @@ class Requirement(LeanModel):
         del policy, approvals
         return ()
 
-    def asks_people(self) -> bool:
+    def requires_approvers(self) -> bool:
         """Whether manual approval is required, unless the policy itself allows an exemption."""
         return any(self.missing("", ()))
 

@@ -29,7 +29,7 @@ from countersign.notifications.bots.bot import Bot, Card
 from countersign.notifications.bots.cards import card_of, present
 from countersign.notifications.bots.ticket import Ticket
 from countersign.notifications.config import NotificationConfig
-from countersign.schema.resources import right_to_sign
+from countersign.schema.resources import permission_to_approve
 from countersign.text.untrusted import clip
 
 log = structlog.get_logger()
@@ -44,8 +44,8 @@ class _RejectedError(CountersignError):
         self.why, self.elsewhere = why, elsewhere
 
 
-class RelayDesk:
-    """The ``Desk`` of one bot. It keeps nothing in memory between two calls."""
+class DecisionRelay:
+    """The ``ClickHandler`` of one bot. It keeps nothing in memory between two calls."""
 
     def __init__(self, client: Client, bot: Bot, config: NotificationConfig, cluster: str) -> None:
         self._client, self._bot, self._config, self._cluster = client, bot, config, cluster
@@ -190,5 +190,5 @@ class RelayDesk:
 
     async def _may(self, request: ApprovalRequest, verb: str, **subject: object) -> bool:
         about, risk = request.metadata, request.status.risk_level or "critical"
-        permission = right_to_sign(risk, about.namespace, verb) | {"name": about.name}
+        permission = permission_to_approve(risk, about.namespace, verb) | {"name": about.name}
         return await is_allowed(self._client.connection, permission, **subject)

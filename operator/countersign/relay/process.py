@@ -18,10 +18,10 @@ from countersign.errors import ConfigError
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.network.serving import serving
-from countersign.notifications.bots.bot import Bot, Card, ChatError, Desk
+from countersign.notifications.bots.bot import Bot, Card, ChatError, ClickHandler
 from countersign.notifications.bots.services import create_bot
 from countersign.notifications.config import NotificationConfig, read_config
-from countersign.relay.decisions import RelayDesk
+from countersign.relay.decisions import DecisionRelay
 from countersign.settings import Settings
 from countersign.telemetry.logs import set_up_logs
 from countersign.timing.backoff import delay
@@ -58,8 +58,8 @@ async def run(settings: Settings) -> None:
     async def listen() -> None:
         async with asyncio.TaskGroup() as group:
             for name, bot in bots.items():
-                desk = RelayDesk(client, bot, config, settings.cluster_name)
-                group.create_task(_listen(name, bot, desk, problems))
+                click_handler = DecisionRelay(client, bot, config, settings.cluster_name)
+                group.create_task(_listen(name, bot, click_handler, problems))
             await stop.wait()
 
     advice = "Change COUNTERSIGN_PROBE_PORT or COUNTERSIGN_PROBE_HOST."
@@ -73,11 +73,13 @@ async def run(settings: Settings) -> None:
         await asyncio.gather(connection.close(), *(each.close() for each in bots.values()))
 
 
-async def _listen(name: str, bot: Bot, desk: Desk, problems: dict[str, str]) -> None:
+async def _listen(
+    name: str, bot: Bot, click_handler: ClickHandler, problems: dict[str, str]
+) -> None:
     failures = 0
     while True:
         try:
-            await bot.listen(desk, partial(_connected, name, problems))
+            await bot.listen(click_handler, partial(_connected, name, problems))
         except ChatError as error:
             failures = failures + 1 if name in problems else 1
             problems[name] = str(error)

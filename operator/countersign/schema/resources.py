@@ -27,7 +27,7 @@ WRITERS_ANNOTATION = f"{GROUP}/writers"
 """The annotation of a namespace with the accounts that may write there as running pods."""
 
 
-def right_to_sign(risk: str, namespace: str, verb: str = "approve") -> dict[str, str]:
+def permission_to_approve(risk: str, namespace: str, verb: str = "approve") -> dict[str, str]:
     """The permission to approve a risk level in a namespace, for an access review."""
     resource = {"group": GROUP, "resource": PLURAL, "subresource": risk}
     return {"verb": verb, **resource, "namespace": namespace}

@@ -168,5 +168,5 @@ async def _update(connection: Connection, known: FiringIncident, alerts: list[Si
 
 def _status(error: Exception) -> HTTPStatus:
     """Let Alertmanager repeat the message if that may help."""
-    refused = isinstance(error, ApiError) and not is_transient(error)
-    return HTTPStatus.FORBIDDEN if refused else HTTPStatus.SERVICE_UNAVAILABLE
+    rejected = isinstance(error, ApiError) and not is_transient(error)
+    return HTTPStatus.FORBIDDEN if rejected else HTTPStatus.SERVICE_UNAVAILABLE

@@ -11,7 +11,7 @@ from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase
 from countersign.client.playbooks import links_of
 from countersign.server import words
-from countersign.server.words import count, say
+from countersign.server.words import count, page_text
 from countersign.view.model import RequestView
 from countersign.view.request import view_of
 
@@ -62,9 +62,9 @@ def _tags(
     if warnings := len(view.warnings) + len(view.marks):
         yield Tag(count(warnings, "{count} warning", "{count} warnings"), "warn alert")
     if frozen is not None:
-        yield Tag(say("frozen for {time}", time=words.duration(now, frozen)), "")
+        yield Tag(page_text("frozen for {time}", time=words.duration(now, frozen)), "")
     if (ends := request.status.expires_at) is not None and ends - now < _SOON:
-        yield Tag(say("{time} left", time=words.duration(now, ends)), "")
+        yield Tag(page_text("{time} left", time=words.duration(now, ends)), "")
 
 
 def ending(request: ApprovalRequest) -> Tag:
@@ -72,7 +72,7 @@ def ending(request: ApprovalRequest) -> Tag:
     is_plain = request.outcome != str(request.phase)  # It was undone, for example.
     if request.phase is Phase.FAILED and not request.undone_by:  # Also after a rollback.
         is_plain = False
-    return Tag(say(request.outcome), "" if is_plain else STYLES.get(request.phase, ""))
+    return Tag(page_text(request.outcome), "" if is_plain else STYLES.get(request.phase, ""))
 
 
 def outcome(request: ApprovalRequest) -> Entry:

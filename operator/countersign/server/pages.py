@@ -46,7 +46,7 @@ _templates = Environment(
     finalize=_shown,
 )
 _templates.globals |= {
-    "_": words.say,
+    "_": words.page_text,
     "count": words.count,
     "language": words.language,
     "duration": words.duration,
@@ -55,7 +55,7 @@ _templates.globals |= {
     "actor": actor,
 }
 _templates.filters |= {
-    "_": words.say,
+    "_": words.page_text,
     "told": words.with_times,
     "timed": words.mark_times,
     "translated": words.translate,

@@ -25,7 +25,7 @@ from countersign.server import pages, words
 from countersign.server.entries import Tag, ending, outcome
 from countersign.server.pages import Menu, User
 from countersign.server.rollout import rollout
-from countersign.server.words import say
+from countersign.server.words import page_text
 from countersign.view.helped import offers_undo
 from countersign.view.model import RequestView
 from countersign.view.request import view_of
@@ -115,13 +115,13 @@ def _steps(request: ApprovalRequest, end: Tag) -> list[Step]:
     }
     steps = []
     for phase, was_reached in reached.items():
-        name, now = say(phase.value), phase is request.phase
+        name, now = page_text(phase.value), phase is request.phase
         if now and phase is Phase.PENDING and "/" in (status.signed or ""):
             name = f"{name} {status.signed}"
         steps.append(Step(name, "done" if was_reached and not now else "", now=now))
     if request.phase.terminal:
         return [*steps, Step(end.label, end.style, now=True)]
-    return [*steps, Step(say(Phase.SUCCEEDED.value), "", now=False)]
+    return [*steps, Step(page_text(Phase.SUCCEEDED.value), "", now=False)]
 
 
 @dataclass(frozen=True)

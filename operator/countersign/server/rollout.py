@@ -18,7 +18,7 @@ from countersign.evidence.symptoms import symptom
 from countersign.operations.model.target import ObjectReference
 from countersign.text.untrusted import clip
 
-_WORKLOADS = ("Deployment", "StatefulSet")
+_KINDS_WITH_REPLICAS = ("Deployment", "StatefulSet")
 _MAX_PODS = 500
 
 
@@ -42,7 +42,9 @@ async def rollout(client: Client, request: ApprovalRequest) -> tuple[Rollout, ..
         return ()
     progress = request.status.progress
     started = plan.steps if progress is None else plan.steps[: len(progress.steps)]
-    targets = {each.described: each.target for each in started if each.target.kind in _WORKLOADS}
+    targets = {
+        each.described: each.target for each in started if each.target.kind in _KINDS_WITH_REPLICAS
+    }
     found = await gather(*(_read(client, each) for each in targets.values()))
     return tuple(each for each in found if each is not None)
 

@@ -14,7 +14,7 @@ from countersign.policy.summary import approved_automatically
 from countersign.schema.resources import PROTECTION_LABEL
 from countersign.server import pages, words
 from countersign.server.pages import User
-from countersign.server.words import count, say
+from countersign.server.words import count, page_text
 
 _NAME = "kubernetes.io/metadata.name"
 PROTECTED = {
@@ -53,7 +53,7 @@ async def rules(user: User) -> str:
     namespaces = PermittedReader(user.client).namespaces()
     menu, policies, labels_of = await gather(pages.menu(user), reader.policies(), namespaces)
     protected = [
-        (name, say(PROTECTED[labels[PROTECTION_LABEL]]))
+        (name, page_text(PROTECTED[labels[PROTECTION_LABEL]]))
         for name, labels in sorted(labels_of.known.items())
         if labels.get(PROTECTION_LABEL) in PROTECTED
     ]
@@ -77,11 +77,11 @@ def _rule(policy: ParsedPolicy) -> Rule:
 def _about(match: PolicyMatch | None) -> str:
     """Which requests a policy is about, in a phrase: ``SetImage, Deployment, label team=shop``."""
     if match is None:
-        return say("All requests")
+        return page_text("All requests")
     parts = [*match.operations, *match.target_kinds, *match.target_names]
-    parts += [say(f"{each} risk") for each in match.risk_levels]
+    parts += [page_text(f"{each} risk") for each in match.risk_levels]
     if match.requesters is not None:
-        parts.append(say("proposed by {names}", names=", ".join(match.requesters.users)))
+        parts.append(page_text("proposed by {names}", names=", ".join(match.requesters.users)))
     if (selector := match.namespace_selector) is not None:
         labels = [
             value if key == _NAME else f"{key}={value}"
@@ -91,19 +91,19 @@ def _about(match: PolicyMatch | None) -> str:
             f"{each.key} {each.operator} {', '.join(each.values)}".strip()
             for each in selector.match_expressions
         ]
-        parts.append(say("namespace {labels}", labels=", ".join(labels)))
-    return " · ".join(parts) or say("All requests")
+        parts.append(page_text("namespace {labels}", labels=", ".join(labels)))
+    return " · ".join(parts) or page_text("All requests")
 
 
 def _sentences(policy: ParsedPolicy) -> Iterator[str]:
     require = policy.require
     if require.suspend:
-        yield say("Execution is suspended.")
+        yield page_text("Execution is suspended.")
     if require.deny is not None:
-        yield say("Denied: {message}", message=require.deny.message)
+        yield page_text("Denied: {message}", message=require.deny.message)
     yield from _people(require)
     if (automatic := approved_automatically(policy)) != "nothing":
-        yield say("Approved automatically if the conditions are met: {what}.", what=automatic)
+        yield page_text("Approved automatically if the conditions are met: {what}.", what=automatic)
     yield from _times(require)
 
 
@@ -111,27 +111,27 @@ def _people(require: PolicyRequire) -> Iterator[str]:
     if (people := require.signatures) is not None:
         yield count(people, "Requires {count} approval.", "Requires {count} approvals.")
     for each in require.thresholds:
-        who = say(" or ").join((*each.groups, *each.users))
-        yield say(
+        who = page_text(" or ").join((*each.groups, *each.users))
+        yield page_text(
             "{name}: requires approval from {count} of {who}.",
             name=each.name,
             count=each.count,
             who=who,
         )
     if require.comment:
-        yield say("Approvals require a comment.")
+        yield page_text("Approvals require a comment.")
     if require.break_glass is not None:
         groups = ", ".join(require.break_glass.groups)
-        yield say("In an emergency, one member of {groups} can approve alone.", groups=groups)
+        yield page_text("In an emergency, one member of {groups} can approve alone.", groups=groups)
 
 
 def _times(require: PolicyRequire) -> Iterator[str]:
     if require.expires_after is not None:
-        yield say("Expires after {time}.", time=_length(require.expires_after))
+        yield page_text("Expires after {time}.", time=_length(require.expires_after))
     if require.cooldown is not None:
-        yield say("Cooldown for the same object: {time}.", time=_length(require.cooldown))
+        yield page_text("Cooldown for the same object: {time}.", time=_length(require.cooldown))
     if (rate := require.rate_limit) is not None:
-        yield say("At most {count} in {time}.", count=rate.count, time=_length(rate.per))
+        yield page_text("At most {count} in {time}.", count=rate.count, time=_length(rate.per))
 
 
 def _length(time: timedelta) -> str:

@@ -1,7 +1,7 @@
 """The words of the page, in the language that the browser asks for.
 
-``say`` writes the page's own texts, and ``translate`` those of the operator. Users' text is not
-translated.
+``page_text`` writes the page's own texts, and ``translate`` those of the operator. Users' text is
+not translated.
 """
 
 from __future__ import annotations
@@ -60,7 +60,7 @@ def _translations() -> dict[str, str]:
     return dict(read_texts("page"))
 
 
-def say(text: str, **values: object) -> str:
+def page_text(text: str, **values: object) -> str:
     """A text of the page, with ``values`` for its placeholders."""
     said = _translations().get(text, text) if _language.get() is Locale.ZH_TW else text
     return said.format(**values) if values else said
@@ -68,7 +68,7 @@ def say(text: str, **values: object) -> str:
 
 def count(number: int, one: str, many: str) -> str:
     """A text with a number, such as ``{count} pods``."""
-    return say(one if number == 1 else many, count=number)
+    return page_text(one if number == 1 else many, count=number)
 
 
 def current() -> Language:
@@ -78,7 +78,7 @@ def current() -> Language:
 
 def translate(text: str) -> str:
     """A text of the operator."""
-    return current().say(text)
+    return current().translate(text)
 
 
 def with_times(text: str | None) -> Markup:
@@ -101,7 +101,7 @@ def duration(start: datetime, end: datetime) -> str:
     """The time between two moments in its largest unit: ``4 min``."""
     seconds = max(1, abs(int((end - start).total_seconds())))
     size, text = next(each for each in UNITS if seconds >= each[0])
-    return say(text, count=seconds // size)
+    return page_text(text, count=seconds // size)
 
 
 def moment(time: datetime) -> Markup:

@@ -73,7 +73,7 @@ class PrometheusMeter:
     def retried(self, operation: str) -> None:
         self._retries.labels(operation).inc()
 
-    def failed_effect(self, effect: str) -> None:
+    def failed_task(self, effect: str) -> None:
         """Count a failed follow-up task."""
         self._failed_effects.labels(effect).inc()
 

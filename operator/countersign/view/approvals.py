@@ -35,7 +35,7 @@ def approvals(request: ApprovalRequest, language: Language) -> Iterator[Approval
             groups=each.groups,
             comment=each.comment,
             recorded_by=each.recorded_by,
-            ignored=ignored and language.say(ignored),
+            ignored=ignored and language.translate(ignored),
         )
 
 

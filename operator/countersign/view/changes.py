@@ -59,11 +59,11 @@ def step_view(step: PlanStep, language: Language, old_values: Mapping[str, str])
         rows.append(_row(known, label, language, in_words=operation.in_words(change)))
     return StepView(
         target=step.described,
-        summary=language.say(step.summary),
+        summary=language.translate(step.summary),
         path=path,
         rows=tuple(rows),
         compares=step.target.uid is not None and operation.is_predictable,
-        state=step.state and language.say(step.state),
+        state=step.state and language.translate(step.state),
     )
 
 
@@ -97,7 +97,7 @@ def _row(change: Change, label: str, language: Language, *, in_words: bool) -> R
         lines = tuple(_compare(_unless_hidden(before, language) or "", after or ""))
         return Row(change.field, label, None, None, mark, lines, after or "")
     if in_words:
-        before, after = (each and language.say(each) for each in (before, after))
+        before, after = (each and language.translate(each) for each in (before, after))
     before, after = (_unless_hidden(each, language) for each in (before, after))
     old, new = _pieces(before, after, compare=not in_words)
     return Row(change.field, label, old, new, mark)

@@ -57,7 +57,7 @@ def _result(check: CheckReport, language: Language, *, has_ended: bool) -> Itera
 def _requirement(check: PlannedCheck, language: Language) -> Phrase:
     return Phrase("{check}: {threshold} for {duration}, from {delay} after the last step.").of(
         check=one_line(check.label),
-        threshold=language.say(check.threshold),
+        threshold=language.translate(check.threshold),
         duration=format_duration(timedelta(seconds=check.duration_seconds)),
         delay=format_duration(timedelta(seconds=check.initial_delay_seconds)),
     )
@@ -80,4 +80,4 @@ def _measurements(
             value=progress.value, lowest=progress.lowest, highest=progress.highest
         )
     if progress.problem is not None:
-        yield Phrase("Missing data: {problem}.").of(problem=language.say(progress.problem))
+        yield Phrase("Missing data: {problem}.").of(problem=language.translate(progress.problem))

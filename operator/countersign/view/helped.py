@@ -12,7 +12,9 @@ def no_help(request: ApprovalRequest, language: Language = ENGLISH) -> tuple[str
     """The evidence and the next step; empty unless the request did not help."""
     if request.why_no_help is None:
         return ()
-    said = Phrase("It did not help. {evidence}").of(evidence=language.say(request.why_no_help))
+    said = Phrase("It did not help. {evidence}").of(
+        evidence=language.translate(request.why_no_help)
+    )
     return tuple(filter(None, (language.word(said), undo_offer(request, language))))
 
 

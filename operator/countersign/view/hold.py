@@ -27,7 +27,7 @@ def hold_section(request: ApprovalRequest, language: Language) -> Section | None
         duration = format_duration(timedelta(seconds=plan.safeguards.hold_seconds))
         planned = Phrase("Argo CD and Flux cannot revert the held fields for up to {duration}.")
         return Section(title, (language.word(planned.of(duration=duration)),))
-    lines = [language.say(hold.message)]
+    lines = [language.translate(hold.message)]
     if len(hold.objects) > 1:
         lines += (f"{plan.steps[each.step].described}: {each.state}" for each in hold.objects)
     if hold.state == "Held":

@@ -1,4 +1,4 @@
-"""Where a change belongs in Git. ``client/targets/origins.py`` reads it with one viewer's permissions."""
+"""Where a change belongs in Git, as the client has read it with one viewer's permissions."""
 
 from __future__ import annotations
 

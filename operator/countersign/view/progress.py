@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.progress import SequenceProgress, StepProgress
+from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.view.model import StepState, StepStatus
@@ -56,7 +56,7 @@ def step_status(request: ApprovalRequest, index: int, language: Language) -> Ste
     if state == "RolledBack" and step.state == "Failed":
         label = Phrase("Failed, rolled back")
     failed = (each for each in (step, back) if each is not None and each.state == "Failed")
-    errors = tuple(language.say(each.message) for each in failed if each.message)
+    errors = tuple(language.translate(each.message) for each in failed if each.message)
     return StepStatus(state, language.word(label), applied, errors)
 
 
@@ -70,7 +70,7 @@ def is_undone(request: ApprovalRequest, index: int) -> bool:
 
 
 def _applied(
-    progress: SequenceProgress, step: StepProgress, back: StepProgress | None
+    progress: ExecutionProgress, step: StepProgress, back: StepProgress | None
 ) -> bool | None:
     if step.step in progress.rolled_back:
         return False

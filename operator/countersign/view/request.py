@@ -48,14 +48,14 @@ def view_of(
     radius = plan.blast_radius or MeasuredRadius()
     return replace(
         view,
-        risk_reasons=tuple(map(language.say, plan.risk_reasons)),
+        risk_reasons=tuple(map(language.translate, plan.risk_reasons)),
         effect=effect(plan, language),
         steps=tuple(step_views(plan, order, language, old_values or {})),
         order=order,
         warnings=(
             *no_help(request, language),
             *map(language.word, _warnings(plan, radius, language)),
-            *map(language.say, plan.all_warnings),
+            *map(language.translate, plan.all_warnings),
         ),
         unknown=tuple(map(language.word, _unknown(plan, language))),
         impact=tuple(_impact(radius, language)),
@@ -69,7 +69,7 @@ def view_of(
 
 def _warnings(plan: Plan, radius: MeasuredRadius, language: Language) -> Iterator[Phrase]:
     """The warnings that follow from the fields of a plan."""
-    if deleted := [language.say(name) for each in plan.steps for name in each.deletes]:
+    if deleted := [language.translate(name) for each in plan.steps for name in each.deletes]:
         yield Phrase("Deletes {names}. The data can be lost.").of(names=language.listed(deleted))
     if budgets := radius.disruption_budgets:
         yield Phrase(
@@ -95,12 +95,12 @@ def _unknown(plan: Plan, language: Language) -> Iterator[Phrase]:
     if radius is None:
         yield Phrase("The impact was not measured.")
     elif radius.unknown:
-        yield Phrase("Not measured: {what}.").of(what=language.say(radius.unknown))
+        yield Phrase("Not measured: {what}.").of(what=language.translate(radius.unknown))
 
 
 def _impact(radius: MeasuredRadius, language: Language) -> Iterator[ImpactRow]:
     if not radius.affected:  # Older releases stored only a line of text for each workload.
-        yield from (ImpactRow(language.say(each), None) for each in radius.workloads)
+        yield from (ImpactRow(language.translate(each), None) for each in radius.workloads)
     for each in radius.affected:
         note = None
         if each.all_replicas:

@@ -7,7 +7,7 @@ from datetime import timedelta
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.duration import format_duration
-from countersign.api.progress import Failure, SequenceProgress
+from countersign.api.progress import ExecutionProgress, Failure
 from countersign.api.rollback_outcome import RollbackOutcome, rollback_outcome
 from countersign.evidence.changed_workloads import workloads_of
 from countersign.i18n.language import Language
@@ -89,17 +89,17 @@ def _limits(plan: Plan, language: Language, indexes: set[int]) -> Iterator[Phras
             yield partly.of(limit=limit, **about)
 
 
-def _changed(progress: SequenceProgress) -> set[int]:
+def _changed(progress: ExecutionProgress) -> set[int]:
     return {each.step for each in progress.steps if each.may_have_changed}
 
 
 def _after(
-    failure: Failure, progress: SequenceProgress, language: Language, *, has_ended: bool
+    failure: Failure, progress: ExecutionProgress, language: Language, *, has_ended: bool
 ) -> Phrase:
     if not failure.roll_back:
         return Phrase("Not run: a canceled request or an unknown outcome is not rolled back.")
     if not has_ended:
-        return Phrase("In progress. Error: {cause}").of(cause=language.say(failure.message))
+        return Phrase("In progress. Error: {cause}").of(cause=language.translate(failure.message))
     if outcome := rollback_outcome(progress):
         return _OUTCOMES[outcome]
     if _changed(progress):

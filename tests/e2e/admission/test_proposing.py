@@ -13,7 +13,7 @@ from tests.support.cluster.admission import (
     forbidden,
     invalid,
     plan_of,
-    refusal,
+    rejection,
 )
 from tests.support.cluster.caller import Caller, request_object
 
@@ -75,7 +75,7 @@ class TestProposing:
 
     def test_eve_can_read_and_not_propose(self, cluster: Cluster, namespace: str) -> None:
         cluster.kubectl("get", "approvals", "--namespace", namespace, user="eve")
-        assert "cannot create resource" in refusal(
+        assert "cannot create resource" in rejection(
             create(cluster, namespace, "eve", {"action": ACTION}), FORBIDDEN
         )
 

@@ -17,7 +17,7 @@ from tests.support.cluster.admission import (
     create,
     forbidden,
     invalid,
-    refusal,
+    rejection,
 )
 
 
@@ -160,7 +160,7 @@ class TestRisk:
         assert "takes the verb approve on approvalrequests/low" in said
 
     def test_eve_cannot_sign(self, planned: Request) -> None:
-        assert "cannot patch resource" in refusal(planned.sign("eve"), FORBIDDEN)
+        assert "cannot patch resource" in rejection(planned.sign("eve"), FORBIDDEN)
 
     def test_before_it_is_planned_a_request_is_taken_for_the_worst(self, proposed: Request) -> None:
         said = forbidden(proposed.sign("dave"))

@@ -11,7 +11,7 @@ from tests.support.cluster.admission import (
     accepted,
     forbidden,
     invalid,
-    refusal,
+    rejection,
 )
 from tests.support.cluster.caller import place
 from tests.support.cluster.users import grant
@@ -74,7 +74,7 @@ class TestDecided:
 
 class TestStatus:
     def test_alice_cannot_write_the_status(self, planned: Request) -> None:
-        said = refusal(planned.set_status("alice", phase="Approved"), FORBIDDEN)
+        said = rejection(planned.set_status("alice", phase="Approved"), FORBIDDEN)
         assert 'User "alice" cannot' in said
         assert 'resource "approvalrequests/status"' in said
 
@@ -118,7 +118,7 @@ class TestDeleting:
 
     @pytest.mark.parametrize("user", ["alice", "carol", "agent", "gitops"])
     def test_proposers_and_approvers_cannot_delete(self, planned: Request, user: str) -> None:
-        assert "cannot delete resource" in refusal(planned.delete(user), FORBIDDEN)
+        assert "cannot delete resource" in rejection(planned.delete(user), FORBIDDEN)
 
     def test_a_request_cannot_be_deleted_while_it_is_carried_out(self, running: Request) -> None:
         said = forbidden(running.delete(running.acting_as("fred")))
@@ -134,7 +134,7 @@ class TestDeleting:
         )
         path = place("ApprovalRequest", running.namespace)
         answer = running.acting_as("fred").ask("DELETE", path)
-        assert "cannot be deleted until it has finished" in refusal(answer, FORBIDDEN)
+        assert "cannot be deleted until it has finished" in rejection(answer, FORBIDDEN)
         assert running.get()["status"]["phase"] == "Approved"
 
     def test_a_pending_request_can_be_deleted(self, planned: Request) -> None:

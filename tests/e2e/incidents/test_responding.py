@@ -10,7 +10,7 @@ import pytest
 import yaml
 
 from tests.support.cluster.audit_trail import AuditTrail
-from tests.support.cluster.caller import OWN, RefusedError
+from tests.support.cluster.caller import OWN, RejectedError
 from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.team import JsonObject, Team
@@ -125,11 +125,11 @@ def test_a_placeholder_is_filled_in_and_each_object_earns_trust_of_its_own(
 def test_other_placeholders_are_refused_and_so_are_those_in_requests(team: Team) -> None:
     for name in ("$(a b)", "web-$(a)", "${a}", "$a", "$(a)$(b)", "$()"):
         operation = RESTART | {"target": {"kind": "Deployment", "name": name}}
-        with pytest.raises(RefusedError, match="name"):
+        with pytest.raises(RejectedError, match="name"):
             approve_playbook(team, "restart", steps=[{"operation": operation}])
     one = {"kind": "Deployment", "name": "$(deployment)"}
     for targets in ({"target": one}, {"targets": [one]}):
-        with pytest.raises(RefusedError, match="Placeholders are allowed only in playbooks"):
+        with pytest.raises(RejectedError, match="Placeholders are allowed only in playbooks"):
             team.propose("r", operation={"type": "RestartRollout", **targets})
 
 

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from tests.support.cluster.caller import OWN, RefusedError
+from tests.support.cluster.caller import OWN, RejectedError
 from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy
 from tests.support.cluster.team import JsonObject, Team, condition
@@ -96,7 +96,7 @@ def test_a_playbook_lends_its_trust_to_nothing_but_its_own_steps(web: Team) -> N
 
 
 def test_an_agents_own_draft_is_not_trusted_and_an_agent_cannot_approve_it(web: Team) -> None:
-    with pytest.raises(RefusedError, match="takes the verb approve"):
+    with pytest.raises(RejectedError, match="takes the verb approve"):
         playbook(web, user="agent")
     playbook(web, user="agent", state="Draft")
     trusting(web)

@@ -286,9 +286,9 @@ async def test_a_withdrawal_notices_that_its_entry_stands_elsewhere_by_now(peopl
         patch = withdrawal(read(team.request("r")), me)
         withdrawn = await asyncio.to_thread(people.run, "alice", "withdraw", "r")
         assert withdrawn.status == Exit.DONE
-        with pytest.raises(ApiError) as refusal:
+        with pytest.raises(ApiError) as rejection:
             await client.patch("r", patch, PatchType.JSON)
-        assert has_moved(refusal.value), refusal.value
+        assert has_moved(rejection.value), rejection.value
     finally:
         await connection.close()
     signers = [each["signer"] for each in team.request("r")["spec"]["signatures"]]

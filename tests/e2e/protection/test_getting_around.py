@@ -15,7 +15,7 @@ from tests.support.objects.workloads import pod
 
 pytestmark = pytest.mark.oldest
 _POD = "authentication.kubernetes.io/pod-name"
-_REFUSED = "need an approval"
+_REJECTED = "need an approval"
 
 
 def label(caller: Caller, team: Team, value: str = "hand", **query: str) -> Answer:
@@ -34,13 +34,13 @@ def extra(caller: Caller, account: str, name: str, value: str) -> Caller:
 
 @for_each("user", ["admin", "alice"])
 def test_nobody_changes_anything_by_hand(shop: Team, user: str) -> None:
-    label(shop.by(user), shop).refused(_REFUSED)
+    label(shop.by(user), shop).refused(_REJECTED)
 
 
 def test_acting_as_the_executing_account_helps_nobody(shop: Team) -> None:
     account = f"system:serviceaccount:{shop.namespace}:{EXECUTOR}"
     alice = shop.by("alice")
-    label(alice.acting_as(account), shop).refused(_REFUSED)
+    label(alice.acting_as(account), shop).refused(_REJECTED)
     request = f"{shop.namespace}/some-request"
     named = extra(alice, account, "countersign.dev/request", request)
     label(named, shop).refused('cannot impersonate resource "userextras/countersign.dev/request"')
@@ -57,12 +57,12 @@ def test_a_token_of_an_account_helps_only_a_running_pod_of_a_writer(shop: Team) 
     unbound = request_token(shop.by("admin"), shop.namespace, "default").accepted()["status"][
         "token"
     ]
-    label(with_token(shop.cluster, unbound), shop).refused(_REFUSED)
+    label(with_token(shop.cluster, unbound), shop).refused(_REJECTED)
 
     reference = {"kind": "Pod", "apiVersion": "v1", "name": name, "uid": uid}
     for query in ({}, {"dryRun": "All"}):  # A dry run returns a real token.
         request_token(shop.by("alice"), shop.namespace, "default", reference, **query).refused(
-            _REFUSED
+            _REJECTED
         )
 
     protect(shop, "audit")
@@ -71,7 +71,7 @@ def test_a_token_of_an_account_helps_only_a_running_pod_of_a_writer(shop: Team) 
     protect(shop, writers=f"{shop.namespace}/default")
     label(with_token(shop.cluster, bound), shop, "writer").accepted()
     protect(shop)
-    label(with_token(shop.cluster, bound), shop).refused(_REFUSED)
+    label(with_token(shop.cluster, bound), shop).refused(_REJECTED)
 
 
 def test_side_doors_are_closed(shop: Team) -> None:
@@ -79,13 +79,13 @@ def test_side_doors_are_closed(shop: Team) -> None:
     [running, *_] = shop.every("Pod", "app=web")
     name = running["metadata"]["name"]
     scale = place("Deployment", where, "web", "scale")
-    alice.ask("PATCH", scale, {"spec": {"replicas": 0}}, FORMS["merge"]).refused(_REFUSED)
-    alice.ask("DELETE", place("Deployment", where)).refused(_REFUSED)  # deletecollection
+    alice.ask("PATCH", scale, {"spec": {"replicas": 0}}, FORMS["merge"]).refused(_REJECTED)
+    alice.ask("DELETE", place("Deployment", where)).refused(_REJECTED)  # deletecollection
     debugger = {"spec": {"ephemeralContainers": [{"name": "sh", "image": "busybox"}]}}
     ephemeral = place("Pod", where, name, "ephemeralcontainers")
-    shop.by("admin").ask("PATCH", ephemeral, debugger, FORMS["strategic"]).refused(_REFUSED)
+    shop.by("admin").ask("PATCH", ephemeral, debugger, FORMS["strategic"]).refused(_REJECTED)
     eviction = {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": name}}
-    alice.ask("POST", place("Pod", where, name, "eviction"), eviction).refused(_REFUSED)
+    alice.ask("POST", place("Pod", where, name, "eviction"), eviction).refused(_REJECTED)
     autoscaler = {
         "apiVersion": "autoscaling/v1",  # Not the newest version.
         "kind": "HorizontalPodAutoscaler",
@@ -96,12 +96,12 @@ def test_side_doors_are_closed(shop: Team) -> None:
         },
     }
     path = f"/apis/autoscaling/v1/namespaces/{where}/horizontalpodautoscalers"
-    alice.ask("POST", path, autoscaler).refused(_REFUSED)
-    alice.create(pod("mine"), where).refused(_REFUSED)
+    alice.ask("POST", path, autoscaler).refused(_REJECTED)
+    alice.create(pod("mine"), where).refused(_REJECTED)
     status = place("Pod", where, name, "status")
     shop.by("admin").ask(
         "PATCH", status, {"metadata": {"labels": {"a": "b"}}}, FORMS["merge"]
-    ).refused(_REFUSED)
+    ).refused(_REJECTED)
 
 
 def test_approvals_of_another_namespace_do_not_count_here(shop: Team) -> None:
@@ -116,11 +116,11 @@ def test_approvals_of_another_namespace_do_not_count_here(shop: Team) -> None:
     other = {"kind": "ServiceAccount", "name": EXECUTOR, "namespace": "default"}
     own = {**other, "namespace": shop.namespace}
     admin = shop.by("admin")
-    admin.create({**body, "subjects": [other]}, shop.namespace).refused(_REFUSED)
-    admin.create({**body, "subjects": [own, other]}, shop.namespace).refused(_REFUSED)
+    admin.create({**body, "subjects": [other]}, shop.namespace).refused(_REJECTED)
+    admin.create({**body, "subjects": [own, other]}, shop.namespace).refused(_REJECTED)
     admin.create({**body, "subjects": [own]}, shop.namespace).accepted()
     path = place("RoleBinding", shop.namespace, "other")
-    admin.ask("PATCH", path, {"subjects": [other]}, FORMS["merge"]).refused(_REFUSED)
+    admin.ask("PATCH", path, {"subjects": [other]}, FORMS["merge"]).refused(_REJECTED)
 
 
 def test_a_dry_run_shows_what_would_be_and_stores_nothing(shop: Team) -> None:

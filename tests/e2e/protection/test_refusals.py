@@ -38,7 +38,7 @@ def full(shop: Team) -> Team:
     return shop
 
 
-def refusal(team: Team, command: str, **options: str) -> str:
+def rejection(team: Team, command: str, **options: str) -> str:
     """What kubectl says when a command is refused."""
     done = team.kubectl(*shlex.split(command), check=False, **options)
     assert done.returncode != 0, command
@@ -64,7 +64,7 @@ def refusal(team: Team, command: str, **options: str) -> str:
     ],
 )
 def test_the_refusal_contains_the_command_that_proposes_the_same(full: Team, command: str) -> None:
-    said = refusal(full, command)
+    said = rejection(full, command)
     [kubectl, countersign, propose, suggested] = shlex.split(said.partition("Propose it: ")[2])
     assert (kubectl, countersign, propose) == ("kubectl", "countersign", "propose")
     wanted = actions.from_text(f"kubectl {command}").in_namespace(full.namespace)
@@ -94,7 +94,7 @@ def test_what_cannot_be_derived_is_proposed_with_a_file(
     full: Team, command: str, typed: str | None
 ) -> None:
     options = {} if typed is None else {"input": typed}
-    said = refusal(full, command, **options)
+    said = rejection(full, command, **options)
     assert said.endswith(_FILE), said
     assert "hunter2" not in said
 
@@ -157,9 +157,9 @@ def test_a_rollout_that_is_paused_or_was_changed_can_be_taken_back(full: Team) -
     full.deploy("paused", replicas=1, paused=True)
     protect(full)
     where = f"-n {full.namespace}"
-    resume = refusal(full, "rollout resume deployment/paused")
+    resume = rejection(full, "rollout resume deployment/paused")
     assert f"'kubectl rollout resume deployments/paused {where}'" in resume
-    back = refusal(full, "rollout undo deployment/web")
+    back = rejection(full, "rollout undo deployment/web")
     assert f"'kubectl set image deployments/web {where} main=example/web:1'" in back
 
 
@@ -167,16 +167,16 @@ def test_a_command_in_a_container_is_proposed_and_a_session_is_not(full: Team) -
     [pod, *_] = full.every("Pod", "app=web")
     name = pod["metadata"]["name"]
     command = f"exec {name} -c main -- date +%s"
-    plain = refusal(full, f"exec {name} -c main -- date -u")
+    plain = rejection(full, f"exec {name} -c main -- date -u")
     suggested = shlex.split(plain.partition("Propose it: ")[2])[-1]
     wanted = actions.from_text(f"kubectl exec {name} -c main -- date -u")
     assert actions.from_text(suggested) == wanted.in_namespace(full.namespace)
-    assert refusal(full, command).endswith("-f FILE")  # % is no harmless character.
+    assert rejection(full, command).endswith("-f FILE")  # % is no harmless character.
     for session in (f"exec -i {name} -c main -- sh", f"attach {name} -c main"):
-        assert "A session or a copy into a container cannot be proposed" in refusal(full, session)
-    debugging = refusal(full, f"debug {name} --image=busybox --profile=general")
+        assert "A session or a copy into a container cannot be proposed" in rejection(full, session)
+    debugging = rejection(full, f"debug {name} --image=busybox --profile=general")
     assert "A debug container cannot be proposed" in debugging
-    assert refusal(full, f"delete pod {name}").endswith(f"pods/{name} -n {full.namespace}'")
+    assert rejection(full, f"delete pod {name}").endswith(f"pods/{name} -n {full.namespace}'")
 
 
 def test_the_values_of_a_secret_never_appear(full: Team) -> None:
@@ -184,7 +184,7 @@ def test_the_values_of_a_secret_never_appear(full: Team) -> None:
         "create secret generic other --from-literal=password=hunter2",
         'patch secret/key --patch=\'{"stringData":{"password":"hunter2"}}\'',
     ):
-        said = refusal(full, command)
+        said = rejection(full, command)
         assert "A Secret cannot be proposed, because its values would be in the request" in said
         assert "hunter2" not in said
 

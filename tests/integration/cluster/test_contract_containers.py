@@ -20,7 +20,7 @@ from tests.support.harnesses.contract import (
     RealServer,
     config_map,
     pod,
-    refusal,
+    rejection,
     running,
     said,
 )
@@ -66,7 +66,7 @@ async def test_nothing_is_changed_as_an_account_that_is_deleted(api_server: ApiS
         api.delete(path, {}),
         api.run(pods(api_server, "web"), None, ["true"]),
     ):
-        error = await refusal(change)
+        error = await rejection(change)
         assert isinstance(error, NoAccountError)
         assert (error.code, str(error)) == (403, f"service account {account} does not exist")
 
@@ -78,7 +78,7 @@ async def test_what_rbac_forbids_is_forbidden_in_its_own_words(
         account = ServiceAccount(opened.namespace, "countersign-executor")
         path = ObjectPath("apps/v1", "deployments", opened.namespace, "web")
         api = KubernetesCluster(opened.connection).acting_as(account)
-        error = await refusal(api.patch(path, {}))
+        error = await rejection(api.patch(path, {}))
     wanted = forbidden(account)
     assert (error.code, error.reason, str(error)) == (wanted.code, wanted.reason, str(wanted))
 

@@ -14,7 +14,7 @@ from tests.support.harnesses.contract import (
     FakeServer,
     RealServer,
     pod,
-    refusal,
+    rejection,
     running,
     said,
     succeeded,
@@ -107,7 +107,7 @@ async def test_a_budget_that_allows_nothing_is_429(api_server: ApiServer) -> Non
     api_server.put(budget("holds", "web", 1))
     counted(api_server, "holds", 0)
     for dry_run in (True, False):
-        error = await refusal(evicted(api_server, path, dry_run=dry_run))
+        error = await rejection(evicted(api_server, path, dry_run=dry_run))
         assert (error.code, error.reason, error.retry_after) == (429, "TooManyRequests", None)
         assert str(error) == "Cannot evict pod as it would violate the pod's disruption budget."
     assert "deletionTimestamp" not in (await api_server.api.get(path))["metadata"]
@@ -126,7 +126,7 @@ async def test_an_eviction_counts_against_the_budget_unless_it_is_only_tried(
     await evicted(api_server, path)
     status = (await api_server.api.get(at))["status"]
     assert status["disruptionsAllowed"] == 0
-    assert (await refusal(evicted(api_server, other))).code == 429
+    assert (await rejection(evicted(api_server, other))).code == 429
 
 
 async def test_a_pod_of_two_budgets_is_evicted_by_nobody(api_server: ApiServer) -> None:
@@ -173,4 +173,4 @@ async def test_a_pod_that_is_not_ready_may_go_where_enough_others_are(
     if others:
         assert succeeded(await evicted(api_server, path))
     else:
-        assert (await refusal(evicted(api_server, path))).code == 429
+        assert (await rejection(evicted(api_server, path))).code == 429

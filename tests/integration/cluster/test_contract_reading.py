@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import ObjectPath
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from tests.support.harnesses.contract import (
     GADGETS,
     GIZMO,
@@ -17,7 +17,7 @@ from tests.support.harnesses.contract import (
     config_map,
     gizmo,
     pod,
-    refusal,
+    rejection,
     running,
     said,
     template,
@@ -62,7 +62,7 @@ ABSENT = {
 async def test_a_missing_object_is_404_and_named(api_server: ApiServer, what: str) -> None:
     path, words = ABSENT[what]
     path = ObjectPath(path.api_version, path.plural, api_server.namespace, path.name)
-    error = await refusal(api_server.api.get(path))
+    error = await rejection(api_server.api.get(path))
     assert (error.code, error.reason, str(error)) == (404, "NotFound", words)
     assert error.not_found
     assert not error.conflict
@@ -151,7 +151,7 @@ async def test_a_label_selector_that_makes_no_sense_is_400(
     api_server: ApiServer, selector: str
 ) -> None:
     api_server.put(config_map(labels={"tier": "1"}))
-    error = await refusal(api_server.api.select(config_maps(api_server), labels=selector))
+    error = await rejection(api_server.api.select(config_maps(api_server), labels=selector))
     assert (error.code, error.reason) == (400, "BadRequest")
 
 
@@ -218,7 +218,7 @@ async def test_a_field_that_is_none_to_select_by_is_400(api_server: ApiServer, p
 
 async def test_a_field_selector_without_an_operator_is_400(api_server: ApiServer) -> None:
     api_server.put(config_map())
-    error = await refusal(api_server.api.select(config_maps(api_server), fields="metadata.name"))
+    error = await rejection(api_server.api.select(config_maps(api_server), fields="metadata.name"))
     assert (error.code, error.reason) == (400, "BadRequest")
 
 
@@ -238,7 +238,7 @@ async def test_kinds_are_found_with_their_group_their_plural_and_their_scope(
 
 
 async def test_a_kind_of_two_groups_is_found_only_by_its_group(api_server: ApiServer) -> None:
-    with pytest.raises(RefusedError) as caught:
+    with pytest.raises(RejectedError) as caught:
         await api_server.api.resource("Gadget", None)
     assert caught.value.reason == "Ambiguous"
     assert "Several API groups have a kind Gadget" in str(caught.value)
@@ -259,7 +259,7 @@ NO_KINDS = {
 @pytest.mark.parametrize("what", NO_KINDS)
 async def test_an_unknown_kind_is_refused(api_server: ApiServer, what: str) -> None:
     kind, version = NO_KINDS[what]
-    with pytest.raises(RefusedError) as caught:
+    with pytest.raises(RejectedError) as caught:
         await api_server.api.resource(kind, version)
     assert caught.value.reason == "TargetNotFound"
     assert f"no kind {kind}." in str(caught.value)

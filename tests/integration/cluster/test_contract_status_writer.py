@@ -12,7 +12,7 @@ import pytest
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.phase import Phase
-from countersign.api.tasks import EffectState, EffectStatus
+from countersign.api.tasks import TaskState, TaskStatus
 from countersign.lifecycle.execution import status as execution_status
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.notifications.events import EventDraft
@@ -25,7 +25,7 @@ from tests.support.virtual_time import START, FakeClock
 
 NOTICE = EventDraft(step="planned-1", type="Normal", reason="Planned", note="Restart it")
 TO_BE_DONE, DONE = (
-    EffectStatus(state=state, since=START) for state in (EffectState.PENDING, EffectState.DONE)
+    TaskStatus(state=state, since=START) for state in (TaskState.PENDING, TaskState.DONE)
 )
 MODIFIED = (
     'Operation cannot be fulfilled on approvalrequests.countersign.dev "restart-web": the object '
@@ -129,11 +129,11 @@ async def test_an_unchanged_status_makes_no_new_version(requests: RequestsOnServ
 
 async def test_a_field_that_is_left_out_is_removed(requests: RequestsOnServer) -> None:
     of = requests.made()
-    status = with_(planned(of, plan()).status, effects={"knowledge": TO_BE_DONE})
+    status = with_(planned(of, plan()).status, tasks={"knowledge": TO_BE_DONE})
     first = await requests.status_writer.save_status(of, status)
     assert first.status.plan is not None
-    assert first.status.effects
-    fewer = with_(first.status, plan=None, signed=None, effects={}, timeline=())
+    assert first.status.tasks
+    fewer = with_(first.status, plan=None, signed=None, tasks={}, timeline=())
     second = await requests.status_writer.save_status(first, fewer)
     assert second.status == fewer
     assert requests.now().status == fewer
@@ -160,13 +160,13 @@ async def test_fields_that_another_has_written_meanwhile_stay(requests: Requests
 async def test_effects_are_written_one_by_one(requests: RequestsOnServer) -> None:
     of = requests.made()
     effects = dict.fromkeys(("knowledge", "playbook", "message-executed"), TO_BE_DONE)
-    status = with_(planned(of, plan()).status, effects=effects)
+    status = with_(planned(of, plan()).status, tasks=effects)
     first = await requests.status_writer.save_status(of, status)
-    one = with_(first.status, effects={**effects, "knowledge": DONE})
+    one = with_(first.status, tasks={**effects, "knowledge": DONE})
     await requests.status_writer.save_status(first, one)
     other = {"knowledge": TO_BE_DONE, "playbook": DONE}
-    late = await requests.status_writer.save_status(first, with_(first.status, effects=other))
-    assert late.status.effects == {"knowledge": DONE, "playbook": DONE}
+    late = await requests.status_writer.save_status(first, with_(first.status, tasks=other))
+    assert late.status.tasks == {"knowledge": DONE, "playbook": DONE}
 
 
 # --- Whose object ---------------------------------------------------------------------------------
@@ -305,11 +305,9 @@ async def test_a_late_write_leaves_nothing_to_be_done_about_what_is_complete(
     of = requests.made()
     ended = with_(planned(of, plan()).status, phase=Phase.SUCCEEDED)
     before = await requests.status_writer.save_status(of, ended)
-    done = with_(ended, effects={"learning": DONE}, completed_on=START.date())
+    done = with_(ended, tasks={"learning": DONE}, completed_on=START.date())
     complete = await requests.status_writer.save_status(before, done)
-    late = requests.status_writer.save_status(
-        before, with_(ended, effects={"learning": TO_BE_DONE})
-    )
+    late = requests.status_writer.save_status(before, with_(ended, tasks={"learning": TO_BE_DONE}))
     assert await said(late) == (
         422,
         "Invalid",

@@ -9,7 +9,7 @@ import pytest
 
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.errors import ApiError
-from tests.support.harnesses.contract import ApiServer, config_map, gizmo, pod, refusal
+from tests.support.harnesses.contract import ApiServer, config_map, gizmo, pod, rejection
 
 
 async def version_of(api_server: ApiServer, path: ObjectPath) -> str:
@@ -61,7 +61,7 @@ async def test_a_deletion_is_404(api_server: ApiServer) -> None:
     since = await version_of(api_server, path)
     async with api_server.api.watch(path, since) as versions:
         api_server.vanish(path)
-        error = await refusal(following(versions))
+        error = await rejection(following(versions))
     assert (error.code, error.reason, str(error)) == (404, "NotFound", "the object was deleted")
 
 
@@ -71,7 +71,7 @@ async def test_a_deletion_before_the_watch_is_404_too(api_server: ApiServer) -> 
     api_server.vanish(path)
     api_server.put(config_map(colour="blue"))
     async with api_server.api.watch(path, since) as versions:
-        assert (await refusal(following(versions))).code == 404
+        assert (await rejection(following(versions))).code == 404
 
 
 async def test_a_pod_that_is_given_time_is_a_version_before_it_is_gone(

@@ -169,8 +169,8 @@ def test_the_plugin_reads_what_kubectl_reads(
 
     assert ours() == (0, "", kubectl.stderr)
     without_kubectl = ours(PATH="")
-    if refusal := CASES[change]:
-        assert refusal in without_kubectl[2]
+    if rejection := CASES[change]:
+        assert rejection in without_kubectl[2]
     else:
         assert without_kubectl == (0, "", kubectl.stderr)
 

@@ -12,7 +12,7 @@ from urllib.parse import urlsplit
 import pytest
 from sqlalchemy import event, inspect, text
 
-from countersign.api.tasks import EffectState
+from countersign.api.tasks import TaskState
 from countersign.errors import StoreError
 from countersign.incidents.backends import Backends
 from countersign.lifecycle.followups.outbox import Outbox
@@ -119,7 +119,7 @@ async def test_a_store_that_is_down_costs_no_outcome_and_is_written_to_later(
         backends = Backends(FakeApiServer(), store, FakeIncidentRepository(), clock)
         outbox = Outbox(backends, FakeStatusWriter(), meter)
         status = await outbox.run_knowledge_task(finished())
-        assert (status.effects["knowledge"].state, status.knowledge) == (EffectState.PENDING, None)
+        assert (status.tasks["knowledge"].state, status.knowledge) == (TaskState.PENDING, None)
         assert meter.counted == [("failed effect", "knowledge")]
         folder.mkdir()
         clock.advance(seconds=30)

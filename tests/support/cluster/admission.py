@@ -117,7 +117,7 @@ def warnings(answer: Answer) -> str:
     return " ".join(accepted(answer).warnings)
 
 
-def refusal(answer: Answer, code: int) -> str:
+def rejection(answer: Answer, code: int) -> str:
     """What a refused person reads; `code` is HTTP's for what it is refused for."""
     assert answer.is_refusal, f"this should have been refused: {answer.body}"
     assert answer.code == code, answer.message
@@ -127,9 +127,9 @@ def refusal(answer: Answer, code: int) -> str:
 def forbidden(answer: Answer) -> str:
     """The sentence of a refusal for want of a right, by a policy of ours."""
     assert "denied request" in answer.message, answer.body
-    return refusal(answer, FORBIDDEN)
+    return rejection(answer, FORBIDDEN)
 
 
 def invalid(answer: Answer) -> str:
     """The sentence of a refusal for what was written."""
-    return refusal(answer, INVALID)
+    return rejection(answer, INVALID)

@@ -52,7 +52,7 @@ _RESOURCES = {
 _making = threading.Lock()
 
 
-class RefusedError(Exception):
+class RejectedError(Exception):
     """The API server has refused; the text is its sentence."""
 
 
@@ -82,7 +82,7 @@ class Answer:
     def accepted(self) -> JsonObject:
         """The object; RefusedError where it was refused."""
         if self.is_refusal:
-            raise RefusedError(self.message)
+            raise RejectedError(self.message)
         return self.body
 
     def refused(self, sentence: str, code: int = 403) -> None:

@@ -29,14 +29,14 @@ def exit_status(code: int) -> dict[str, Any]:
 
 
 class ContainerServer:
-    """One exec endpoint; ``script`` says what the command does, ``refusal`` that it may not run.
+    """One exec endpoint; ``script`` says what the command does, ``rejection`` that it may not run.
 
     One that ``hangs_up`` has seen the request and never answers it.
     """
 
     def __init__(self) -> None:
         self.script: Script = ends(SUCCESS)
-        self.refusal: tuple[int, str] | None = None
+        self.rejection: tuple[int, str] | None = None
         self.reason: str | None = None
         """Of the refusal; a server that is no API server says none."""
         self.hangs_up = False
@@ -51,8 +51,8 @@ class ContainerServer:
             assert request.transport is not None
             request.transport.abort()
             return web.Response()  # Goes nowhere.
-        if self.refusal is not None:
-            code, message = self.refusal
+        if self.rejection is not None:
+            code, message = self.rejection
             if self.cuts_off:
                 return await _half_said(request, code)
             if self.reason is None:

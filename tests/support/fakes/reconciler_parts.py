@@ -50,7 +50,7 @@ class FakeMeter:
     def retried(self, operation: str) -> None:
         self.counted.append(("retried", str(operation)))
 
-    def failed_effect(self, effect: str) -> None:
+    def failed_task(self, effect: str) -> None:
         self.counted.append(("failed effect", effect))
 
     def notified(self, channel: str, result: str) -> None:

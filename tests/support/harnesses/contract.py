@@ -172,7 +172,7 @@ def place(body: JsonObject, namespace: str) -> ObjectPath:
     return ObjectPath(resource.api_version, resource.plural, where, body["metadata"]["name"])
 
 
-async def refusal(of: Awaitable[Any]) -> ApiError:
+async def rejection(of: Awaitable[Any]) -> ApiError:
     """The error that it must end with."""
     with pytest.raises(ApiError) as caught:
         await of
@@ -181,7 +181,7 @@ async def refusal(of: Awaitable[Any]) -> ApiError:
 
 async def said(of: Awaitable[Any]) -> tuple[int | None, str | None, str]:
     """Code, reason and words of the refusal that it must end with."""
-    error = await refusal(of)
+    error = await rejection(of)
     return error.code, error.reason, str(error)
 
 

@@ -8,7 +8,7 @@ from typing import Any
 
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.operations.model.operation import OPERATIONS, Operation, Polled
-from countersign.operations.model.outcome import Outcome, Progress, Stamp, Trace
+from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import Target
 from countersign.operations.patch import Patch, PatchParameters
@@ -16,7 +16,7 @@ from tests.support.fakes.api_server import EXECUTOR, FakeApiServer
 from tests.support.objects.builders import UID, workload
 from tests.support.virtual_time import START, FakeClock
 
-STAMPED = Stamp(UID, START)
+STAMPED = StepContext(UID, START)
 CONTROLLER = {
     "apiVersion": "apps/v1",
     "kind": "ReplicaSet",
@@ -51,16 +51,18 @@ class OperationHarness:
         self.cluster.journal.clear()
         return PlanStep.of(operation, draft)
 
-    async def execute(self, step: PlanStep, stamp: Stamp = STAMPED) -> Outcome:
-        aged = replace(stamp, age=self.clock.now() - stamp.approved_at)
+    async def execute(self, step: PlanStep, context: StepContext = STAMPED) -> Outcome:
+        aged = replace(context, age=self.clock.now() - context.approved_at)
         return await step.operation.execute(self.api, step.planned, aged)
 
-    async def trace(self, step: PlanStep, stamp: Stamp = STAMPED) -> Trace:
-        return await step.operation.trace(self.api, step.planned, stamp)
+    async def trace(self, step: PlanStep, context: StepContext = STAMPED) -> Trace:
+        return await step.operation.trace(self.api, step.planned, context)
 
-    async def poll(self, step: PlanStep, outcome: Outcome, stamp: Stamp = STAMPED) -> Progress:
+    async def poll(
+        self, step: PlanStep, outcome: Outcome, context: StepContext = STAMPED
+    ) -> Progress:
         assert isinstance(step.operation, Polled)
-        return await step.operation.poll(self.api, step.planned, outcome, stamp)
+        return await step.operation.poll(self.api, step.planned, outcome, context)
 
     def effects(self) -> int:
         """How often the cluster was changed by the executor."""

@@ -26,7 +26,7 @@ from countersign.operations.bases.stamp import reference
 from countersign.operations.exec import ExecParameters
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import OPERATIONS, Draft, Operation
-from countersign.operations.model.outcome import Outcome, Progress, Stamp, Trace
+from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.target import Target
 from countersign.reconciler.controller import RequestController
@@ -291,10 +291,12 @@ class FakeExecutor:
                     reference(path, "Pod", live), changes, f"Do it to Pod {path.name}", live
                 )
 
-            async def execute(self, api: Any, planned: PlannedChange, stamp: Stamp) -> Outcome:
+            async def execute(
+                self, api: Any, planned: PlannedChange, context: StepContext
+            ) -> Outcome:
                 return await executor.execute(planned.target.name)
 
-            async def trace(self, api: Any, planned: PlannedChange, stamp: Stamp) -> Trace:
+            async def trace(self, api: Any, planned: PlannedChange, context: StepContext) -> Trace:
                 return Trace.DONE if planned.target.name in executor.ran else Trace.NONE
 
             def progress(self, planned: PlannedChange, live: Any) -> Progress:

@@ -220,9 +220,9 @@ async def test_a_missing_request_is_reported_with_similar_names(
     missing = ApiError("not found", code=404, reason="NotFound")
     for ask in (Client.get, lambda client, name: client.patch(name, {}, PatchType.MERGE)):
         server = Server(missing, elsewhere, here, incidents, outlines())
-        with pytest.raises(NotFoundError) as refusal:
+        with pytest.raises(NotFoundError) as rejection:
             await ask(server.client, "restart-web")
-        text = str(refusal.value)
+        text = str(rejection.value)
         assert text.startswith("There is no request restart-web in namespace shop. ")
         assert text.endswith(advice)
 

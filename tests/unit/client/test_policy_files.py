@@ -17,7 +17,7 @@ VALUES = (
 )
 
 
-def refusal(body: Any) -> str:
+def rejection(body: Any) -> str:
     """Why it is refused; empty if it is taken."""
     try:
         policies_of(json.dumps(body))
@@ -78,7 +78,7 @@ def frozen(start: str) -> dict[str, Any]:
     ],
 )
 def test_a_policy_is_checked_as_the_api_server_does(spec: dict[str, Any], problem: str) -> None:
-    said = refusal({**KIND, "metadata": {"name": "p"}, "spec": spec})
+    said = rejection({**KIND, "metadata": {"name": "p"}, "spec": spec})
     assert problem in said
     assert bool(said) == bool(problem)
 
@@ -102,21 +102,21 @@ def test_a_wrong_type_is_reported_wherever_it_is() -> None:
         }
     }
     body = {**KIND, "metadata": {"name": "p"}}
-    assert refusal(body | {"spec": spec}) == ""
+    assert rejection(body | {"spec": spec}) == ""
     for wrong in mistyped(spec):
-        assert "is not of type" in refusal(body | {"spec": wrong}), wrong
+        assert "is not of type" in rejection(body | {"spec": wrong}), wrong
 
 
 def test_the_error_for_a_file_with_many_problems_is_short() -> None:
     body = {**KIND, "metadata": {"name": "p"}}
-    long_list = refusal(body | {"spec": {"match": {"riskLevels": ["x"] * 500}, "require": ONE}})
+    long_list = rejection(body | {"spec": {"match": {"riskLevels": ["x"] * 500}, "require": ONE}})
     assert long_list.count("ApprovalPolicy p: ") == 1
     assert "has more items than" in long_list
     fields = body | {"spec": {"require": {f"{'signature' * 20}{each}": 1 for each in range(50)}}}
     for many in (fields, {"kind": "List", "items": [body] * 50}):
-        assert refusal(many).count("ApprovalPolicy p: ") == 10
-        assert refusal(many).endswith("; there are more problems.")
-        assert "signature" * 20 not in refusal(many)
+        assert rejection(many).count("ApprovalPolicy p: ") == 10
+        assert rejection(many).endswith("; there are more problems.")
+        assert "signature" * 20 not in rejection(many)
 
 
 @for_each(
@@ -128,4 +128,4 @@ def test_the_error_for_a_file_with_many_problems_is_short() -> None:
     ],
 )
 def test_something_else_in_the_file_is_refused(body: Any, problem: str) -> None:
-    assert refusal(body).startswith(f"ApprovalPolicy {problem}")
+    assert rejection(body).startswith(f"ApprovalPolicy {problem}")

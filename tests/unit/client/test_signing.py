@@ -85,9 +85,9 @@ REFUSED: dict[str, tuple[dict[str, Any], str]] = {
 
 @for_each(("parts", "says"), REFUSED.values())
 def test_signatures_that_would_be_refused_are_not_sent(parts: dict[str, Any], says: str) -> None:
-    with pytest.raises(ClientError, match=says) as refusal:
+    with pytest.raises(ClientError, match=says) as rejection:
         signing.digest_to_sign(pending(**parts), ALICE, None)
-    assert type(refusal.value) is ClientError
+    assert type(rejection.value) is ClientError
 
 
 def test_only_the_expected_plan_is_signed() -> None:

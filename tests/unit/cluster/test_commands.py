@@ -11,7 +11,7 @@ from kubernetes.aio.client import Configuration
 from countersign.cluster.commands import run_in_pod
 from countersign.cluster.interface import OUTPUT_LIMIT, CommandResult, ObjectPath, Printed
 from countersign.cluster.transport.https import HttpsConnection
-from countersign.errors import ApiError, RefusedError
+from countersign.errors import ApiError, RejectedError
 from tests.support.fakes.api_server import EXECUTOR
 from tests.support.fakes.container_server import (
     PROTOCOL,
@@ -103,7 +103,7 @@ async def test_of_much_output_the_end_is_kept(server: ContainerServer) -> None:
 @for_each("code", [400, 403, 404, 409, 429, 503])
 async def test_a_refused_handshake_has_its_code(server: ContainerServer, code: int) -> None:
     server.requests.clear()
-    server.refusal = (code, "cannot get resource pods/exec")
+    server.rejection = (code, "cannot get resource pods/exec")
     with pytest.raises(ApiError) as caught:
         await run(server)
     assert caught.value.code == code
@@ -112,7 +112,7 @@ async def test_a_refused_handshake_has_its_code(server: ContainerServer, code: i
 
 
 async def test_a_missing_pod_is_recognised_by_the_answer(server: ContainerServer) -> None:
-    server.refusal, server.reason = (404, 'pods "web-1" not found'), "NotFound"
+    server.rejection, server.reason = (404, 'pods "web-1" not found'), "NotFound"
     with pytest.raises(ApiError, match='pods "web-1" not found') as caught:
         await run(server)
     assert caught.value.not_found
@@ -122,14 +122,14 @@ async def test_a_missing_pod_is_recognised_by_the_answer(server: ContainerServer
 async def test_somebody_on_the_way_who_knows_no_such_page_says_nothing_of_the_pod(
     server: ContainerServer,
 ) -> None:
-    server.refusal = (404, "page not found")
+    server.rejection = (404, "page not found")
     with pytest.raises(ApiError) as caught:
         await run(server)
     assert (caught.value.code, caught.value.not_found) == (404, False)
 
 
 async def test_a_refusal_that_breaks_off_still_has_its_code(server: ContainerServer) -> None:
-    server.refusal, server.cuts_off = (404, "pods"), True
+    server.rejection, server.cuts_off = (404, "pods"), True
     with pytest.raises(ApiError, match="HTTP 404") as caught:
         await run(server)
     assert (caught.value.code, caught.value.not_found) == (404, False)
@@ -140,7 +140,7 @@ async def test_a_refusal_that_breaks_off_still_has_its_code(server: ContainerSer
 async def test_an_error_on_the_way_to_the_node_leaves_the_end_unknown(
     server: ContainerServer, code: int
 ) -> None:
-    server.refusal = (code, "error dialing backend")
+    server.rejection = (code, "error dialing backend")
     with pytest.raises(ApiError, match="may have started") as caught:
         await run(server)
     assert caught.value.code is None
@@ -196,7 +196,7 @@ async def test_a_command_that_could_not_be_started_has_not_run(
     runtime = "OCI runtime exec failed: exec failed: unable to start container process: "
     message = f"Internal error occurred: {runtime if 'exec' in cause else ''}{cause}"
     server.script = ends({"status": "Failure", "message": message})
-    with pytest.raises(RefusedError) as caught:
+    with pytest.raises(RejectedError) as caught:
         await run(server)
     assert (caught.value.reason, str(caught.value)) == (
         "NotStarted",

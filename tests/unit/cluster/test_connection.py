@@ -45,7 +45,7 @@ async def connection(kmock: RawHandler) -> AsyncIterator[Connection]:
     await connection.close()
 
 
-async def refusal(connection: Connection, call: Call = GET) -> ApiError:
+async def rejection(connection: Connection, call: Call = GET) -> ApiError:
     with pytest.raises(ApiError) as caught:
         await connection.request(call)
     assert TOKEN not in str(caught.value)
@@ -60,7 +60,7 @@ async def error_of(
         handler[f"get {PATH}"] << code << body << kmock_module.headers(headers or {})
         connection = HttpsConnection(configuration(str(handler.url).rstrip("/")), timeout=5)
         try:
-            return await refusal(connection, call)
+            return await rejection(connection, call)
         finally:
             await connection.close()
 
@@ -137,7 +137,7 @@ async def test_a_request_is_sent_once_whatever_the_answer(
         for code in (500, 503, 429):
             kmock[f"{method.lower()} /{code}"] << code << {"message": "slow down"}
             async with asyncio.timeout(60):
-                assert (await refusal(connection, Call(method, f"/{code}", {}))).code == code
+                assert (await rejection(connection, Call(method, f"/{code}", {}))).code == code
     assert len(kmock) == 5 * 3
 
 
@@ -191,7 +191,7 @@ def test_whoever_does_not_repeat_requests_waits_a_while_until_the_server_takes_t
         if code == 200:
             assert await connection.request(GET) == {}
         else:
-            assert (await refusal(connection)).code == code
+            assert (await rejection(connection)).code == code
         assert loop.time() - begun == seconds
 
     ask()
@@ -234,7 +234,7 @@ async def test_a_refusal_keeps_the_servers_words(kmock: RawHandler, connection: 
         "code": 404,
     }
     kmock[f"get {PATH}"] << 404 << status
-    error = await refusal(connection)
+    error = await rejection(connection)
     assert (str(error), error.code, error.reason) == (status["message"], 404, "NotFound")
     assert error.retry_after is None
     assert error.not_found
@@ -292,7 +292,7 @@ async def test_a_server_that_is_still_starting_is_not_believed_when_it_forbids(
 ) -> None:
     kmock[f"get {PATH}"] << 403 << {"message": "web is forbidden", "reason": "Forbidden"}
     kmock["get /readyz"] << 500 << b"not ok"
-    error = await refusal(connection)
+    error = await rejection(connection)
     assert (error.code, is_transient(error)) == (503, True)
     assert "web is forbidden" in str(error)
 
@@ -303,7 +303,7 @@ async def test_what_a_ready_server_forbids_it_is_asked_once_more(
 ) -> None:
     kmock[f"get {PATH}"] << 403 << {"message": "web is forbidden", "reason": "Forbidden"}
     kmock["get /readyz"] << ready << b"ok"
-    error = await refusal(connection.acting_as(user="alice"))
+    error = await rejection(connection.acting_as(user="alice"))
     assert (error.code, is_transient(error)) == (403, False)
     asked = [(each.url.path, each.headers.get("Impersonate-User")) for each in kmock]
     assert asked == [(PATH, "alice"), ("/readyz", None), (PATH, "alice")]
@@ -318,14 +318,14 @@ async def test_a_token_that_is_not_accepted_says_nothing_about_the_request(
         host = str(handler.url).rstrip("/")
         connection = HttpsConnection(configuration(host), timeout=5, patience=patience)
         try:
-            assert (await refusal(connection)).code == code
+            assert (await rejection(connection)).code == code
         finally:
             await connection.close()
 
 
 async def test_a_conflict_is_one(kmock: RawHandler, connection: Connection) -> None:
     kmock[f"patch {PATH}"] << 409 << {"message": "modified", "reason": "Conflict"}
-    error = await refusal(connection, Call("PATCH", PATH, {}))
+    error = await rejection(connection, Call("PATCH", PATH, {}))
     assert error.conflict
     assert is_transient(error)
 
@@ -385,7 +385,7 @@ async def test_an_answer_that_is_no_object_is_an_error(
     kmock: RawHandler, connection: Connection
 ) -> None:
     kmock[f"get {PATH}"] << b"[1, 2]"
-    assert not is_transient(await refusal(connection))
+    assert not is_transient(await rejection(connection))
 
 
 WARNINGS = {
@@ -437,7 +437,7 @@ async def test_an_api_server_that_is_not_there_refuses_the_connection() -> None:
         port = free.getsockname()[1]
     connection = HttpsConnection(configuration(f"http://127.0.0.1:{port}"), timeout=5)
     try:
-        error = await refusal(connection)
+        error = await rejection(connection)
         assert "connection refused" in str(error)
         assert is_transient(error)
     finally:
@@ -460,7 +460,7 @@ async def test_a_connection_that_is_cut_is_reset(
     kmock: RawHandler, connection: Connection, how: Any
 ) -> None:
     kmock[f"get {PATH}"] << how
-    error = await refusal(connection)
+    error = await rejection(connection)
     assert error.code is None
     assert "connection reset" in str(error)
     assert is_transient(error)
@@ -471,7 +471,7 @@ async def test_an_api_server_that_does_not_answer_times_out(kmock: RawHandler) -
     kmock[f"get {PATH}"] << answered.wait
     connection = HttpsConnection(configuration(str(kmock.url).rstrip("/")), timeout=0.2)
     try:
-        error = await refusal(connection)
+        error = await rejection(connection)
         assert "timed out" in str(error)
         assert is_transient(error)
     finally:
@@ -489,7 +489,7 @@ async def test_a_server_that_does_not_speak_http_is_an_error() -> None:
     port = server.sockets[0].getsockname()[1]
     connection = HttpsConnection(configuration(f"http://127.0.0.1:{port}"), timeout=5)
     try:
-        error = await refusal(connection)
+        error = await rejection(connection)
         assert (error.code, "Expected HTTP/" in str(error)) == (None, True)
     finally:
         await connection.close()

@@ -9,7 +9,7 @@ from countersign.cluster import discovery
 from countersign.cluster.impersonation import KubernetesApi
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import BUILT_IN, Resource
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from tests.support.for_each import for_each
 
 
@@ -79,7 +79,7 @@ async def test_a_kind_that_was_installed_since_is_found(
 ) -> None:
     answers = iter([{"items": []}, GROUPS])
     kmock["get /apis"] << (lambda: next(answers))
-    with pytest.raises(RefusedError):
+    with pytest.raises(RejectedError):
         await api.resource("Widget", None)
     assert await api.resource("Widget", None) == WIDGET
 
@@ -113,7 +113,7 @@ async def test_the_beginning_of_a_group_is_enough_unless_it_is_a_group_itself_or
     kmock["get /apis"] << {"items": [group(each, resource("Team", "teams")) for each in groups]}
     assert (await api.resource("team.ops", None)).group == "ops"
     assert (await api.resource("team.ops.", None)).group == "ops.example.com"
-    with pytest.raises(RefusedError, match=r"teams\.opsgenie\.example\.com") as caught:
+    with pytest.raises(RejectedError, match=r"teams\.opsgenie\.example\.com") as caught:
         await api.resource("team.op", None)
     assert caught.value.reason == "Ambiguous"
 
@@ -140,7 +140,7 @@ async def test_a_kind_that_there_is_not_is_refused_with_one_that_is_spelt_alike(
     kmock: RawHandler, api: KubernetesApi, name: str, version: str | None, message: str
 ) -> None:
     kmock["get /apis"] << GROUPS
-    with pytest.raises(RefusedError) as caught:
+    with pytest.raises(RejectedError) as caught:
         await api.resource(name, version)
     assert caught.value.reason == "TargetNotFound"
     assert message in str(caught.value)
@@ -151,7 +151,7 @@ async def test_a_name_that_several_groups_have_is_refused_with_what_to_write_ins
     kmock: RawHandler, api: KubernetesApi, name: str
 ) -> None:
     kmock["get /apis"] << GROUPS
-    with pytest.raises(RefusedError, match=r"a\.example\.com/v2, b\.example\.com/v2") as caught:
+    with pytest.raises(RejectedError, match=r"a\.example\.com/v2, b\.example\.com/v2") as caught:
         await api.resource(name, None)
     assert caught.value.reason == "Ambiguous"
     assert all(f"s.{group}.example.com" in str(caught.value) for group in "ab")

@@ -126,10 +126,10 @@ async def test_an_invalid_kubeconfig_is_reported_without_its_secrets(
     parts: dict[str, Any], context: str | None, says: str, tmp_path: Path
 ) -> None:
     path = written(tmp_path, **parts)
-    with pytest.raises(KubeconfigError, match=says) as refusal:
+    with pytest.raises(KubeconfigError, match=says) as rejection:
         await load_context(str(path), context)
-    assert SECRET not in str(refusal.value)
-    assert refusal.value.__cause__ is None
+    assert SECRET not in str(rejection.value)
+    assert rejection.value.__cause__ is None
 
 
 async def test_a_credential_plugin_that_fails_tells_why(tmp_path: Path) -> None:
@@ -274,9 +274,9 @@ async def test_in_a_pod_without_a_kubeconfig_its_service_account_is_used(
 async def test_a_file_that_is_no_kubeconfig_is_refused(tmp_path: Path) -> None:
     path = tmp_path / "config"
     path.write_text(f"token: {SECRET}\n  : [")
-    with pytest.raises(KubeconfigError, match="cannot be read") as refusal:
+    with pytest.raises(KubeconfigError, match="cannot be read") as rejection:
         await load_context(str(path))
-    assert SECRET not in str(refusal.value)
+    assert SECRET not in str(rejection.value)
     assert contexts(str(path)) == []
     path.write_text("contexts: [a, {}, {name: b}]")
     assert contexts(str(path)) == ["b"]

@@ -10,7 +10,7 @@ from structlog.testing import capture_logs
 
 from countersign.cluster.interface import Api, ObjectPath
 from countersign.cluster.kinds import Resource
-from countersign.errors import ApiError, RefusedError
+from countersign.errors import ApiError, RejectedError
 from countersign.evidence import diagnosis
 from countersign.evidence.diagnosis import REASONS_LIMIT, diagnose
 from countersign.operations.model.operation import Operation
@@ -44,7 +44,7 @@ class Readings:
 
     async def resource(self, kind: str, api_version: str | None) -> Resource:
         if kind == "Widget":
-            raise RefusedError("Unsupported", "no such kind")
+            raise RejectedError("Unsupported", "no such kind")
         return Resource(kind, "v1", f"{kind.lower()}s", namespaced=kind != "Namespace")
 
     async def _answer(self, path: ObjectPath, labels: str, fields: str) -> list[Json] | Json:

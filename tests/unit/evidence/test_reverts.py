@@ -113,5 +113,5 @@ async def test_the_check_is_skipped_if_the_target_must_not_be_read() -> None:
     await harness.pass_time(301)
     await settle(100)
     assert harness.condition("Recorded") == "True/Recorded"
-    check = harness.request.status.effects["revert-check"]
+    check = harness.request.status.tasks["revert-check"]
     assert (check.state, (check.message or "")[:25]) == ("Skipped", "It could not be checked: ")

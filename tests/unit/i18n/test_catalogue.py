@@ -133,7 +133,7 @@ class Texts(ast.NodeVisitor):
             self.generic_visit(node)
 
     def visit_Assign(self, node: ast.Assign) -> None:
-        if ast.unparse(node.targets[0]) != "other_rights":
+        if ast.unparse(node.targets[0]) != "other_permissions":
             self.visit(node.value)
 
     def visit_AnnAssign(self, node: ast.AnnAssign) -> None:

@@ -42,7 +42,7 @@ SAID = {
 
 @for_each("text", SAID)
 def test_a_message_is_put_together_from_the_texts_that_it_consists_of(text: str) -> None:
-    assert Language(Locale.ZH_TW).say(text) == SAID[text]
+    assert Language(Locale.ZH_TW).translate(text) == SAID[text]
 
 
 KEPT = {
@@ -72,7 +72,7 @@ KEPT = {
 @for_each("what", KEPT)
 def test_what_is_not_the_operator_s_own_text_stays_as_it_is(what: str) -> None:
     text, said = KEPT[what]
-    assert CHINESE.say(text) == said
+    assert CHINESE.translate(text) == said
 
 
 def test_names_are_joined_as_the_language_does() -> None:
@@ -93,12 +93,14 @@ def test_a_translation_has_everything_that_the_original_names(texts: list[str], 
         return looks.get(placeholder[1], "x{}").format(next(numbers))
 
     text = glue.join(PLACEHOLDER.sub(value, each) for each in texts)
-    said = CHINESE.say(text)
+    said = CHINESE.translate(text)
     assert set(re.findall("[0-9]{3}", text)) <= set(re.findall("[0-9]{3}", said))
 
 
 def test_texts_can_be_in_each_other_as_deeply_as_people_like() -> None:
-    assert CHINESE.say("initially, " * 400 + "it is deleted").endswith("initially, it is deleted")
+    assert CHINESE.translate("initially, " * 400 + "it is deleted").endswith(
+        "initially, it is deleted"
+    )
 
 
 def test_times_are_in_the_time_zone_of_the_team() -> None:
@@ -106,12 +108,12 @@ def test_times_are_in_the_time_zone_of_the_team() -> None:
         "Has the required approvals; waits until 2026-03-01T12:00:00Z (freeze window night of "
         "policy p)."
     )
-    assert ENGLISH.say(text) == text
-    assert Language(time_zone="Asia/Taipei").say(text) == (
+    assert ENGLISH.translate(text) == text
+    assert Language(time_zone="Asia/Taipei").translate(text) == (
         "Has the required approvals; waits until 2026-03-01 20:00:00+08:00 (freeze window night "
         "of policy p)."
     )
-    assert Language(Locale.ZH_TW, "Asia/Taipei").say(text) == (
+    assert Language(Locale.ZH_TW, "Asia/Taipei").translate(text) == (
         "已簽核；等待至 2026-03-01 20:00:00+08:00（政策 p 的凍結期間 night）。"
     )
 

@@ -148,14 +148,14 @@ def test_warnings_that_do_not_fit_are_counted(chat: str) -> None:
 @for_each("chat", CHATS)
 def test_a_secret_in_an_action_is_not_in_the_title(chat: str) -> None:
     of = request(action="kubectl exec db -- mysql --password=hunter22", risk_level="low")
-    rejected = with_status(of, transitions.refused(of, "Unparseable", "No.", None, START))
+    rejected = with_status(of, transitions.rejected(of, "Unparseable", "No.", None, START))
     message = about(of, rejected)
     assert "hunter22" not in CHATS[chat](message) + str(cloud_event(message))
 
 
 def test_the_risk_that_a_requester_claims_is_not_shown_as_the_risk() -> None:
     of = request(action="fix it", risk_level="low")
-    rejected = with_status(of, transitions.refused(of, "Unparseable", "No.", None, START))
+    rejected = with_status(of, transitions.rejected(of, "Unparseable", "No.", None, START))
     assert "low" not in CHATS["slack"](about(of, rejected))
 
 

@@ -221,7 +221,7 @@ def test_the_message_about_a_failure_has_its_error(error: str, status: Notificat
 
 def test_an_unparseable_action_has_an_unknown_type() -> None:
     of = request(action="fix it")
-    refused = transitions.refused(of, "Unparseable", "Write a kubectl command.", None, START)
+    refused = transitions.rejected(of, "Unparseable", "Write a kubectl command.", None, START)
     made = message_after(of, with_status(of, refused))
     assert made is not None
     assert (made.step, made.status) == (NotificationStep.DECIDED, NotificationStatus.FAILED)
@@ -232,7 +232,7 @@ def test_an_unparseable_action_has_an_unknown_type() -> None:
 @for_each("reason", ["DryRunBlocked", "TargetNotFound"])
 def test_a_failed_dry_run_has_the_status_blocked(reason: str) -> None:
     of = request()
-    refused = transitions.refused(of, reason, "The webhook says no.", None, START)
+    refused = transitions.rejected(of, reason, "The webhook says no.", None, START)
     made = message_after(of, with_status(of, refused))
     assert made is not None
     assert (made.status, made.error) == (

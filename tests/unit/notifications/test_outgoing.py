@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import structlog
 
-from countersign.api.tasks import EffectState, EffectStatus
+from countersign.api.tasks import TaskState, TaskStatus
 from countersign.notifications.outgoing import OutgoingMessages
 from tests.support.fakes.reconciler_parts import FakeMeter, FakeNotifier
 from tests.support.objects.builders import UID, approved, planned, request, with_status
@@ -16,8 +16,8 @@ def test_a_message_that_the_notifier_does_not_take_is_unsent_until_it_does() -> 
     outgoing = OutgoingMessages(notifier, FakeClock(), FakeMeter())  # type: ignore[arg-type]
     name = outgoing.due(request(), of)
     assert name is not None
-    pending = {name: EffectStatus(state=EffectState.PENDING, since=START)}
-    of = with_status(of, of.status.model_copy(update={"effects": pending}))
+    pending = {name: TaskStatus(state=TaskState.PENDING, since=START)}
+    of = with_status(of, of.status.model_copy(update={"tasks": pending}))
     assert outgoing.unsent(of)
     notifier.error = RuntimeError("https://hooks.example/s3cr3t")
     with structlog.testing.capture_logs() as lines:

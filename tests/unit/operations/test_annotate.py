@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from countersign.cluster.interface import JsonObject
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.label import AnnotateParameters
 from countersign.operations.model.operation import OPERATIONS, Operation
@@ -47,13 +47,13 @@ def test_the_change_is_one_entry() -> None:
 
 
 def test_another_value_needs_overwrite() -> None:
-    with pytest.raises(RefusedError, match=r"the annotation example\.com/note with another value"):
+    with pytest.raises(RejectedError, match=r"the annotation example\.com/note with another value"):
         annotate({NOTE: "new"}).check(workload(annotations={NOTE: "old"}))
 
 
 def test_the_stamp_is_nobody_elses_to_write_or_remove() -> None:
     for operation in (annotate({STAMP: "x"}, overwrite=True), annotate(None, STAMP)):
-        with pytest.raises(RefusedError, match="reserved for Countersign"):
+        with pytest.raises(RejectedError, match="reserved for Countersign"):
             operation.check(workload(annotations={STAMP: "x"}))
 
 
@@ -68,7 +68,7 @@ def test_the_data_in_a_secrets_annotation_is_not_shown_and_not_kept() -> None:
 
 def test_nobody_writes_a_secrets_data_into_its_annotation() -> None:
     operation = annotate({LAST_APPLIED: "TOP"}, kind="Secret", overwrite=True)
-    with pytest.raises(RefusedError, match="contains a copy of the object"):
+    with pytest.raises(RejectedError, match="contains a copy of the object"):
         operation.check(secret())
 
 

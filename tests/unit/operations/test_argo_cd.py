@@ -9,15 +9,15 @@ import pytest
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import Resource
-from countersign.errors import ApiError, RefusedError, StaleError, is_transient
+from countersign.errors import ApiError, RejectedError, StaleError, is_transient
 from countersign.lifecycle.approval.stage import _check_meaning
-from countersign.operations.bases.simulation import Rehearsal
+from countersign.operations.bases.simulation import Simulation
 from countersign.operations.bases.sync_operation import user_of
 from countersign.operations.impact.assessment import assess
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.outcome import Trace
 from countersign.parsing import parse
-from countersign.parsing.rejection import Refusal
+from countersign.parsing.rejection import Rejection
 from countersign.parsing.render import render
 from countersign.policy.approval_policy import parse_policy
 from countersign.policy.assessment import PolicyContext
@@ -108,9 +108,9 @@ def test_commands_are_read_as_argocd_reads_them(text: str, rendered: str) -> Non
     ],
 )
 def test_other_commands_are_rejected(text: str, says: str) -> None:
-    refusal = parse(text)
-    assert isinstance(refusal, Refusal), refusal
-    assert says in refusal.message
+    rejection = parse(text)
+    assert isinstance(rejection, Rejection), rejection
+    assert says in rejection.message
 
 
 @for_each(
@@ -148,7 +148,7 @@ async def test_the_risk_is_at_least_high(text: str, fields: Any, risk: str) -> N
 async def test_a_sync_that_cannot_be_pinned_or_kept_is_rejected(
     text: str, fields: Any, says: str
 ) -> None:
-    with pytest.raises(RefusedError, match=says):
+    with pytest.raises(RejectedError, match=says):
         await harness(text, fields).plan()
 
 
@@ -194,7 +194,7 @@ async def test_a_new_plan_of_a_rollback_does_not_undo_another_rollback() -> None
     change(made, {"status.history": [*made.live["status"]["history"], again]})
     second = with_steps((await made.plan()).to_json()).status.plan
     assert second is not None
-    with pytest.raises(RefusedError, match="another revision"):
+    with pytest.raises(RejectedError, match="another revision"):
         _check_meaning(first, second)
 
 
@@ -208,11 +208,11 @@ async def test_another_sync_is_waited_for() -> None:
 
 async def test_two_steps_cannot_sync_the_same_application() -> None:
     made = harness(SYNC)
-    rehearsal = Rehearsal(made.api)
-    await made.of.plan(rehearsal)
-    rehearsal.next_step()
-    with pytest.raises(RefusedError, match="earlier step"):
-        await made.of.plan(rehearsal)
+    simulation = Simulation(made.api)
+    await made.of.plan(simulation)
+    simulation.next_step()
+    with pytest.raises(RejectedError, match="earlier step"):
+        await made.of.plan(simulation)
 
 
 def state(phase: str, revision: str = NEW, by: JsonObject = OURS) -> dict[str, Any]:

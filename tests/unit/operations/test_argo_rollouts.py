@@ -9,13 +9,13 @@ import pytest
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import Resource
-from countersign.errors import ApiError, RefusedError, StaleError, is_transient
+from countersign.errors import ApiError, RejectedError, StaleError, is_transient
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.impact.blast_radius import measure
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.outcome import Trace
 from countersign.parsing import parse
-from countersign.parsing.rejection import Refusal
+from countersign.parsing.rejection import Rejection
 from countersign.parsing.render import render
 from tests.support.for_each import for_each
 from tests.support.harnesses.operation import OperationHarness, patch
@@ -77,9 +77,9 @@ def test_a_command_is_written_as_users_type_it(words: str) -> None:
     ],
 )
 def test_other_commands_are_rejected(words: str, says: str) -> None:
-    refusal = read(words)
-    assert isinstance(refusal, Refusal)
-    assert says in refusal.message
+    rejection = read(words)
+    assert isinstance(rejection, Rejection)
+    assert says in rejection.message
 
 
 @for_each(
@@ -108,7 +108,7 @@ async def test_a_promotion_ends_a_pause_or_skips_a_step(
 async def test_a_command_that_cannot_work_is_rejected(
     words: str, status: JsonObject, says: str
 ) -> None:
-    with pytest.raises(RefusedError, match=says):
+    with pytest.raises(RejectedError, match=says):
         await harness(words, status).plan()
 
 
@@ -174,7 +174,7 @@ async def test_an_interrupted_abort_is_not_repeated_on_a_rollout_that_has_moved(
     step = await made.plan()
     stamp(made)
     report(made, **later)
-    with pytest.raises(RefusedError, match="It is unknown whether"):
+    with pytest.raises(RejectedError, match="It is unknown whether"):
         await made.execute(step)
     assert made.effects() == 0
 

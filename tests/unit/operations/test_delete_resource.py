@@ -9,7 +9,7 @@ import pytest
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import built_in
-from countersign.errors import ApiError, RefusedError, StaleError
+from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.operations.delete_resource import DeleteResourceParameters
 from countersign.operations.model.change import digest_of
 from tests.support.fakes.api_server import LostResponse
@@ -80,7 +80,7 @@ async def test_planning_reads_it_and_tries_its_deletion() -> None:
 
 
 async def test_force_and_a_grace_period_contradict_each_other() -> None:
-    with pytest.raises(RefusedError, match="Remove one of them"):
+    with pytest.raises(RejectedError, match="Remove one of them"):
         await Harness(force=True, grace_period_seconds=5).plan()
 
 
@@ -151,7 +151,7 @@ async def test_what_goes_with_it_is_said(live: JsonObject, field: str, words: st
     ],
 )
 async def test_our_own_objects_are_refused(live: JsonObject) -> None:
-    with pytest.raises(RefusedError, match="belongs to Countersign"):
+    with pytest.raises(RejectedError, match="belongs to Countersign"):
         await Harness(live).plan()
 
 
@@ -277,7 +277,7 @@ async def test_an_older_plan_to_delete_a_claim_stays_valid_for_its_version() -> 
     harness = Harness(claim())
     step, live = await harness.plan(), await harness.api.get(harness.path)
     effect = digest_of([("version", live["metadata"]["resourceVersion"]), ("x",)])
-    older = step.model_copy(update={"effect": effect}).planned
+    older = step.model_copy(update={"changes_digest": effect}).planned
     harness.of.check_as_planned(older, live)
     live["metadata"]["resourceVersion"] += "0"
     with pytest.raises(StaleError):

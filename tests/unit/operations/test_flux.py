@@ -8,11 +8,11 @@ import pytest
 
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.kinds import Resource
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.operations.flux import REQUESTED_AT
 from countersign.operations.model.operation import Operation
 from countersign.parsing import parse
-from countersign.parsing.rejection import Refusal
+from countersign.parsing.rejection import Rejection
 from countersign.parsing.render import render
 from countersign.schema.models import format_time
 from tests.support.for_each import for_each
@@ -76,7 +76,7 @@ def test_a_helm_repository_that_flux_does_not_reconcile_is_refused(type_: str) -
     target = {"kind": "HelmRepository", "apiVersion": SOURCE["apiVersion"], "name": "charts"}
     of = Operation.model_validate({"type": type_, "target": target})
     of.check(app())
-    with pytest.raises(RefusedError, match="Specify the HelmRelease instead"):
+    with pytest.raises(RejectedError, match="Specify the HelmRelease instead"):
         of.check(app(type="oci"))
 
 
@@ -85,7 +85,7 @@ def test_a_helm_repository_that_flux_does_not_reconcile_is_refused(type_: str) -
     ["flux suspend deployment web", "flux reconcile", "flux suspend ks", "flux delete ks app"],
 )
 def test_what_flux_cannot_do_is_refused(text: str) -> None:
-    assert isinstance(parse(text), Refusal)
+    assert isinstance(parse(text), Rejection)
 
 
 @for_each(
@@ -136,10 +136,10 @@ def test_nobody_knows_which_pods_change_once_an_object_is_resumed() -> None:
 
 
 def test_a_suspended_object_and_one_without_a_source_are_not_reconciled() -> None:
-    with pytest.raises(RefusedError, match="resume it instead"):
+    with pytest.raises(RejectedError, match="resume it instead"):
         operation().check(app(suspend=True))
     with_source = operation(reconcileFlux=WITH_SOURCE)
-    with pytest.raises(RefusedError, match="reconcile the source first"):
+    with pytest.raises(RejectedError, match="reconcile the source first"):
         with_source.check(app())
     with_source.check(app(sourceRef={"kind": "GitRepository", "name": "shop"}))
 
@@ -206,7 +206,7 @@ async def test_without_its_source_it_is_done_once_flux_has_reconciled_it() -> No
 
 
 async def test_a_suspended_source_is_found_when_it_is_planned() -> None:
-    with pytest.raises(RefusedError, match="GitRepository shop/git is suspended; resume it first"):
+    with pytest.raises(RejectedError, match="GitRepository shop/git is suspended; resume it first"):
         await WithSource(suspend=True).plan()
 
 
@@ -226,6 +226,6 @@ async def test_force_and_reset_have_the_value_of_the_request(flag: str, risk: st
     annotations = made.live["metadata"]["annotations"]
     assert annotations[f"reconcile.fluxcd.io/{flag}At"] == annotations[REQUESTED_AT]
     assert len(planned.changes) == 2
-    refusal = parse(f"flux reconcile kustomization app --{flag}")
-    assert isinstance(refusal, Refusal)
-    assert "only on a HelmRelease" in refusal.message
+    rejection = parse(f"flux reconcile kustomization app --{flag}")
+    assert isinstance(rejection, Rejection)
+    assert "only on a HelmRelease" in rejection.message

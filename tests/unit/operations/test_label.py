@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import JsonObject
-from countersign.errors import RefusedError, StaleError
+from countersign.errors import RejectedError, StaleError
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.label import LabelParameters
 from countersign.operations.model.first_format import MAX_CHANGES
@@ -73,9 +73,11 @@ def test_an_object_without_labels_has_none_to_remove() -> None:
 
 
 def test_another_value_needs_overwrite() -> None:
-    with pytest.raises(RefusedError, match="the label app with another value; set overwrite: true"):
+    with pytest.raises(
+        RejectedError, match="the label app with another value; set overwrite: true"
+    ):
         label({"app": "shop"}).check(labelled(app="web"))
-    with pytest.raises(RefusedError, match="another value"):
+    with pytest.raises(RejectedError, match="another value"):
         label({"app": "shop"}).check(labelled(app=""))
     label({"app": "shop"}, overwrite=True).check(labelled(app="web"))
 
@@ -96,7 +98,7 @@ def test_another_value_needs_overwrite() -> None:
     ],
 )
 def test_what_no_label_can_be_is_refused(operation: Operation, words: str) -> None:
-    with pytest.raises(RefusedError, match=words) as refused:
+    with pytest.raises(RejectedError, match=words) as refused:
         operation.check(workload())
     assert refused.value.reason == "Invalid"
 
@@ -108,7 +110,7 @@ def test_a_key_that_only_looks_like_ours_is_allowed_and_so_is_a_long_one() -> No
 
 def test_our_own_objects_are_not_labelled_by_requests() -> None:
     live = workload() | {"apiVersion": "countersign.dev/v1alpha1"}
-    with pytest.raises(RefusedError, match="change it directly"):
+    with pytest.raises(RejectedError, match="change it directly"):
         label({"a": "1"}).check(live)
 
 

@@ -58,10 +58,10 @@ def test_there_is_a_plan_of_each_operation() -> None:
 @for_each("name", PLANS)
 async def test_a_plan_says_and_signs_what_it_always_did(name: str) -> None:
     step, row = await harness(name).plan(), PLANS[name].get("now", PLANS[name])
-    says = {"changes": [change.to_json() for change in step.changes], "effect": step.effect}
+    says = {"changes": [change.to_json() for change in step.changes], "effect": step.changes_digest}
     assert {each: row.get(each) for each in says} == says, f"{name}: {json.dumps(says)}"
     assert step.format == 2
-    assert CHINESE.search(Language(Locale.ZH_TW).say(step.summary)), "translate its summary"
+    assert CHINESE.search(Language(Locale.ZH_TW).translate(step.summary)), "translate its summary"
 
 
 @for_each("name", PLANS)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.operations.model.operation import OPERATIONS, Operation, register
 from tests.support.cases import ONE_OF_EACH
 from tests.support.harnesses.operation import on
@@ -28,7 +28,7 @@ def test_an_operation_names_the_kinds_that_it_works_on() -> None:
 
 def test_arguments_that_an_operation_does_not_read_are_refused() -> None:
     with pytest.raises(
-        RefusedError, match=r'^"now" is not a valid argument for this command\. Remove it\.$'
+        RejectedError, match=r'^"now" is not a valid argument for this command\. Remove it\.$'
     ):
         OPERATIONS["RestartRollout"].read_arguments(["now", "then"])
 

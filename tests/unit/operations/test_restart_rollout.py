@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.operations.restart_rollout import RESTARTED_AT
 from tests.support.for_each import for_each
 from tests.support.objects.builders import operation, workload
@@ -32,7 +32,7 @@ ALLOWED: dict[str, tuple[str, dict[str, Any]]] = {
 @for_each("what", REFUSED)
 def test_a_restart_that_would_replace_no_pod_is_refused(what: str) -> None:
     kind, spec, words = REFUSED[what]
-    with pytest.raises(RefusedError, match=words) as caught:
+    with pytest.raises(RejectedError, match=words) as caught:
         operation(kind).check(workload(kind, **spec))
     assert caught.value.reason == "Invalid"
     assert f"{kind} shop/web" in str(caught.value)

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from countersign.errors import ApiError, RefusedError
+from countersign.errors import ApiError, RejectedError
 from countersign.operations.model.change import Change
 from countersign.operations.model.first_format import MAX_CHANGES
-from countersign.operations.model.outcome import Stamp
+from countersign.operations.model.outcome import StepContext
 from countersign.operations.objects import revisions
 from countersign.operations.rollback_rollout import rollback_of
 from tests.support.for_each import for_each
@@ -25,7 +25,7 @@ from tests.support.objects.rollout_history import (
 )
 from tests.support.virtual_time import START
 
-STAMPED = Stamp(UID, START)
+STAMPED = StepContext(UID, START)
 CAUSE = "kubernetes.io/change-cause"
 
 
@@ -101,7 +101,7 @@ async def test_a_template_that_no_revision_keeps_has_the_latest_as_itself() -> N
 
 @for_each("kind", KINDS)
 async def test_an_unknown_revision_is_refused_with_those_there_are(kind: str) -> None:
-    with pytest.raises(RefusedError, match="no revision 9; it has 1, 2, 3") as caught:
+    with pytest.raises(RejectedError, match="no revision 9; it has 1, 2, 3") as caught:
         await RolloutHistory(kind, *THREE).plan_to(9)
     assert caught.value.reason == "Invalid"
 
@@ -109,20 +109,20 @@ async def test_an_unknown_revision_is_refused_with_those_there_are(kind: str) ->
 @for_each(("count", "listed"), [(32, "1, 2, .*, 32"), (33, "…, 2, 3, .*, 33")])
 async def test_the_revisions_that_are_listed_are_bounded(count: int, listed: str) -> None:
     history = RolloutHistory("Deployment", *(template(f"web:{each}") for each in range(count)))
-    with pytest.raises(RefusedError, match=f"it has {listed}"):
+    with pytest.raises(RejectedError, match=f"it has {listed}"):
         await history.plan_to(999)
 
 
 @for_each("kind", KINDS)
 async def test_without_a_revision_before_it_is_refused(kind: str) -> None:
-    with pytest.raises(RefusedError, match="no revision before the current"):
+    with pytest.raises(RejectedError, match="no revision before the current"):
         await RolloutHistory(kind, template("web:1")).plan()
 
 
 async def test_a_number_that_is_there_twice_is_ambiguous() -> None:
     history = RolloutHistory("Deployment", *THREE)
     history.renumber(1, 2)
-    with pytest.raises(RefusedError, match="revision 2 more than once") as caught:
+    with pytest.raises(RejectedError, match="revision 2 more than once") as caught:
         await history.plan()
     assert caught.value.reason == "Ambiguous"
 
@@ -137,7 +137,7 @@ async def test_a_replica_set_without_a_proper_number_is_passed_over(number: str)
 
 
 async def test_a_paused_deployment_is_refused() -> None:
-    with pytest.raises(RefusedError, match="is paused; resume its rollout first"):
+    with pytest.raises(RejectedError, match="is paused; resume its rollout first"):
         await RolloutHistory("Deployment", *THREE, paused=True).plan()
 
 
@@ -156,14 +156,14 @@ async def test_too_long_a_history_is_refused_rather_than_cut_off(
     monkeypatch.setattr(revisions, "_MOST", 4)
     await RolloutHistory("Deployment", *THREE).plan()
     history = RolloutHistory("Deployment", *THREE, template("web:4"))
-    with pytest.raises(RefusedError, match="4 or more replicasets"):
+    with pytest.raises(RejectedError, match="4 or more replicasets"):
         await history.plan()
 
 
 async def test_a_crafted_revision_with_directives_is_refused() -> None:
     crafted = template("web:1")
     crafted["spec"]["containers"].append({"name": "main", "$patch": "delete"})
-    with pytest.raises(RefusedError, match="patch directives"):
+    with pytest.raises(RejectedError, match="patch directives"):
         await RolloutHistory("StatefulSet", crafted, *THREE[1:]).plan_to(2)
 
 

@@ -8,14 +8,14 @@ import pytest
 
 from countersign.errors import ApiError, StaleError
 from countersign.operations.bases.stamp import STAMP
-from countersign.operations.model.outcome import Stamp
+from countersign.operations.model.outcome import StepContext
 from tests.support.fakes.api_server import LostResponse
 from tests.support.for_each import for_each
 from tests.support.objects.builders import UID
 from tests.support.objects.rollout_history import KINDS, NUMBER, THREE, RolloutHistory, template
 from tests.support.virtual_time import START
 
-STAMPED = Stamp(UID, START)
+STAMPED = StepContext(UID, START)
 CAUSE = "kubernetes.io/change-cause"
 
 

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import OUTPUT_LIMIT, JsonObject, ObjectPath
-from countersign.errors import ApiError, RefusedError, StaleError, is_transient
+from countersign.errors import ApiError, RejectedError, StaleError, is_transient
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.outcome import Outcome, Progress, Trace
@@ -97,7 +97,7 @@ async def test_a_name_that_was_asked_for_is_signed_and_must_be_free() -> None:
     assert harness.step.changes[0].field == "Job by-hand"
     outcome = await harness.execute(harness.step)
     assert outcome.watched == ObjectPath("batch/v1", "jobs", "shop", "by-hand")
-    with pytest.raises(RefusedError, match="Choose another name"):
+    with pytest.raises(RejectedError, match="Choose another name"):
         await harness.plan()
 
 
@@ -185,7 +185,7 @@ async def test_a_finished_job_stays_long_enough_to_be_found(
 async def test_a_job_that_may_have_been_tidied_away_is_not_made_again() -> None:
     harness = await Harness().planned()
     harness.clock.advance(seconds=3601)
-    with pytest.raises(RefusedError, match=r"over 60 minutes ago\. .* may have run") as caught:
+    with pytest.raises(RejectedError, match=r"over 60 minutes ago\. .* may have run") as caught:
         await harness.execute(harness.step)
     assert caught.value.reason == "OutcomeUnknown"
     assert harness.jobs == {}
@@ -199,7 +199,7 @@ async def test_a_job_that_was_deleted_before_its_end_was_seen_is_not_made_again(
     applied = replace(STAMPED, applied=True)
     assert (await harness.execute(harness.step, applied)).earlier
     harness.cluster.vanish(*harness.jobs)
-    with pytest.raises(RefusedError, match="deleted before its result was recorded") as caught:
+    with pytest.raises(RejectedError, match="deleted before its result was recorded") as caught:
         await harness.execute(harness.step, applied)
     assert caught.value.reason == "OutcomeUnknown"
     assert harness.jobs == {}
@@ -214,7 +214,7 @@ async def test_a_clock_that_is_half_an_hour_slow_does_not_make_a_job_again_that_
     [path] = harness.jobs
     harness.cluster.vanish(path)
     harness.clock.advance(seconds=kept - 1800)
-    with pytest.raises(RefusedError, match="may have run and been removed"):
+    with pytest.raises(RejectedError, match="may have run and been removed"):
         await harness.execute(harness.step)
     assert harness.jobs == {}
 
@@ -260,7 +260,7 @@ async def test_somebody_elses_job_of_the_name_is_refused() -> None:
     harness = await Harness(name="by-hand").planned()
     job = {"kind": "Job", "metadata": {"name": "by-hand", "annotations": {}}, "spec": {}}
     harness.cluster.put(job)
-    with pytest.raises(RefusedError, match="not created by this request"):
+    with pytest.raises(RejectedError, match="not created by this request"):
         await harness.execute(harness.step)
 
 

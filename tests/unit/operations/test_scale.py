@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.operations.model.change import Change
 from countersign.operations.model.risk import Risk
 from tests.support.for_each import for_each
@@ -43,7 +43,7 @@ def test_the_summary_says_from_and_to() -> None:
 
 
 def test_a_precondition_that_does_not_hold_is_refused() -> None:
-    with pytest.raises(RefusedError, match="has 3 replicas, not 2"):
+    with pytest.raises(RejectedError, match="has 3 replicas, not 2"):
         operation(replicas=5, current=2).check(workload(replicas=3))
 
 
@@ -53,14 +53,14 @@ def test_a_precondition_that_holds_is_no_obstacle(current: int | None) -> None:
 
 
 def test_a_precondition_of_zero_is_one() -> None:
-    with pytest.raises(RefusedError, match="has 3 replicas, not 0"):
+    with pytest.raises(RejectedError, match="has 3 replicas, not 0"):
         operation(replicas=5, current=0).check(workload(replicas=3))
 
 
 def test_a_replica_set_that_belongs_to_a_deployment_is_refused() -> None:
     live = workload("ReplicaSet")
     live["metadata"]["ownerReferences"] = [{"kind": "Team", "name": "shop"}, OWNER]
-    with pytest.raises(RefusedError, match="belongs to Deployment web; change the owner instead"):
+    with pytest.raises(RejectedError, match="belongs to Deployment web; change the owner instead"):
         operation("ReplicaSet", replicas=5).check(live)
 
 

@@ -9,11 +9,11 @@ import pytest
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import Resource
-from countersign.errors import ApiError, RefusedError, StaleError
+from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.operations.bases.patch_operation import TRIES
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import OPERATIONS, Operation
-from countersign.operations.model.outcome import Stamp, Trace
+from countersign.operations.model.outcome import StepContext, Trace
 from countersign.operations.model.target import Target
 from countersign.operations.scale import ScaleParameters
 from tests.support.fakes.api_server import LostResponse, conflict, forbidden, unavailable
@@ -24,7 +24,7 @@ from tests.support.virtual_time import START
 
 CRON_TAB = Resource("CronTab", "stable.example.com/v1", "crontabs", scalable=True)
 TARGET = Target(kind="CronTab", api_version=CRON_TAB.api_version, name="x", namespace="shop")
-STAMP = Stamp(UID, START)
+STAMP = StepContext(UID, START)
 
 
 def scale(replicas: int, current: int | None = None) -> Operation:
@@ -156,11 +156,11 @@ async def test_nothing_is_written_where_the_number_is_right_already() -> None:
 
 
 async def test_a_precondition_that_does_not_hold_is_refused() -> None:
-    with pytest.raises(RefusedError, match="has 1 replicas, not 2"):
+    with pytest.raises(RejectedError, match="has 1 replicas, not 2"):
         await Harness().plan(scale(3, current=2))
 
 
 async def test_a_kind_that_cannot_be_scaled_is_refused() -> None:
     fixed = Resource("CronTab", CRON_TAB.api_version, "crontabs")
-    with pytest.raises(RefusedError, match="no scale subresource"):
+    with pytest.raises(RejectedError, match="no scale subresource"):
         await Harness(fixed).plan(scale(3))

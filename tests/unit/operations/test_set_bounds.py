@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 
 from countersign.cluster.interface import JsonObject
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.risk import Risk
 from countersign.parsing import parse
-from countersign.parsing.rejection import Refusal
+from countersign.parsing.rejection import Rejection
 from tests.support.for_each import for_each
 from tests.support.harnesses.patch_operations import asked, done, undone
 from tests.support.objects.workloads import autoscaler
@@ -57,7 +57,7 @@ def test_bounds_that_no_request_could_set_are_not_brought_back() -> None:
 
 def test_an_autoscaler_may_go_down_to_zero_where_the_api_server_allows_it() -> None:
     outcome = parse("kubectl set bounds hpa/web --min=0 --max=10")
-    assert not isinstance(outcome, Refusal)
+    assert not isinstance(outcome, Rejection)
     assert done(bounds(0, 10), live())["spec"] == live(0, 10)["spec"]
     assert undone(bounds(2, 9), live(0, 5)) == live(0, 5)
     assert bounds(0, 10).risk(live())[0] is Risk.HIGH
@@ -65,10 +65,10 @@ def test_an_autoscaler_may_go_down_to_zero_where_the_api_server_allows_it() -> N
 
 def test_a_minimum_above_the_maximum_is_refused() -> None:
     bounds(2, 2).check(live())
-    with pytest.raises(RefusedError, match=r"\(9\) is larger than the maximum \(2\)"):
+    with pytest.raises(RejectedError, match=r"\(9\) is larger than the maximum \(2\)"):
         bounds(9, 2).check(live())
     outcome = parse("set the bounds of autoscaler web to 9 and 2")
-    assert isinstance(outcome, Refusal)
+    assert isinstance(outcome, Rejection)
     assert "Lower the minimum or raise the maximum" in outcome.message
 
 

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import JsonObject
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.operations.model.operation import Operation
 from tests.support.for_each import for_each
 from tests.support.harnesses.patch_operations import (
@@ -229,7 +229,7 @@ def test_the_summary_holds_no_values() -> None:
     ],
 )
 def test_what_makes_no_sense_is_refused(of: Operation, words: str) -> None:
-    with pytest.raises(RefusedError, match=words) as caught:
+    with pytest.raises(RejectedError, match=words) as caught:
         of.check(LIVE)
     assert caught.value.reason == "Invalid"
     assert len(str(caught.value)) < 1025
@@ -239,7 +239,7 @@ def test_a_variable_that_is_there_twice_can_be_removed_but_not_set() -> None:
     live = templated(container("web", {"name": "A", "value": "3"}, A="2"))
     setting(None, "A").check(live)
     setting({"B": "1"}).check(live)
-    with pytest.raises(RefusedError, match="has A 2 times; remove it first"):
+    with pytest.raises(RejectedError, match="has A 2 times; remove it first"):
         setting({"A": "1"}).check(live)
 
 

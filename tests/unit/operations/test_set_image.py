@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.operations.model.operation import Operation
 from tests.support.for_each import for_each
 from tests.support.harnesses.patch_operations import (
@@ -80,7 +80,7 @@ def test_images_that_are_there_already_are_no_change() -> None:
     ],
 )
 def test_what_kubectl_refuses_is_refused(of: Operation, words: str) -> None:
-    with pytest.raises(RefusedError, match=words) as caught:
+    with pytest.raises(RejectedError, match=words) as caught:
         of.check(LIVE)
     assert caught.value.reason == "Invalid"
 

@@ -7,10 +7,10 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import JsonObject
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.operations.model.operation import Operation
 from countersign.parsing import parse
-from countersign.parsing.rejection import Refusal
+from countersign.parsing.rejection import Rejection
 from tests.support.for_each import for_each
 from tests.support.harnesses.patch_operations import (
     asked,
@@ -162,7 +162,7 @@ def test_half_a_core_can_be_written_in_each_way_that_kubernetes_knows(quantity: 
 @for_each(("text", "wrong"), [("cpu=1,memory", "memory"), ("cpu=1,cpu=2", "cpu=2")])
 def test_each_resource_is_written_once_with_its_quantity(text: str, wrong: str) -> None:
     refused = parse(f"kubectl set resources deployment/web --limits={text}")
-    assert isinstance(refused, Refusal)
+    assert isinstance(refused, Rejection)
     assert f'"{wrong}" is not a RESOURCE=QUANTITY pair, or appears twice' in refused.message
 
 
@@ -182,7 +182,7 @@ def test_each_resource_is_written_once_with_its_quantity(text: str, wrong: str) 
     ],
 )
 def test_what_makes_no_sense_is_refused(of: Operation, words: str) -> None:
-    with pytest.raises(RefusedError, match=words) as caught:
+    with pytest.raises(RejectedError, match=words) as caught:
         of.check(templated(HAS))
     assert caught.value.reason == "Invalid"
     assert len(str(caught.value)) < 200

@@ -6,7 +6,7 @@ import json
 
 from countersign.operations.model.operation import Operation
 from countersign.parsing import parse
-from countersign.parsing.rejection import Refusal, RefusalClass
+from countersign.parsing.rejection import Rejection, RejectionClass
 from tests.support.for_each import for_each
 
 HIDDEN = (
@@ -22,8 +22,8 @@ HIDDEN = (
 )
 def test_an_invisible_character_is_refused_by_its_name(text, character):
     outcome = parse(text.format(character))
-    assert isinstance(outcome, Refusal)
-    assert outcome.refused is RefusalClass.MALFORMED
+    assert isinstance(outcome, Rejection)
+    assert outcome.rejected is RejectionClass.MALFORMED
     assert f"U+{ord(character):04X}" in outcome.message
 
 
@@ -64,7 +64,7 @@ def test_tabs_in_quotes_are_kept(text, value):
 )
 def test_unusual_spaces_in_quotes_are_refused(text, space):
     outcome = parse(text.format(space))
-    assert isinstance(outcome, Refusal), outcome
+    assert isinstance(outcome, Rejection), outcome
     assert f"U+{ord(space):04X}" in outcome.message
 
 
@@ -93,11 +93,11 @@ def test_emojis_are_allowed_in_quotes():
 )
 def test_hostile_text_is_quoted_short_and_escaped(word, quoted):
     outcome = parse(f"kubectl {word}")
-    assert isinstance(outcome, Refusal)
+    assert isinstance(outcome, Rejection)
     assert f'"{quoted}"' in outcome.message
 
 
 def test_a_long_message_is_cut_off():
     outcome = parse("restart deployment web " + "\u0301" * 99)
-    assert isinstance(outcome, Refusal)
+    assert isinstance(outcome, Rejection)
     assert (len(outcome.message), outcome.message[-1]) == (400, "…")

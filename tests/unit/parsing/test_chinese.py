@@ -9,7 +9,7 @@ import pytest
 from countersign.operations.model.operation import Operation
 from countersign.parsing import parse
 from countersign.parsing.plain_language import examples, sentences, words
-from countersign.parsing.rejection import Refusal
+from countersign.parsing.rejection import Rejection
 from countersign.parsing.render import render
 from tests.support.for_each import for_each
 from tests.unit.parsing.test_texts import IN_SHOP, RESTART, SENTENCES
@@ -175,7 +175,7 @@ web 部署擴充到 5 個副本
 @for_each("text", REFUSED)
 def test_refusals_have_an_example_in_the_same_script(text: str) -> None:
     outcome = parse(text)
-    assert isinstance(outcome, Refusal), outcome
+    assert isinstance(outcome, Rejection), outcome
     [example] = re.findall('For example, use "(.+?)"', outcome.message)
     assert isinstance(parse(example), Operation)
     assert not example.isascii()
@@ -201,7 +201,7 @@ def test_each_example_works(example: str) -> None:
 )
 def test_suggested_sentences_mean_the_same(text: str, suggested: str) -> None:
     outcome = parse(text)
-    assert isinstance(outcome, Refusal)
+    assert isinstance(outcome, Rejection)
     assert f'For example, use "{suggested}"' in outcome.message
 
 
@@ -217,6 +217,6 @@ def test_suggested_sentences_mean_the_same(text: str, suggested: str) -> None:
 )
 def test_refusals_suggest_the_intended_command(text: str, command: str) -> None:
     outcome = parse(text)
-    assert isinstance(outcome, Refusal)
+    assert isinstance(outcome, Rejection)
     assert outcome.message.endswith(f"Did you mean {command}?")
     assert isinstance(parse(command), Operation)

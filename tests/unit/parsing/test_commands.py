@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from countersign.operations.model.operation import Operation
 from countersign.parsing import parse
-from countersign.parsing.rejection import Refusal, RefusalClass
+from countersign.parsing.rejection import Rejection, RejectionClass
 from countersign.parsing.render import render
 from tests.support.for_each import for_each
 
@@ -58,7 +58,7 @@ RESTART = "kubectl rollout restart deployment/web"
 )
 def test_commands_are_parsed_in_all_common_spellings(text, command):
     outcome = parse(text)
-    assert not isinstance(outcome, Refusal), outcome
+    assert not isinstance(outcome, Rejection), outcome
     assert render(outcome) == command
 
 
@@ -138,15 +138,15 @@ REFUSED = [
 ]
 
 
-@for_each(("text", "refused", "hint"), REFUSED)
-def test_refused_commands_have_a_hint(text, refused, hint):
+@for_each(("text", "rejected", "hint"), REFUSED)
+def test_refused_commands_have_a_hint(text, rejected, hint):
     outcome = parse(text)
-    assert isinstance(outcome, Refusal)
-    assert (outcome.refused, hint in outcome.message) == (RefusalClass(refused), True), outcome
+    assert isinstance(outcome, Rejection)
+    assert (outcome.rejected, hint in outcome.message) == (RejectionClass(rejected), True), outcome
 
 
 @for_each(
-    ("text", "refused"),
+    ("text", "rejected"),
     [
         (RESTART + "; ls", "compound"),
         (RESTART + " && ls", "compound"),
@@ -176,10 +176,10 @@ def test_refused_commands_have_a_hint(text, refused, hint):
         ("kubectl rollout restart deploy/web -n '$(id)'", "malformed"),
     ],
 )
-def test_shell_syntax_outside_of_quotes_is_refused(text, refused):
+def test_shell_syntax_outside_of_quotes_is_refused(text, rejected):
     outcome = parse(text)
-    assert isinstance(outcome, Refusal)
-    assert outcome.refused is RefusalClass(refused), outcome
+    assert isinstance(outcome, Rejection)
+    assert outcome.rejected is RejectionClass(rejected), outcome
 
 
 @for_each(
@@ -194,4 +194,4 @@ def test_shell_syntax_outside_of_quotes_is_refused(text, refused):
 )
 def test_a_text_can_be_as_long_as_its_limit(longest, more):
     assert isinstance(parse(longest), Operation)
-    assert isinstance(parse(longest + more), Refusal)
+    assert isinstance(parse(longest + more), Rejection)

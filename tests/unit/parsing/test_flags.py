@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from countersign.operations.model.operation import Operation
 from countersign.parsing import parse
-from countersign.parsing.rejection import Refusal, RefusalClass
+from countersign.parsing.rejection import Rejection, RejectionClass
 from tests.support.for_each import for_each
 
 COMMANDS = (
@@ -77,11 +77,13 @@ REFUSED = [
 ]  # fmt: skip
 
 
-@for_each(("command", "refused", "advice"), REFUSED)
-def test_refusals_say_what_to_write_instead(command: str, refused: str, advice: str) -> None:
+@for_each(("command", "rejected", "advice"), REFUSED)
+def test_refusals_say_what_to_write_instead(command: str, rejected: str, advice: str) -> None:
     outcome = parse(f"kubectl {command}")
-    assert isinstance(outcome, Refusal), outcome
-    assert (outcome.refused, advice in outcome.message) == (RefusalClass(refused), True), outcome
+    assert isinstance(outcome, Rejection), outcome
+    assert (outcome.rejected, advice in outcome.message) == (RejectionClass(rejected), True), (
+        outcome
+    )
 
 
 @for_each(
@@ -95,10 +97,10 @@ def test_refusals_say_what_to_write_instead(command: str, refused: str, advice: 
 def test_refusals_do_not_mention_fields_of_operations(command: str) -> None:
     for value in ("''", "'a b'", "-A-", "\u00fc", "a" * 600, "9" * 70):
         outcome = parse(f"kubectl {command.format(value)}")
-        if isinstance(outcome, Refusal):
+        if isinstance(outcome, Rejection):
             assert "hould" not in outcome.message, outcome
             assert "." not in outcome.message.split()[0], outcome
     many = " ".join(f"k{number}=b" for number in range(33))
     outcome = parse(f"kubectl annotate pod a {many}")
-    assert isinstance(outcome, Refusal)
+    assert isinstance(outcome, Rejection)
     assert outcome.message == "More than 32 are given. Use several requests."

@@ -6,7 +6,7 @@ import pytest
 
 from countersign.operations.model.operation import Operation
 from countersign.parsing import Foreign, parse
-from countersign.parsing.rejection import MAX_MESSAGE, Refusal, RefusalClass
+from countersign.parsing.rejection import MAX_MESSAGE, Rejection, RejectionClass
 from tests.support.for_each import for_each
 
 ELSEWHERE = [
@@ -95,7 +95,7 @@ def test_a_command_too_long_for_a_message_is_not_cut_off():
 
 
 @for_each(
-    ("text", "refused"),
+    ("text", "rejected"),
     [
         ("ssh worker-1", "interactive"),
         ("ssh -t worker-1 bash", "interactive"),
@@ -133,10 +133,10 @@ def test_a_command_too_long_for_a_message_is_not_cut_off():
         ("Run `kubectl --context live delete pod web-0` tomorrow", "ambiguous"),
     ],
 )
-def test_actions_for_other_clusters_follow_the_same_rules(text, refused):
+def test_actions_for_other_clusters_follow_the_same_rules(text, rejected):
     outcome = parse(text)
-    assert isinstance(outcome, Refusal), outcome
-    assert outcome.refused is RefusalClass(refused), outcome
+    assert isinstance(outcome, Rejection), outcome
+    assert outcome.rejected is RejectionClass(rejected), outcome
 
 
 def test_a_message_is_bounded():

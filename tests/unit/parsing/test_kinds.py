@@ -6,7 +6,7 @@ from countersign.cluster.kinds import BUILT_IN
 from countersign.operations.model.operation import Operation
 from countersign.parsing import parse
 from countersign.parsing.kinds import Kind, find_kind, may_name_kind, render_kind
-from countersign.parsing.rejection import Refusal
+from countersign.parsing.rejection import Rejection
 from tests.support.for_each import for_each
 
 
@@ -42,7 +42,7 @@ def test_custom_kinds_are_kept_as_written(word, kind, api_version):
     ["all", "web-0", "deployments.v2.apps", "de ploy", "ｐods", "pods.v2", "a.b_c", "x" * 64],
 )
 def test_invalid_names_of_kinds_are_refused(word):
-    assert isinstance(parse(f"kubectl delete '{word}' x"), Refusal)
+    assert isinstance(parse(f"kubectl delete '{word}' x"), Rejection)
 
 
 @for_each(
@@ -56,7 +56,7 @@ def test_invalid_names_of_kinds_are_refused(word):
     ],
 )
 def test_operations_on_built_in_kinds_refuse_custom_ones(text):
-    assert isinstance(parse(text), Refusal)
+    assert isinstance(parse(text), Rejection)
 
 
 def test_scale_works_on_custom_kinds_as_well():

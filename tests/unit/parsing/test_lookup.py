@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from countersign.operations.model.lookup import needs_lookup
 from countersign.operations.model.operation import Operation
-from countersign.parsing import Refusal, parse
+from countersign.parsing import Rejection, parse
 from countersign.parsing.render import describe, render
 from tests.support.for_each import for_each
 
@@ -56,7 +56,7 @@ def test_a_name_without_a_kind_is_described_without_one() -> None:
     ],
 )
 def test_only_one_name_of_a_workload_can_lack_its_kind(text: str) -> None:
-    assert isinstance(parse(text), Refusal)
+    assert isinstance(parse(text), Rejection)
 
 
 @for_each(

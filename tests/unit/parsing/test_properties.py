@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from countersign.operations.model.operation import Operation
 from countersign.parsing import Foreign, parse
 from countersign.parsing.plain_language.examples import ENGLISH, SIMPLIFIED, TRADITIONAL
-from countersign.parsing.rejection import MAX_MESSAGE, Refusal
+from countersign.parsing.rejection import MAX_MESSAGE, Rejection
 from countersign.parsing.render import describe, render
 from countersign.parsing.shell import command_line
 from tests.support.for_each import for_each
@@ -97,7 +97,7 @@ def test_shell_syntax_is_refused_or_part_of_a_quoted_word(data, operator):
     outcome = parse(text[:place] + operator + text[place:])
     assert outcome != operation
     if "'" not in text:
-        assert isinstance(outcome, Refusal)
+        assert isinstance(outcome, Rejection)
 
 
 ADDED = st.text(min_size=1, max_size=12) | st.sampled_from(
@@ -134,7 +134,7 @@ def test_words_around_a_command_are_refused_or_change_nothing(data, before, afte
     command = render(data.draw(operations()))
     for text in (f"{before} {command}", f"{before} `{command}` {after}", f"`{command}` {after}"):
         outcome = parse(text)
-        assert isinstance(outcome, Refusal) or outcome == parse(command)
+        assert isinstance(outcome, Rejection) or outcome == parse(command)
 
 
 @examples(150)
@@ -147,7 +147,7 @@ def test_words_around_a_command_are_refused_or_change_nothing(data, before, afte
 def test_refusals_suggest_the_command_among_other_words(data, words):
     command = render(data.draw(operations()))
     outcome = parse(words.format(command))
-    assert isinstance(outcome, Refusal)
+    assert isinstance(outcome, Rejection)
     _, is_returned, returned = outcome.message.partition("Write only the command: ")
     assert returned == (command if is_returned else "")
     is_clear = command.isascii() and "\n" not in command and len(command) <= 300
@@ -172,7 +172,7 @@ NAMING = (
 def test_refusals_never_suggest_a_command_without_relevant_words(data, words, naming):
     action = data.draw(operations().map(render) | st.sampled_from(sorted(SENTENCES)))
     outcome = parse(words.format(action, naming))
-    if isinstance(outcome, Refusal):
+    if isinstance(outcome, Rejection):
         for suggested in re.findall(
             r'(?=(?:command: |mean |example ")(.+?)(?:"|\?|$))', outcome.message
         ):
@@ -194,7 +194,7 @@ def test_no_text_raises(text):
     if isinstance(outcome, Operation):
         assert all((each.name or each.selector) in text for each in outcome.all_targets)
     else:
-        assert isinstance(outcome, Foreign | Refusal)
+        assert isinstance(outcome, Foreign | Rejection)
         assert 0 < len(outcome.message) <= MAX_MESSAGE
         assert outcome.message.isprintable()
 

@@ -7,7 +7,7 @@ import shlex
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.model.target import Target
 from countersign.parsing import parse
-from countersign.parsing.rejection import Refusal
+from countersign.parsing.rejection import Rejection
 from countersign.parsing.render import render
 from tests.support.for_each import for_each
 
@@ -81,7 +81,7 @@ def test_an_apply_is_rendered_as_a_comment():
     )
     assert rendered.startswith("#")
     assert "data" not in rendered
-    assert isinstance(parse(rendered), Refusal)
+    assert isinstance(parse(rendered), Rejection)
 
 
 def test_objects_in_several_namespaces_are_several_commands():
@@ -92,7 +92,7 @@ def test_objects_in_several_namespaces_are_several_commands():
     assert rendered == (
         "kubectl delete pod/web-0 --namespace=a; kubectl delete pod/web-0 --namespace=b"
     )
-    assert isinstance(parse(rendered), Refusal)
+    assert isinstance(parse(rendered), Rejection)
 
 
 @for_each("of", OPERATIONS.values())

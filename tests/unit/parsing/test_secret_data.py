@@ -9,7 +9,7 @@ import pytest
 
 from countersign.client import ClientError, propose
 from countersign.operations.objects.differences import LAST_APPLIED
-from countersign.parsing import Refusal, RefusalClass, parse
+from countersign.parsing import Rejection, RejectionClass, parse
 from countersign.parsing.secret_data import NO_SECRETS
 from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
@@ -113,10 +113,10 @@ async def test_a_proposal_without_values_of_a_secret_is_sent(what: str) -> None:
     ],
 )
 def test_the_error_for_creating_a_secret_does_not_advise_apply(text: str) -> None:
-    assert parse(text) == Refusal(RefusalClass.UNSUPPORTED, NO_SECRETS)
+    assert parse(text) == Rejection(RejectionClass.UNSUPPORTED, NO_SECRETS)
 
 
 def test_the_error_for_creating_another_object_advises_apply() -> None:
     outcome = parse("kubectl create configmap secret --from-literal=color=blue")
-    assert isinstance(outcome, Refusal)
+    assert isinstance(outcome, Rejection)
     assert "type: Apply" in outcome.message

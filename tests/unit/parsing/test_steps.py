@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from countersign.client import ClientError, split_steps
-from countersign.parsing import Refusal, parse
+from countersign.parsing import Rejection, parse
 from countersign.parsing.steps import MAX_SCRIPT, split
 from tests.support.for_each import for_each
 
@@ -81,5 +81,5 @@ def test_ten_steps_can_be_longer_than_one_action() -> None:
 @for_each("text", [f"{A} && {B}", f"{A}\n{B}", f"Run `{A}` and `{B}`"])
 def test_several_commands_in_one_action_point_to_steps(text: str) -> None:
     found = parse(text)
-    assert isinstance(found, Refusal)
+    assert isinstance(found, Rejection)
     assert "spec.steps" in found.message

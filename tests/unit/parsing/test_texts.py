@@ -10,7 +10,7 @@ from lark import Lark, logger
 from countersign.operations.model.operation import Operation
 from countersign.parsing import parse
 from countersign.parsing.plain_language import sentences
-from countersign.parsing.rejection import Refusal, RefusalClass
+from countersign.parsing.rejection import Rejection, RejectionClass
 from countersign.parsing.render import render
 from tests.support.for_each import for_each
 
@@ -184,23 +184,23 @@ def test_a_command_among_filler_words_is_suggested_without_them(
     words: str,
 ) -> None:
     outcome = parse(words.format(COMMAND))
-    assert isinstance(outcome, Refusal), outcome
-    assert outcome.refused is RefusalClass.AMBIGUOUS
+    assert isinstance(outcome, Rejection), outcome
+    assert outcome.rejected is RejectionClass.AMBIGUOUS
     assert outcome.message.endswith(f"Write only the command: {COMMAND}")
 
 
 @for_each("words", WITH_MORE)
 def test_no_command_is_suggested_if_other_words_may_belong_to_it(words: str) -> None:
     outcome = parse(words.format(COMMAND))
-    assert isinstance(outcome, Refusal), outcome
-    assert outcome.refused is RefusalClass.AMBIGUOUS
+    assert isinstance(outcome, Rejection), outcome
+    assert outcome.rejected is RejectionClass.AMBIGUOUS
     assert COMMAND not in outcome.message
 
 
 def test_the_kind_of_a_flux_source_is_not_a_second_command() -> None:
     command = "flux reconcile source helm app -n shop"
     outcome = parse(f"Run {command} because it is slow")
-    assert isinstance(outcome, Refusal)
+    assert isinstance(outcome, Rejection)
     assert outcome.message.endswith(f"Write only the command: {command}")
 
 
@@ -221,7 +221,7 @@ def test_the_kind_of_a_flux_source_is_not_a_second_command() -> None:
 )
 def test_only_a_single_valid_command_is_suggested(text: str) -> None:
     outcome = parse(text)
-    assert isinstance(outcome, Refusal)
+    assert isinstance(outcome, Rejection)
     assert "Write only the command:" not in outcome.message
 
 
@@ -250,7 +250,7 @@ MISSING = {
 @for_each("sentence", MISSING)
 def test_refused_sentences_have_a_reason(sentence: str) -> None:
     outcome = parse(sentence)
-    assert isinstance(outcome, Refusal)
+    assert isinstance(outcome, Rejection)
     assert MISSING[sentence] in outcome.message
 
 
@@ -381,7 +381,7 @@ make it work
 @for_each("text", [*REFUSED, "kubectl cordon wk-07\nkubectl drain wk-07"])
 def test_ambiguous_sentences_are_refused(text: str) -> None:
     outcome = parse(text)
-    assert isinstance(outcome, Refusal), outcome
+    assert isinstance(outcome, Rejection), outcome
     assert outcome.message
 
 
@@ -390,7 +390,7 @@ def test_names_that_are_common_words_need_quotes_or_a_kind(
     name: str,
 ) -> None:
     assert parse(f"kubectl delete pod '{name}'") == parse(f"kubectl delete pod/{name}")
-    assert isinstance(parse(f"kubectl delete no {name}"), Refusal)
+    assert isinstance(parse(f"kubectl delete no {name}"), Rejection)
 
 
 @for_each("kind", ["so", "at", "no", "is", "namespaces"])

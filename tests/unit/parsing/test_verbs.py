@@ -7,7 +7,7 @@ import pytest
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.pause_rollout import ResumeRollout
 from countersign.parsing import parse, verbs
-from countersign.parsing.rejection import Refusal, RefusalClass
+from countersign.parsing.rejection import Rejection, RejectionClass
 from countersign.parsing.render import describe
 from tests.support.for_each import for_each
 
@@ -378,16 +378,16 @@ REFUSED = [
 ]
 
 
-@for_each(("command", "refused", "hint"), REFUSED)
-def test_missing_additional_and_unsupported_arguments_are_refused(command, refused, hint):
+@for_each(("command", "rejected", "hint"), REFUSED)
+def test_missing_additional_and_unsupported_arguments_are_refused(command, rejected, hint):
     outcome = parse(f"kubectl {command}")
-    assert isinstance(outcome, Refusal), outcome
-    assert (outcome.refused, hint in outcome.message) == (RefusalClass(refused), True), outcome
+    assert isinstance(outcome, Rejection), outcome
+    assert (outcome.rejected, hint in outcome.message) == (RejectionClass(rejected), True), outcome
 
 
 def test_a_refused_patch_of_a_secret_does_not_reveal_it():
     outcome = parse("kubectl patch secret db -p 'stringData: {pin: 0644}'")
-    assert isinstance(outcome, Refusal)
+    assert isinstance(outcome, Rejection)
     assert "0644" not in outcome.message
 
 
@@ -401,8 +401,8 @@ def test_the_kind_decides_between_operations_that_share_a_verb(
     monkeypatch.setitem(OPERATIONS, "ResumeCronJob", ResumeCronJob)
     monkeypatch.setitem(verbs.COMMANDS, resume, verbs._operation_verbs()[resume])
     both = parse("kubectl rollout resume deploy/web cj/report")
-    assert isinstance(both, Refusal)
-    assert both.refused is RefusalClass.AMBIGUOUS
+    assert isinstance(both, Rejection)
+    assert both.rejected is RejectionClass.AMBIGUOUS
     for target, type_ in {"deploy/web": "ResumeRollout", "cj/report": "ResumeCronJob"}.items():
         found = parse(f"kubectl rollout resume {target}")
         assert isinstance(found, Operation)

@@ -12,7 +12,7 @@ import yaml
 
 from countersign.client.errors import ClientError
 from countersign.client.policy_test.policy_files import policies_of
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.operations.model.plan import plan_digest
 from countersign.operations.model.safeguards import NO_SAFEGUARDS, Safeguards, rollback_after
 from countersign.policy.explain import explain
@@ -103,9 +103,9 @@ def test_an_invalid_check_makes_the_policy_invalid(check: dict[str, Any], proble
 def test_a_plan_holds_a_limited_number_of_checks() -> None:
     targets = [replace(WEB, name=f"web-{each}") for each in range(65)]
     required(*targets[:64]).ensure_fits()
-    with pytest.raises(RefusedError, match="65 metric checks"):
+    with pytest.raises(RejectedError, match="65 metric checks"):
         required(*targets).ensure_fits()
-    with pytest.raises(RefusedError, match="too long"):
+    with pytest.raises(RejectedError, match="too long"):
         required(replace(WEB, name="x" * 253), query=f'e{{a="{"$(name)" * 40}"}}').ensure_fits()
 
 

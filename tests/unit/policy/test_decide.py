@@ -24,7 +24,7 @@ from countersign.policy.decision import (
     MakePlan,
     PolicyDecision,
     Record,
-    Refuse,
+    Reject,
     Wait,
 )
 from tests.support.for_each import for_each
@@ -141,7 +141,7 @@ def test_a_denial_of_an_old_plan_does_not_count() -> None:
 
 def test_a_plan_that_the_crd_has_dropped_fails_the_request() -> None:
     decision = decide(without_plan(planned()), ALONE, START)
-    assert isinstance(decision, Refuse)
+    assert isinstance(decision, Reject)
     assert decision.reason == "SchemaOutdated"
     assert "Apply the manifests" in decision.message
 
@@ -221,7 +221,7 @@ def test_a_request_reports_that_it_expires_before_its_wait_ends(
         "2026-03-01T13:00:00Z and will not run unless this wait ends earlier."
     )
     assert "expires" not in message("61m")
-    assert not re.search("waits|expires|approved", Language("zh-TW").say(message("1h")))
+    assert not re.search("waits|expires|approved", Language("zh-TW").translate(message("1h")))
 
 
 @for_each("approvals", [(), (ALICE,)])

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from countersign.policy.replay import Effect, FinishedRequest, Replay, finished_request
+from countersign.policy.replay import DifferenceKind, FinishedRequest, Replay, finished_request
 from tests.support.for_each import for_each
 from tests.support.objects.builders import absolute, after, approved, plan, policy, request, under
 
@@ -16,18 +16,18 @@ def signed_after_an_hour(uid: str = "r", *, planned: float = 0) -> FinishedReque
 @for_each(
     ("frozen_hours", "expires_after", "effect"),
     [
-        (0.5, "2h", [Effect.WITHOUT_PEOPLE]),
-        (0.5, "30m", [Effect.STOPPED]),
+        (0.5, "2h", [DifferenceKind.WITHOUT_PEOPLE]),
+        (0.5, "30m", [DifferenceKind.STOPPED]),
         (1, "2h", []),
-        (2, "3h", [Effect.STOPPED]),
+        (2, "3h", [DifferenceKind.STOPPED]),
     ],
 )
 def test_people_decide_if_they_sign_before_it_can_begin_without_them(
-    frozen_hours: float, expires_after: str, effect: list[Effect]
+    frozen_hours: float, expires_after: str, effect: list[DifferenceKind]
 ) -> None:
     require = {"freezeWindows": [absolute(-1, frozen_hours)], "expiresAfter": expires_after}
     replay = Replay(under(policy(autoApprove={"riskAtMost": "medium"}, **require)))
-    assert [found.effect for _, found in replay.run([signed_after_an_hour()], [])] == effect
+    assert [found.kind for _, found in replay.run([signed_after_an_hour()], [])] == effect
 
 
 def test_requests_are_decided_in_the_order_of_their_plans_however_they_are_listed() -> None:

@@ -49,5 +49,5 @@ def test_a_requirement_that_lacks_signatures_asks_for_people() -> None:
                     count=1, what="witness", policy=policy, users=(self.witness,)
                 )
 
-    assert Witness(witness="carol").asks_people()
-    assert not Witness().asks_people()
+    assert Witness(witness="carol").requires_approvers()
+    assert not Witness().requires_approvers()

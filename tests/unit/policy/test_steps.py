@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from countersign.api.progress import SequenceProgress, StepProgress
+from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.incidents.trust import has_record
 from countersign.operations.model.risk import Risk
 from countersign.policy.assessment import assess
@@ -91,7 +91,7 @@ def executed(*steps, name="fix", succeeded=None):
         for each in range(succeeded or len(steps))
     )
     update = {
-        "progress": SequenceProgress(writer="a", steps=tuple(entries)),
+        "progress": ExecutionProgress(writer="a", steps=tuple(entries)),
         "result": done.status.result.model_copy(update={"changed": True}),
     }
     return done.with_status(done.status.model_copy(update=update))

@@ -18,7 +18,7 @@ from countersign.client.records import audit
 from countersign.cluster.connection import Call
 from countersign.errors import ApiError
 from countersign.schema.models import format_time
-from countersign.schema.resources import right_to_sign
+from countersign.schema.resources import permission_to_approve
 from countersign.server.history import Filter, history, spreadsheet
 from countersign.server.inbox import inbox
 from countersign.server.incidents import incidents, propose
@@ -248,7 +248,7 @@ async def test_the_first_page_leads_to_more_only_if_there_are_more(
 
 
 async def test_the_first_page_says_what_its_user_may_sign_in_their_namespace() -> None:
-    rights = [right_to_sign(risk, "shop") for risk in ("low", "medium")]
+    rights = [permission_to_approve(risk, "shop") for risk in ("low", "medium")]
 
     def answer(call: Call) -> dict[str, Any]:
         if call.path == f"{GROUP}/approvalrequests":

@@ -69,8 +69,8 @@ class Endpoints:
         if not self.knows(request):
             # Some providers have another status, and some another error.
             status, error = (401, "unauthorized") if self.listed else (400, "invalid_client")
-            refusal = {"error": error, "error_description": f"Refusal {len(self.forms)}."}
-            return web.json_response(refusal, status=status)
+            rejection = {"error": error, "error_description": f"Refusal {len(self.forms)}."}
+            return web.json_response(rejection, status=status)
         if self.answer is not None:
             return web.json_response(self.answer, status=400 if "error" in self.answer else 200)
         now = int(time.time())

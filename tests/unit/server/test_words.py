@@ -43,7 +43,7 @@ def texts_of_templates() -> Iterator[str]:
 def texts_of_code() -> Iterator[str]:
     for file in SERVER.glob("*.py"):
         for node in ast.walk(ast.parse(file.read_text("utf-8"))):
-            if isinstance(node, ast.Call) and ast.unparse(node.func) in ("say", "count"):
+            if isinstance(node, ast.Call) and ast.unparse(node.func) in ("page_text", "count"):
                 for each in node.args:
                     if isinstance(each, ast.Constant) and isinstance(each.value, str):
                         yield each.value

@@ -29,7 +29,7 @@ def test_everything_that_is_counted_is_on_the_metrics_page() -> None:
     meter.decided("approved")
     meter.decided("approved")
     meter.retried("Scale")
-    meter.failed_effect("event")
+    meter.failed_task("event")
     meter.notified("sre", "dead")
     meter.finished("Scale", "Succeeded", 0.7)
     meter.leads(True)

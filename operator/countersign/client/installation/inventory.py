@@ -11,7 +11,7 @@ from importlib.metadata import version
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import COMPLETED_ON
 from countersign.api.phase import OPEN, Phase
-from countersign.api.tasks import KNOWLEDGE, EffectState
+from countersign.api.tasks import KNOWLEDGE, TaskState
 from countersign.client.api import Client, gather, in_phases, read_or_none
 from countersign.client.approvers import METADATA_ONLY
 from countersign.client.installation.bindings import ApproverBindings, read_approvers
@@ -270,7 +270,7 @@ def _failed_writes(requests: Sequence[JsonObject]) -> Iterator[tuple[str, str]]:
     """A pending knowledge entry has a message only after an attempt has failed."""
     for each in requests:
         task, metadata = part(each, "status", "effects", KNOWLEDGE), part(each, "metadata")
-        if task.get("state") == EffectState.PENDING and task.get("message"):
+        if task.get("state") == TaskState.PENDING and task.get("message"):
             yield f"{metadata.get('namespace')}/{metadata.get('name')}", str(task["message"])
 
 

@@ -13,7 +13,7 @@ from countersign.errors import ApiError
 from countersign.operations.model.risk import Risk
 from countersign.policy.approval_policy import ParsedPolicy
 from countersign.policy.match import NamespaceLabels
-from countersign.schema.resources import right_to_sign
+from countersign.schema.resources import permission_to_approve
 
 
 @dataclass(frozen=True)
@@ -68,7 +68,7 @@ async def unmet_thresholds(
 async def _without_permission(reader: PermittedReader, each: RequiredGroups) -> RequiredGroups:
     async def may_approve(namespace: str) -> bool:
         groups = [*each.groups, "system:authenticated"]
-        wanted = right_to_sign(each.risk, namespace)
+        wanted = permission_to_approve(each.risk, namespace)
         return await is_allowed(reader.client.connection, wanted, groups=groups)
 
     everywhere = await may_approve("")

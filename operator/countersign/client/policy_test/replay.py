@@ -27,7 +27,7 @@ from countersign.policy.assessment import PolicyContext
 from countersign.policy.facts import PastApproval, facts_of
 from countersign.policy.match import NamespaceLabels
 from countersign.policy.replay import (
-    Effect,
+    DifferenceKind,
     FinishedRequest,
     Replay,
     ReplayDifference,
@@ -230,10 +230,10 @@ class _History:
 
     def report(self, unseen: Sequence[str]) -> ReplayReport:
         """Replay them."""
-        found: dict[Effect, list[ReplayedRequest]] = {each: [] for each in Effect}
+        found: dict[DifferenceKind, list[ReplayedRequest]] = {each: [] for each in DifferenceKind}
         for one, difference in Replay(self.context).run(self._concerned, self._others):
             ending = self._endings[one.facts.uid]
-            found[difference.effect].append(ending.with_difference(difference))
+            found[difference.kind].append(ending.with_difference(difference))
         for each in (*found.values(), self._safeguarded):
             each.sort(key=lambda one: one.ended_at, reverse=True)
         return ReplayReport(
@@ -245,16 +245,16 @@ class _History:
                 sorted(self._matches.keys() - {each.name for each in self._tested})
             ),
             by_labels=any(each.selects_namespaces for each in self.context.policies),
-            without_people=tuple(found[Effect.WITHOUT_PEOPLE]),
-            enough_signatures=tuple(found[Effect.ENOUGH_SIGNATURES]),
-            not_denied=tuple(found[Effect.NOT_DENIED]),
-            more_signatures=tuple(found[Effect.MORE_SIGNATURES]),
-            stopped=tuple(found[Effect.STOPPED]),
+            without_people=tuple(found[DifferenceKind.WITHOUT_PEOPLE]),
+            enough_signatures=tuple(found[DifferenceKind.ENOUGH_SIGNATURES]),
+            not_denied=tuple(found[DifferenceKind.NOT_DENIED]),
+            more_signatures=tuple(found[DifferenceKind.MORE_SIGNATURES]),
+            stopped=tuple(found[DifferenceKind.STOPPED]),
             more_safeguards=tuple(self._safeguarded),
             left_out=LeftOut(
-                trust_unknown=len(found[Effect.TRUST_UNKNOWN]),
-                undo_unknown=len(found[Effect.UNDO_UNKNOWN]),
-                namespace_unknown=len(found[Effect.NAMESPACE_UNKNOWN]),
+                trust_unknown=len(found[DifferenceKind.TRUST_UNKNOWN]),
+                undo_unknown=len(found[DifferenceKind.UNDO_UNKNOWN]),
+                namespace_unknown=len(found[DifferenceKind.NAMESPACE_UNKNOWN]),
                 **self._left_out,
             ),
             unseen=tuple(unseen),

@@ -12,7 +12,7 @@ from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import built_in
 from countersign.cluster.objects import part
-from countersign.errors import ApiError, RefusedError
+from countersign.errors import ApiError, RejectedError
 from countersign.operations.bases.stamp import object_path
 
 
@@ -29,7 +29,7 @@ async def check_current(client: Client, files: Sequence[ManifestFile], namespace
         name = f"{manifest['kind']} {manifest['metadata']['name']}"
         try:
             live = await _live(client, manifest, namespace)
-        except (ApiError, RefusedError) as error:
+        except (ApiError, RejectedError) as error:
             if not (isinstance(error, ApiError) and error.not_found):
                 unchecked.append(name)
             continue

@@ -17,7 +17,7 @@ from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.kinds import built_in
 from countersign.cluster.objects import listed, part, strings
-from countersign.errors import ApiError, RefusedError
+from countersign.errors import ApiError, RejectedError
 from countersign.operations.impact.overwriting import GITOPS_MANAGERS
 from countersign.operations.model.parameters import NAME_PATTERN
 from countersign.operations.model.target import ObjectReference
@@ -98,7 +98,7 @@ async def _target(client: Client, target: ObjectReference) -> JsonObject | None:
         resource = built_in(target.kind, target.api_version) or discovery.find(
             target.kind, target.api_version, await discovery.served(client.connection)
         )
-    except (ApiError, RefusedError):
+    except (ApiError, RejectedError):
         return None
     path = ObjectPath(resource.api_version, resource.plural, target.namespace, target.name)
     return await _ask(client, Call("GET", path.url))

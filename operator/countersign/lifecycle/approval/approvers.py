@@ -21,7 +21,7 @@ from countersign.operations.model.risk import Risk
 from countersign.policy.approval_policy import ParsedPolicy
 from countersign.policy.assessment import Assessment
 from countersign.policy.decision import PolicyDecision, Wait
-from countersign.schema.resources import right_to_sign
+from countersign.schema.resources import permission_to_approve
 from countersign.text.untrusted import clip
 
 log = structlog.get_logger()
@@ -31,7 +31,7 @@ _PAUSE = 60.0
 """Seconds to pause access reviews after one was rejected."""
 _REMEMBERED = 300.0
 """Seconds for which answers are cached."""
-_EVERYBODY = "system:authenticated"
+_ALL_USERS = "system:authenticated"
 
 Subject = tuple[str, tuple[str, ...]]
 """A user and their groups; without a name, any member of the groups."""
@@ -99,8 +99,10 @@ class ApproverFinder:
                 named += [(f"group {group}", ("", (group,))) for group in each.groups]
                 named += [(f"user {user}", (user, signers.get(user, ()))) for user in each.users]
         where = (found.facts.namespace, found.facts.risk)
-        refused = [name for name, subject in named if self._answers.get((*where, subject)) is False]
-        return tuple(dict.fromkeys(refused))[:MAX_APPROVERS]
+        rejected = [
+            name for name, subject in named if self._answers.get((*where, subject)) is False
+        ]
+        return tuple(dict.fromkeys(rejected))[:MAX_APPROVERS]
 
     async def _able(self, found: Assessment, subjects: Iterable[Subject]) -> list[Subject]:
         """Of the first subjects whose approval is missing, those with permission to give it."""
@@ -119,9 +121,9 @@ class ApproverFinder:
             user, groups = subject
             self._answers[key] = await is_allowed(
                 self._connection,
-                right_to_sign(risk, namespace),
+                permission_to_approve(risk, namespace),
                 user=user,
-                groups=[*groups, _EVERYBODY],
+                groups=[*groups, _ALL_USERS],
             )
         return self._answers[key]
 

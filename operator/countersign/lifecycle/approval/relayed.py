@@ -12,7 +12,7 @@ from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import ObjectPath
 from countersign.errors import ApiError, is_transient
 from countersign.policy.requirements.chat import against_link
-from countersign.schema.resources import API_VERSION, right_to_sign
+from countersign.schema.resources import API_VERSION, permission_to_approve
 
 _EVERYONE = "system:authenticated"
 
@@ -54,7 +54,7 @@ class RelayedEntries:
 
     async def _may(self, request: ApprovalRequest, verb: str, user: str, *groups: str) -> bool:
         about, risk = request.metadata, request.status.risk_level or "critical"
-        permission = right_to_sign(risk, about.namespace, verb) | {"name": about.name}
+        permission = permission_to_approve(risk, about.namespace, verb) | {"name": about.name}
         return await is_allowed(
             self._connection, permission, user=user, groups=[*groups, _EVERYONE]
         )

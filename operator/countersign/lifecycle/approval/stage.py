@@ -9,7 +9,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode, Approvers
-from countersign.errors import ApiError, CountersignError, RefusedError, StaleError
+from countersign.errors import ApiError, CountersignError, RejectedError, StaleError
 from countersign.lifecycle.approval import transitions
 from countersign.lifecycle.approval.decider import Decider
 from countersign.lifecycle.approval.transitions import Transition, event_draft
@@ -21,7 +21,7 @@ from countersign.operations.model.plan import Plan
 from countersign.operations.model.risk import Risk
 from countersign.policy.approval_policy import earliest
 from countersign.policy.assessment import PolicyContext, assess
-from countersign.policy.decide import decide, waits_for_people
+from countersign.policy.decide import decide, waits_for_approvers
 from countersign.policy.decision import (
     Approve,
     Cancel,
@@ -29,7 +29,7 @@ from countersign.policy.decision import (
     Expire,
     FinishDryRun,
     MakePlan,
-    Refuse,
+    Reject,
     Wait,
 )
 from countersign.telemetry.metrics import PrometheusMeter
@@ -76,14 +76,14 @@ class ApprovalStage:
     async def step(
         self,
         request: ApprovalRequest,
-        decision: MakePlan | Refuse | Wait | Approve | Deny | Expire | Cancel | FinishDryRun,
+        decision: MakePlan | Reject | Wait | Approve | Deny | Expire | Cancel | FinishDryRun,
     ) -> Transition:
         now = self._clock.now()
         match decision:
             case MakePlan(revision=revision):
                 return await self._plan(request, revision)
-            case Refuse(reason=reason, message=message):
-                return self._refuse(request, reason, message)
+            case Reject(reason=reason, message=message):
+                return self._reject(request, reason, message)
             case Wait():
                 self._messages.remind(request)
                 return await self._wait(request, decision, now)
@@ -105,8 +105,8 @@ class ApprovalStage:
             wanted = list(zip(operations, undone, strict=True))
             plan, risk, context = await self._safeguarded_plan(request, wanted, revision, now)
             _check_meaning(request.status.plan, plan)
-        except RefusedError as error:
-            return self._refuse(request, error.reason, str(error), operation)
+        except RejectedError as error:
+            return self._reject(request, error.reason, str(error), operation)
         except ApiError as error:
             return Transition(transitions.planning_later(request, str(error), RETRY_AFTER, now))
         self._meter.decided("Planned")
@@ -117,7 +117,7 @@ class ApprovalStage:
             status = transitions.ended_unapproved(planned, FinishDryRun(), now)
             return self._end_unapproved(status, str(status.phase))
         next_decision = decide(planned, context, now)
-        if not waits_for_people(next_decision):
+        if not waits_for_approvers(next_decision):
             return Transition(transitions.deciding(planned, plan, now))
         approvers = await self._decider.approvers.find(next_decision, _PLAN_DELAY_SECONDS)
         return Transition(status.model_copy(update={"approvers": approvers}))
@@ -144,15 +144,18 @@ class ApprovalStage:
         If no approver is known, the lookup is repeated later.
         """
         approvers = request.status.approvers
-        if _is_nobody(approvers) or transitions.waiting(request, wait, now, approvers) is not None:
+        if (
+            _lacks_approvers(approvers)
+            or transitions.waiting(request, wait, now, approvers) is not None
+        ):
             approvers = await self._decider.approvers.find(wait)
         status = transitions.waiting(request, wait, now, approvers)
-        unknown = bool(request.status.missing_signatures) and _is_nobody(approvers)
+        unknown = bool(request.status.missing_signatures) and _lacks_approvers(approvers)
         retry_at = now + _APPROVERS_RETRY if unknown else None
         automatic = wait.assessment is not None and wait.assessment.may_be_automatic
         return Transition(status, requeue_at=earliest((wait.until, retry_at)), automatic=automatic)
 
-    def _refuse(
+    def _reject(
         self,
         request: ApprovalRequest,
         reason: str,
@@ -160,7 +163,7 @@ class ApprovalStage:
         operation: Operation | None = None,
     ) -> Transition:
         now = self._clock.now()
-        status = transitions.refused(request, reason, message, operation, now)
+        status = transitions.rejected(request, reason, message, operation, now)
         if reason in _RECORDED_REASONS and not request.spec.dry_run:
             status = with_entry(request.with_status(status), now)
         return self._end_unapproved(status, reason)
@@ -212,7 +215,7 @@ class ApprovalStage:
             return None
         try:
             (risk, why), deletes = await self._planner.present_risk(request, plan)
-        except RefusedError as error:
+        except RejectedError as error:
             # In other plans, the execution meets the same error and reports it.
             return str(error) if plan.is_sequence else None
         if risk.rank > planned.rank:
@@ -221,7 +224,7 @@ class ApprovalStage:
 
 
 def _check_meaning(before: Plan | None, plan: Plan) -> None:
-    """Raise ``RefusedError`` if the operation means something else than in the plan before.
+    """Raise ``RejectedError`` if the operation means something else than in the plan before.
 
     A rollback to the previous revision would restore what another user has rolled back.
     """
@@ -234,9 +237,9 @@ def _check_meaning(before: Plan | None, plan: Plan) -> None:
                 f"{new.described} has had another rollout since the plan, and this would now go "
                 "back to another revision. Propose it again if it is still needed."
             )
-            raise RefusedError("Conflict", message)
+            raise RejectedError("Conflict", message)
 
 
-def _is_nobody(approvers: Approvers | None) -> bool:
+def _lacks_approvers(approvers: Approvers | None) -> bool:
     """Whether no known approvers can give all missing approvals."""
     return approvers is None or bool(approvers.without_right)

@@ -119,7 +119,7 @@ def deciding(planned: ApprovalRequest, plan: Plan, now: datetime) -> ApprovalReq
     return draft.done(f"{plan.summary}. {message}")
 
 
-def refused(
+def rejected(
     request: ApprovalRequest, reason: str, message: str, operation: Operation | None, now: datetime
 ) -> ApprovalRequestStatus:
     """The request cannot be planned. ``operation`` is None if it could not be parsed."""

@@ -9,16 +9,16 @@ import structlog
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.access import is_allowed
 from countersign.cluster.connection import Connection
-from countersign.errors import ApiError, RefusedError
+from countersign.errors import ApiError, RejectedError
 from countersign.incidents.repository import IncidentRepository
 from countersign.operations.model.change import digest_of
 from countersign.operations.model.operation import Operation
 from countersign.policy.requirement import Undone
 from countersign.policy.requirements.undo import are_undo, recorded_undo
-from countersign.schema.resources import right_to_sign
+from countersign.schema.resources import permission_to_approve
 
 log = structlog.get_logger()
-_EVERYBODY = "system:authenticated"
+_ALL_USERS = "system:authenticated"
 _ADVICE = "Remove spec.undoes to propose it anyway."
 
 
@@ -34,14 +34,14 @@ class UndoneRequests:
     ) -> list[str | None]:
         """For each operation of a request, the type of the operation that it undoes, if any.
 
-        Raises ``RefusedError`` if the operations are not what undoes the other request.
+        Raises ``RejectedError`` if the operations are not what undoes the other request.
         """
         if request.spec.undoes is None:
             return [None] * len(operations)
         undone = await self._read(request)
         if undone is None:
             message = f"There is no request {request.spec.undoes} in this namespace. {_ADVICE}"
-            raise RefusedError("Invalid", message)
+            raise RejectedError("Invalid", message)
         parts = [_parts(each, request.metadata.namespace) for each in operations]
         _check(request, [part for each in parts for part in each], undone)
         types = {key: step.operation.type for key, step in recorded_undo(undone)}
@@ -56,9 +56,9 @@ class UndoneRequests:
                 return None
             # Not the groups of the earlier signature: the user may have left them since.
             groups = request.spec.requester_groups if request.spec.submitted_by is None else ()
-            right = right_to_sign(undone.status.risk_level, undone.metadata.namespace)
+            right = permission_to_approve(undone.status.risk_level, undone.metadata.namespace)
             may_approve = await is_allowed(
-                self._connection, right, user=user, groups=[*groups, _EVERYBODY]
+                self._connection, right, user=user, groups=[*groups, _ALL_USERS]
             )
         except ApiError as error:
             log.warning("the request that is undone cannot be read", error=str(error))
@@ -74,7 +74,7 @@ def _parts(operation: Operation, namespace: str) -> list[Operation]:
 
 
 def _check(request: ApprovalRequest, parts: Sequence[Operation], undone: ApprovalRequest) -> None:
-    """Raise ``RefusedError`` if operations are not the recorded undo of a request."""
+    """Raise ``RejectedError`` if operations are not the recorded undo of a request."""
     problem, account = None, undone.spec.service_account_name
     if not undone.phase.terminal:
         problem = f"{undone.key} has not ended"
@@ -85,4 +85,4 @@ def _check(request: ApprovalRequest, parts: Sequence[Operation], undone: Approva
     elif request.spec.service_account_name != account:
         problem = f"{undone.key} ran as service account {account}, and this would not"
     if problem is not None:
-        raise RefusedError("Invalid", f"{problem}. {_ADVICE}")
+        raise RejectedError("Invalid", f"{problem}. {_ADVICE}")

@@ -13,7 +13,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.changes import read_as
 from countersign.api.conditions import ConditionType
-from countersign.api.progress import SequenceProgress, StepProgress
+from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.api.status import Attempt
 from countersign.api.status_draft import StatusDraft
 from countersign.errors import ApiError, CountersignError, is_transient
@@ -46,7 +46,7 @@ class Journal:
         self._clock = clock
         # With a name of its own, two attempts can never both believe that they wrote a record.
         writer = secrets.token_hex(8)
-        stored = request.status.progress or SequenceProgress(writer=writer)
+        stored = request.status.progress or ExecutionProgress(writer=writer)
         self.progress = stored.model_copy(update={"writer": writer})
         self._own = [request.status.progress]
         """The records that the API server can have without another attempt having written."""

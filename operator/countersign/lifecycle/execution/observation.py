@@ -13,7 +13,7 @@ from countersign.api.check_progress import CheckProgress
 from countersign.api.duration import format_duration
 from countersign.api.progress import Failure
 from countersign.cluster.interface import Api
-from countersign.errors import OUTCOME_UNKNOWN, ApiError, RefusedError, is_transient
+from countersign.errors import OUTCOME_UNKNOWN, ApiError, RejectedError, is_transient
 from countersign.evidence.changed_workloads import workloads_of
 from countersign.evidence.finding import Finding
 from countersign.lifecycle.execution.journal import Journal
@@ -79,7 +79,7 @@ class Observation:
             return None
         try:
             finding = await self._watch(since, since + period)
-        except (ApiError, RefusedError) as error:
+        except (ApiError, RejectedError) as error:
             message = f"The targets could not be read, so the outcome is unknown: {error}"
             return failure_of(OUTCOME_UNKNOWN, message, roll_back=False)
         if finding.answer == "No" or finding.reason == "PartlyAvailable":

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.progress import Failure, SequenceProgress
+from countersign.api.progress import ExecutionProgress, Failure
 from countersign.api.status import Attempt
 from countersign.lifecycle.execution.run import REASONS
 from countersign.lifecycle.execution.status import STOPPED, Ending
@@ -14,7 +14,7 @@ from countersign.text.untrusted import clip, clip_before
 
 
 def ending_of(
-    request: ApprovalRequest, plan: Plan, progress: SequenceProgress, attempt: Attempt
+    request: ApprovalRequest, plan: Plan, progress: ExecutionProgress, attempt: Attempt
 ) -> Ending:
     """How the request ended."""
     failure, steps = progress.failure, progress.steps
@@ -39,7 +39,7 @@ def ending_of(
     )
 
 
-def outcome_message(request: ApprovalRequest, plan: Plan, progress: SequenceProgress) -> str:
+def outcome_message(request: ApprovalRequest, plan: Plan, progress: ExecutionProgress) -> str:
     if progress.failure is None:
         return clip(" ".join(_success(plan, progress)), VALUE_LIMIT)
     state = " ".join((_headline(plan, progress.failure), *_state(plan, progress)))
@@ -59,14 +59,14 @@ def outcome_message(request: ApprovalRequest, plan: Plan, progress: SequenceProg
     return clip_before(f"{state} {' '.join(causes)}", advice)
 
 
-def still_to_roll_back(plan: Plan, progress: SequenceProgress) -> list[int]:
+def still_to_roll_back(plan: Plan, progress: ExecutionProgress) -> list[int]:
     """The steps that a rollback has yet to deal with, last step first."""
     ended = {each.step for each in progress.rollback if each.has_ended}
     changed = (each.step for each in reversed(progress.steps) if each.may_have_changed)
     return [each for each in changed if plan.steps[each].rollback and each not in ended]
 
 
-def _success(plan: Plan, progress: SequenceProgress) -> Iterator[str]:
+def _success(plan: Plan, progress: ExecutionProgress) -> Iterator[str]:
     if not progress.in_effect:
         yield "No step had anything to change."
     elif len(plan.steps) == 1:
@@ -81,7 +81,7 @@ def _success(plan: Plan, progress: SequenceProgress) -> Iterator[str]:
         yield "All metric checks passed."
 
 
-def _unverified(plan: Plan, progress: SequenceProgress) -> list[int]:
+def _unverified(plan: Plan, progress: ExecutionProgress) -> list[int]:
     """The steps whose effect was not seen. A command has its exit status instead."""
     changed = (each for each in progress.steps if each.changed and not each.verified)
     return [each.step for each in changed if plan.steps[each.step].operation.repeatable]
@@ -100,7 +100,7 @@ def _headline(plan: Plan, failure: Failure) -> str:
     )
 
 
-def _state(plan: Plan, progress: SequenceProgress) -> Iterator[str]:
+def _state(plan: Plan, progress: ExecutionProgress) -> Iterator[str]:
     """Accounts for every step that changed something, may have, or did not run."""
     unknown = {each.step for each in (*progress.steps, *progress.rollback) if each.changed is None}
     unknown -= set(progress.rolled_back)

@@ -9,9 +9,9 @@ from typing import Literal
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.status import Attempt, StepResult
 from countersign.cluster.interface import OUTPUT_LIMIT, Api
-from countersign.errors import ApiError, RefusedError
+from countersign.errors import ApiError, RejectedError
 from countersign.lifecycle.execution.status import STOPPED, Ending
-from countersign.operations.model.outcome import Outcome, Progress, Stamp, Trace
+from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
 from countersign.operations.model.plan import VALUE_LIMIT, Plan, PlanStep
 from countersign.operations.objects.output import labelled
 from countersign.text.untrusted import clip
@@ -67,14 +67,14 @@ class Run:
     request: ApprovalRequest
     api: Api
     plan: Plan
-    stamp: Stamp
+    context: StepContext
     stop: Stop
     executed: list[ExecutedStep] = field(default_factory=list)
 
     @property
     def changed(self) -> bool:
         """Whether this attempt or an earlier one has changed anything in the cluster."""
-        return self.stamp.applied or any(each.outcome.changed for each in self.executed)
+        return self.context.applied or any(each.outcome.changed for each in self.executed)
 
     @property
     def has_begun(self) -> bool:
@@ -118,8 +118,8 @@ class Run:
     async def _trace(self, step: PlanStep) -> Trace | None:
         """What the target of a step shows; None if it cannot be read."""
         try:
-            return await step.operation.trace(self.api, step.planned, self.stamp)
-        except (ApiError, RefusedError):
+            return await step.operation.trace(self.api, step.planned, self.context)
+        except (ApiError, RejectedError):
             return None
 
     def ending(self, attempt: Attempt) -> Ending:
@@ -186,7 +186,7 @@ class Run:
     @property
     def printed(self) -> str:
         """What a command has printed, even if it has failed or has not ended."""
-        return labelled(self.stamp.printed.stdout, self.stamp.printed.stderr)
+        return labelled(self.context.printed.stdout, self.context.printed.stderr)
 
     def _done(self, result: str = "done") -> str:
         text = f"{self.plan.summary}: {result if self.changed else 'nothing to change'}"

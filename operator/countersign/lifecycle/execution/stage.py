@@ -17,7 +17,7 @@ from countersign.api.approval_request_spec import cancelled
 from countersign.api.phase import Phase
 from countersign.api.status import Attempt
 from countersign.cluster.interface import Cluster
-from countersign.errors import ApiError, RefusedError, StaleError, is_transient
+from countersign.errors import ApiError, RejectedError, StaleError, is_transient
 from countersign.lifecycle.api_errors import explanation
 from countersign.lifecycle.approval import transitions
 from countersign.lifecycle.approval.stage import ApprovalStage, HeldBackError
@@ -32,7 +32,7 @@ from countersign.lifecycle.execution.steps import StepRunner
 from countersign.lifecycle.followups.outbox import Outbox
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.network.prometheus import Prometheus
-from countersign.operations.model.outcome import Stamp
+from countersign.operations.model.outcome import StepContext
 from countersign.operations.model.plan import VALUE_LIMIT, Plan
 from countersign.policy.decision import Deny, Wait
 from countersign.telemetry.metrics import PrometheusMeter
@@ -106,7 +106,7 @@ class ExecutionStage:
             return self._hold_back(run, error.decision)
         except StaleError as error:
             return await self._stale(run, error)
-        except (ApiError, RefusedError) as error:
+        except (ApiError, RejectedError) as error:
             return await self._failed(run, error, started)
         attempt = Attempt(started_at=started, finished_at=self._clock.now())
         return await self.finish(run.request, run.ending(attempt))
@@ -163,15 +163,15 @@ class ExecutionStage:
         if plan is None or approved_at is None:
             raise ValueError("an approved request has no status.plan or no status.approvedAt")
         applied = execution_status.was_applied(request)
-        stamp = Stamp(request.metadata.uid, approved_at, applied)
-        return Run(request, self._cluster.acting_as(request.service_account), plan, stamp, stop)
+        context = StepContext(request.metadata.uid, approved_at, applied)
+        return Run(request, self._cluster.acting_as(request.service_account), plan, context, stop)
 
     # --- When it does not succeed -------------------------------------------------------------
 
     def _hold_back(self, run: Run, decision: Wait | Deny) -> Transition:
         self._meter.decided("HeldBack")
         status = transitions.held_back(run.request, decision, self._clock.now())
-        event = event_draft(f"held-{int(run.stamp.approved_at.timestamp())}", "HeldBack", status)
+        event = event_draft(f"held-{int(run.context.approved_at.timestamp())}", "HeldBack", status)
         return Transition(status, events=(event,))
 
     async def _stale(self, run: Run, error: StaleError) -> Transition:
@@ -189,7 +189,7 @@ class ExecutionStage:
         )
 
     async def _failed(
-        self, run: Run, error: ApiError | RefusedError, started: datetime
+        self, run: Run, error: ApiError | RejectedError, started: datetime
     ) -> Transition:
         """Schedule a retry, or finish the request if none is left or it cannot help."""
         request, plan, now = run.request, run.plan, self._clock.now()
@@ -216,7 +216,7 @@ class ExecutionStage:
         event = event_draft(f"retry-{plan.revision}-{count}", "Retrying", status)
         return Transition(status, events=(event,))
 
-    async def _give_up(self, run: Run, error: ApiError | RefusedError, attempt: Attempt) -> Ending:
+    async def _give_up(self, run: Run, error: ApiError | RejectedError, attempt: Attempt) -> Ending:
         reason, message = explanation(run.request, run.remaining[0].operation, error)
         if attempt.transient and run.plan.repeatable:
             retries = run.request.spec.retry.limit

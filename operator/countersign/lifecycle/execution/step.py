@@ -9,7 +9,7 @@ from typing import Any
 from countersign.api.progress import Reversal, StepProgress
 from countersign.api.status import Attempt
 from countersign.cluster.interface import OUTPUT_LIMIT, Api, Printed
-from countersign.errors import OUTCOME_UNKNOWN, ApiError, RefusedError, StaleError, is_transient
+from countersign.errors import OUTCOME_UNKNOWN, ApiError, RejectedError, StaleError, is_transient
 from countersign.evidence.verification import Verifier
 from countersign.lifecycle.api_errors import explanation
 from countersign.lifecycle.execution.journal import Journal, RetryStepError
@@ -21,7 +21,7 @@ from countersign.lifecycle.planning.reversal import own_fields, plan_reversal
 from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.impact.data_loss import with_data_loss
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.outcome import Outcome, Progress, Stamp, Trace
+from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
 from countersign.operations.model.plan import MAX_STEPS, VALUE_LIMIT, PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.operations.objects.output import labelled
@@ -63,7 +63,7 @@ class SequenceStep:
             return None if only_apply else await self._conclude(step, outcome)
         except StaleError as error:
             return await self._fail(step, "Stale", str(error))
-        except (ApiError, RefusedError) as error:
+        except (ApiError, RejectedError) as error:
             return await self._after_error(step, error)
 
     async def _start(self) -> PlanStep | None:
@@ -72,7 +72,9 @@ class SequenceStep:
         if step is None:
             if (step := await self._plan_rollback()) is None:
                 return None
-            reversal = Reversal(target=step.target, changes=step.changes, effect=step.effect)
+            reversal = Reversal(
+                target=step.target, changes=step.changes, changes_digest=step.changes_digest
+            )
             self._note(reversal=reversal)
         self._note()
         await self.journal.save(f"{self._title}: {step.summary}.")
@@ -80,9 +82,9 @@ class SequenceStep:
 
     async def _plan_rollback(self) -> PlanStep | None:
         steps, undo = self.run.plan.steps, self._undo
-        step, stamp = steps[self.index], self._stamp_at(self.index)
+        step, context = steps[self.index], self._stamp_at(self.index)
         own = own_fields(steps, self.index, left=self._not_restored())
-        if (draft := await plan_reversal(self.api, undo, step, own, stamp)) is None:
+        if (draft := await plan_reversal(self.api, undo, step, own, context)) is None:
             return None
         # Only a plan of critical risk can have announced that its rollback deletes claims.
         deletes = with_data_loss(undo, draft).deletes if step.target.uid else ()
@@ -98,11 +100,11 @@ class SequenceStep:
         return [each for each in changed if each > self.index and each not in restored]
 
     async def _apply(self, step: PlanStep, *, was_started: bool) -> Outcome:
-        stamp, entry = self._stamp, self._entry
+        context, entry = self._stamp, self._entry
         try:
-            outcome = await self.runner.execute(self.run, self.api, step, stamp)
+            outcome = await self.runner.execute(self.run, self.api, step, context)
         finally:
-            self._add_output(labelled(stamp.printed.stdout, stamp.printed.stderr))
+            self._add_output(labelled(context.printed.stdout, context.printed.stderr))
         changed = outcome.changed or bool(entry and entry.changed)
         was_interrupted = was_started and entry is not None and entry.state == "Started"
         if was_interrupted and step.changes and isinstance(step.operation, DeleteOperation):
@@ -139,7 +141,7 @@ class SequenceStep:
 
     # --- Failures ---------------------------------------------------------------------------------
 
-    async def _after_error(self, step: PlanStep | None, error: ApiError | RefusedError) -> str:
+    async def _after_error(self, step: PlanStep | None, error: ApiError | RejectedError) -> str:
         request, now = self.run.request, self.clock.now()
         operation = step.operation if step else self._undo
         if not operation.repeatable and isinstance(error, ApiError) and error.code is None:
@@ -190,7 +192,7 @@ class SequenceStep:
             return False
         try:
             return _TRACED[await step.operation.trace(self.api, step.planned, self._stamp)]
-        except (ApiError, RefusedError):
+        except (ApiError, RejectedError):
             return None
 
     # --- The record -------------------------------------------------------------------------------
@@ -228,14 +230,14 @@ class SequenceStep:
         return (step.undo or step.operation).in_namespace(self.run.request.metadata.namespace)
 
     @property
-    def _stamp(self) -> Stamp:
+    def _stamp(self) -> StepContext:
         """The position counts up through the steps, and on through their rollback."""
         return self._stamp_at(2 * MAX_STEPS - self.index if self.is_rollback else self.index)
 
-    def _stamp_at(self, position: int) -> Stamp:
+    def _stamp_at(self, position: int) -> StepContext:
         entry, now = self._entry, self.clock.now()
         return replace(
-            self.run.stamp,
+            self.run.context,
             position=position,
             hold_until=hold_until(self.run.request),
             applied=bool(entry and entry.changed),

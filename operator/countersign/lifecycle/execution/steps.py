@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 import structlog
 
 from countersign.cluster.interface import Api
-from countersign.errors import ApiError, CountersignError, RefusedError
+from countersign.errors import ApiError, CountersignError, RejectedError
 from countersign.evidence.verification import Verifier
 from countersign.lifecycle.approval.stage import ApprovalStage
 from countersign.lifecycle.execution import status as execution_status
@@ -18,7 +18,7 @@ from countersign.lifecycle.execution.run import ExecutedStep, Run
 from countersign.lifecycle.execution.status import STOPPED
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.operations.model.operation import Polled
-from countersign.operations.model.outcome import Outcome, Progress, Stamp
+from countersign.operations.model.outcome import Outcome, Progress, StepContext
 from countersign.operations.model.plan import PlanStep
 from countersign.timing.clock import Clock
 from countersign.timing.stopping import StoppedError, unless_stopped
@@ -63,7 +63,7 @@ class StepRunner:
         Raises what the operation raises; ``run`` then contains the steps before it.
         """
         verifiers = [
-            Verifier(run.api, run.plan, step, run.stamp, run.request.metadata)
+            Verifier(run.api, run.plan, step, run.context, run.request.metadata)
             for step in run.plan.steps
         ]
         for index, (step, verifier) in enumerate(zip(run.plan.steps, verifiers, strict=True)):
@@ -73,11 +73,11 @@ class StepRunner:
                     message = (
                         f"No further changes are made: {await verifier.stop(run.stop.reason)}."
                     )
-                    raise RefusedError(STOPPED, message)
+                    raise RejectedError(STOPPED, message)
                 if not run.has_begun:
                     await self._approval.check(run.request, run.plan, run.was_begun)
-                stamp = replace(run.stamp, age=self._clock.now() - run.stamp.approved_at)
-                outcome = await _execute(run, run.api, step, stamp)
+                context = replace(run.context, age=self._clock.now() - run.context.approved_at)
+                outcome = await _execute(run, run.api, step, context)
             is_verified = run.request.spec.verify.enabled
             run.executed.append(ExecutedStep(step, outcome, _NOT_YET if is_verified else None))
             if is_verified and step.verified_after is None:
@@ -116,12 +116,12 @@ class StepRunner:
             for each, failure in zip(run.executed, failures, strict=True)
         ]
 
-    async def execute(self, run: Run, api: Api, step: PlanStep, stamp: Stamp) -> Outcome:
+    async def execute(self, run: Run, api: Api, step: PlanStep, context: StepContext) -> Outcome:
         """Execute one step as soon as a slot is free. Raises what the operation raises."""
         async with self._slots:
             if run.stop.is_set():
-                raise RefusedError(STOPPED, f"it was {run.stop.reason}")
-            return await _execute(run, api, step, stamp)
+                raise RejectedError(STOPPED, f"it was {run.stop.reason}")
+            return await _execute(run, api, step, context)
 
     async def verify(
         self, run: Run, verifier: Verifier, outcome: Outcome, announce: Announce | None
@@ -176,8 +176,8 @@ class StepRunner:
             await asyncio.sleep(_PROGRESS_SECONDS)
 
 
-async def _execute(run: Run, api: Api, step: PlanStep, stamp: Stamp) -> Outcome:
-    execution = step.operation.execute(api, step.planned, stamp)
+async def _execute(run: Run, api: Api, step: PlanStep, context: StepContext) -> Outcome:
+    execution = step.operation.execute(api, step.planned, context)
     if step.operation.repeatable:
         return await execution
     seconds = run.request.spec.verify.timeout.total_seconds()

@@ -9,18 +9,19 @@ from http import HTTPStatus
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.helped import Helped
-from countersign.api.tasks import EffectState, TaskResult
+from countersign.api.tasks import TaskResult, TaskState
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.pods import Workload
-from countersign.errors import ApiError, RefusedError, is_transient
+from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.changed_workloads import workloads_of, writes
 from countersign.evidence.finding import CHANGED_LATER, Finding
-from countersign.evidence.health import WORKLOADS, health, health_of_pods
+from countersign.evidence.health import health, health_of_pods
 from countersign.evidence.reverts import value_findings
 from countersign.incidents.knowledge import finished_at
 from countersign.incidents.repair import ExecutedRequest
 from countersign.incidents.withdrawal import is_routine
 from countersign.operations.bases.delete_operation import DeleteOperation, PodOperation
+from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.objects.held_fields import state_on
@@ -30,7 +31,7 @@ _IN_EFFECT = Finding("Yes", "InEffect", "The change is still in effect.")
 _NOTHING = Finding("Unknown", "NotObservable", "There is no evidence of whether it helped.")
 
 
-def task_result(finding: Finding, now: datetime, state: EffectState) -> TaskResult:
+def task_result(finding: Finding, now: datetime, state: TaskState) -> TaskResult:
     """The result of the check, which sets ``status.helped``."""
     message = clip(finding.message)
     helped = Helped(answer=finding.answer, reason=finding.reason, message=message, at=now)
@@ -43,14 +44,14 @@ async def check_helped(executed: ExecutedRequest) -> TaskResult:
     since = finished_at(request) or now
     api = executed.cluster.acting_as(request.service_account)
     found: list[Finding] = []
-    state = EffectState.DONE
+    state = TaskState.DONE
     try:
         async for each in _observe(api, request, since):
             found.append(each)  # noqa: PERF401 - findings before an error are kept
-    except (ApiError, RefusedError) as error:
+    except (ApiError, RejectedError) as error:
         if is_transient(error):
             raise
-        state = EffectState.SKIPPED
+        state = TaskState.SKIPPED
         found.append(Finding("Unknown", "NotChecked", f"It could not be checked: {error}"))
     if alerts := await _alerts(executed, since):
         found.append(alerts)
@@ -58,7 +59,7 @@ async def check_helped(executed: ExecutedRequest) -> TaskResult:
 
 
 async def look_again(api: Api, request: ApprovalRequest, since: datetime) -> Finding:
-    """Judge the planned values and the workloads. Raises ``ApiError`` and ``RefusedError``."""
+    """Judge the planned values and the workloads. Raises ``ApiError`` and ``RejectedError``."""
     return _conclusion([each async for each in _observe(api, request, since)])
 
 

@@ -9,9 +9,9 @@ from typing import cast, get_args
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.hold import HeldObject, HoldState, HoldStatus
 from countersign.api.phase import Phase
-from countersign.api.tasks import HOLD, EffectState, TaskResult, pending
+from countersign.api.tasks import HOLD, TaskResult, TaskState, pending
 from countersign.cluster.interface import JsonObject, PatchType
-from countersign.errors import ApiError, RefusedError, is_transient
+from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.drift import drift
 from countersign.incidents.repair import ExecutedRequest
 from countersign.operations.bases.stamp import path_of, stamps_on
@@ -39,13 +39,13 @@ def hold_until(request: ApprovalRequest) -> datetime | None:
 
 
 def hold_needed(request: ApprovalRequest) -> TaskResult | None:
-    return TaskResult(EffectState.PENDING) if hold_until(request) is not None else None
+    return TaskResult(TaskState.PENDING) if hold_until(request) is not None else None
 
 
 def next_look(request: ApprovalRequest, now: datetime, interval: timedelta) -> datetime | None:
     """When to run the task again; None if the hold has ended."""
     until = hold_until(request)
-    if until is None or HOLD not in pending(request.status.effects):
+    if until is None or HOLD not in pending(request.status.tasks):
         return None
     return min(each for each in (now + interval, _warn_at(request, until), until) if each > now)
 
@@ -70,7 +70,7 @@ async def follow_hold(executed: ExecutedRequest) -> TaskResult:
         try:
             if found == "Held" or request.status.hold is None:
                 found = await _look(executed, step, until) or (found and "Ended")
-        except (ApiError, RefusedError) as error:
+        except (ApiError, RejectedError) as error:
             if is_transient(error) or now < until:
                 raise
             found, problem = "Expired", f" Its marks could not be removed from {step.described}."
@@ -87,7 +87,7 @@ async def follow_hold(executed: ExecutedRequest) -> TaskResult:
         expires_soon=is_soon or None,
         objects=tuple(objects),
     )
-    return TaskResult(EffectState.PENDING if state == "Held" else EffectState.DONE, hold=hold)
+    return TaskResult(TaskState.PENDING if state == "Held" else TaskState.DONE, hold=hold)
 
 
 def _warn_at(request: ApprovalRequest, until: datetime) -> datetime:

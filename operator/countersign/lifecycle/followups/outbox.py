@@ -14,7 +14,7 @@ import structlog
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
-from countersign.api.tasks import KNOWLEDGE, REVERT_CHECK, EffectState, TaskResult, pending
+from countersign.api.tasks import KNOWLEDGE, REVERT_CHECK, TaskResult, TaskState, pending
 from countersign.api.timeline import translated
 from countersign.errors import ApiError, CountersignError
 from countersign.evidence.finding import Finding
@@ -106,7 +106,7 @@ class Outbox:
         """When to run a task that has failed, or is delayed; None for all others."""
         retry_at = self._backoff.retry_at(request.metadata.uid, task.name)
         if retry_at is None and task.delayed:
-            return request.status.effects[task.name].since + self._revert_check_delay
+            return request.status.tasks[task.name].since + self._revert_check_delay
         return retry_at
 
     async def _run(
@@ -130,14 +130,14 @@ class Outbox:
             async with asyncio.timeout(seconds):
                 result = await retry_conflicts(task.run, executed)
         except Exception as error:  # noqa: BLE001 - retried later
-            self._meter.failed_effect(task.name)
+            self._meter.failed_task(task.name)
             log.warning(
                 "follow-up task failed; retrying", task=task.name, error=_description(error)
             )
             self._backoff.failed(uid, task.name, self._clock.now())
-            return TaskResult(EffectState.PENDING, _description(error))
+            return TaskResult(TaskState.PENDING, _description(error))
         self._backoff.succeeded(uid, task.name)
-        if result.state is EffectState.SKIPPED:
+        if result.state is TaskState.SKIPPED:
             log.info("follow-up task is skipped", task=task.name, why=result.message)
         return result
 
@@ -157,8 +157,10 @@ class Outbox:
         if status == request.status:
             return None
         await self._keep_events(request, status)
-        say, written = self._backends.language.say, request.status.timeline
-        timeline = (each if each in written else translated(each, say) for each in status.timeline)
+        translate, written = self._backends.language.translate, request.status.timeline
+        timeline = (
+            each if each in written else translated(each, translate) for each in status.timeline
+        )
         status = status.model_copy(update={"timeline": tuple(timeline)})
         return self._with_message(request, status)
 
@@ -171,7 +173,7 @@ class Outbox:
             async with asyncio.timeout(_BLOCKING_TIMEOUT):
                 await self._backends.store.add_events(request.metadata.uid, dropped)
         except Exception as error:  # noqa: BLE001 - the request continues
-            self._meter.failed_effect("timeline")
+            self._meter.failed_task("timeline")
             log.warning("events are lost", error=_description(error), count=len(dropped))
 
     def _with_message(
@@ -187,7 +189,7 @@ class Outbox:
             try:
                 await self._status_writer.post(request, event_draft)
             except Exception as error:  # noqa: BLE001 - Events are not essential
-                self._meter.failed_effect("event")
+                self._meter.failed_task("event")
                 log.warning("event could not be posted", step=event_draft.step, error=str(error))
 
     def forget(self, uid: str) -> None:
@@ -241,11 +243,11 @@ class Outbox:
     async def _finish_deleted(self, request: ApprovalRequest) -> None:
         if request.awaits_check:
             deleted = Finding("Unknown", "NotChecked", "The request was deleted.")
-            results = {REVERT_CHECK: task_result(deleted, self._clock.now(), EffectState.SKIPPED)}
+            results = {REVERT_CHECK: task_result(deleted, self._clock.now(), TaskState.SKIPPED)}
             request = request.with_status(with_results(request, results, self._clock.now()))
         left = [task.name for task in _pending(request)]
-        effects = {name: request.status.effects[name] for name in left}
-        status = request.status.model_copy(update={"effects": effects})
+        effects = {name: request.status.tasks[name] for name in left}
+        status = request.status.model_copy(update={"tasks": effects})
         request = as_deleted(request.with_status(status))
         while True:
             request = request.with_status(await self.run_tasks(request))
@@ -260,7 +262,7 @@ class Outbox:
 
 def _pending(request: ApprovalRequest) -> list[Task]:
     """Return the pending tasks, in the order of execution. Messages are not among them."""
-    names = pending(request.status.effects)
+    names = pending(request.status.tasks)
     return [task for task in TASKS if task.name in names]
 
 

@@ -21,9 +21,9 @@ from countersign.api.tasks import (
     LEARNING,
     MESSAGE,
     REVERT_CHECK,
-    EffectState,
-    EffectStatus,
     TaskResult,
+    TaskState,
+    TaskStatus,
     pending,
 )
 from countersign.incidents.withdrawal import add_answer
@@ -38,9 +38,9 @@ def with_results(
     request: ApprovalRequest, results: Mapping[str, TaskResult], now: datetime
 ) -> ApprovalRequestStatus:
     """Return the status with the results of tasks."""
-    draft, tasks = StatusDraft(request, now), dict(request.status.effects)
+    draft, tasks = StatusDraft(request, now), dict(request.status.tasks)
     for name, result in results.items():
-        before, tasks[name] = tasks.get(name), _effect(tasks.get(name), result, now)
+        before, tasks[name] = tasks.get(name), _task_status(tasks.get(name), result, now)
         if result.knowledge is not None:
             draft.fields["knowledge"] = result.knowledge
             if before is not None and before.message is not None:
@@ -50,7 +50,7 @@ def with_results(
             draft.fields["hold"] = result.hold
         if result.helped is not None:
             tasks |= add_answer(draft, result.helped)
-    draft.fields["effects"] = tasks
+    draft.fields["tasks"] = tasks
     _set_recorded(draft)
     return draft.done(request.status.message or "")
 
@@ -60,27 +60,27 @@ def with_message(
 ) -> ApprovalRequestStatus:
     """Add a pending message. If there are too many, old ones are removed, delivered ones first."""
     draft = StatusDraft(request.with_status(status), now)
-    others = {key: each for key, each in status.effects.items() if key != name}
+    others = {key: each for key, each in status.tasks.items() if key != name}
     messages = [key for key in others if key.startswith(MESSAGE)]
     messages.sort(key=lambda key: (not others[key].state.settled, others[key].since))
     dropped = messages[: max(0, len(messages) + 1 - MAX_MESSAGES)]
     kept = {key: each for key, each in others.items() if key not in dropped}
-    to_do = EffectStatus(state=EffectState.PENDING, since=now)
-    draft.fields["effects"] = {**kept, name: to_do}
+    to_do = TaskStatus(state=TaskState.PENDING, since=now)
+    draft.fields["tasks"] = {**kept, name: to_do}
     _set_recorded(draft)
     return draft.done(status.message or "")
 
 
-def _effect(before: EffectStatus | None, result: TaskResult, now: datetime) -> EffectStatus:
+def _task_status(before: TaskStatus | None, result: TaskResult, now: datetime) -> TaskStatus:
     message = clip(result.message, VALUE_LIMIT) if result.message else None
     unchanged = before is not None and before.state is result.state
     since = before.since if before is not None and unchanged else now
-    return EffectStatus(state=result.state, message=message, since=since)
+    return TaskStatus(state=result.state, message=message, since=since)
 
 
 def _set_recorded(draft: StatusDraft) -> None:
     """Set the condition Recorded, if the request was executed."""
-    tasks: Mapping[str, EffectStatus] = draft.fields["effects"]
+    tasks: Mapping[str, TaskStatus] = draft.fields["tasks"]
     if KNOWLEDGE not in tasks:
         return
     entry: KnowledgeReference | None = draft.fields.get("knowledge", draft.request.status.knowledge)
@@ -96,7 +96,7 @@ def _set_recorded(draft: StatusDraft) -> None:
         text = f"Pending tasks: {', '.join(left)}."
         draft.set(ConditionType.RECORDED, "False", "Outstanding", text)
     else:
-        dead = [name for name, each in tasks.items() if each.state is EffectState.DEAD]
+        dead = [name for name, each in tasks.items() if each.state is TaskState.DEAD]
         given_up = f" Abandoned: {', '.join(dead)}." if dead else ""
         where = entry.location if entry is not None else "No tasks are pending."
         draft.set(ConditionType.RECORDED, "True", "Recorded", f"{where}{given_up}")

@@ -17,8 +17,8 @@ from countersign.api.tasks import (
     REVERT_CHECK,
     UNDO,
     WITHDRAWAL,
-    EffectState,
     TaskResult,
+    TaskState,
 )
 from countersign.evidence.changed_workloads import workloads_of
 from countersign.incidents.repair import (
@@ -37,7 +37,7 @@ from countersign.lifecycle.followups.task_status import with_results
 from countersign.parsing.render import action_text
 from countersign.policy.requirements.undo import recorded_undo, undone_status
 
-_PENDING = TaskResult(EffectState.PENDING)
+_PENDING = TaskResult(TaskState.PENDING)
 
 
 @dataclass(frozen=True)
@@ -68,7 +68,7 @@ def with_entry(request: ApprovalRequest, now: datetime) -> ApprovalRequestStatus
 def with_check(request: ApprovalRequest, now: datetime) -> ApprovalRequestStatus:
     """Add the delayed check, if the request has changed a workload or repaired an incident."""
     plan = request.status.plan
-    if not request.successful or plan is None or REVERT_CHECK in request.status.effects:
+    if not request.successful or plan is None or REVERT_CHECK in request.status.tasks:
         return request.status
     if not workloads_of(plan) and not _has_incident(request):
         return request.status
@@ -82,7 +82,7 @@ def _incident_needed(request: ApprovalRequest) -> TaskResult | None:
 def _playbook_needed(request: ApprovalRequest) -> TaskResult | None:
     if not request.successful:
         return None
-    return _PENDING if _has_incident(request) else TaskResult(EffectState.SKIPPED, NO_INCIDENT)
+    return _PENDING if _has_incident(request) else TaskResult(TaskState.SKIPPED, NO_INCIDENT)
 
 
 def _learning_needed(request: ApprovalRequest) -> TaskResult | None:
@@ -111,7 +111,7 @@ async def mark_undone(executed: ExecutedRequest) -> TaskResult:
     name = executed.request.spec.undoes or ""
     undone = await executed.repository.request(executed.namespace, name)
     if undone is None or not undone.phase.terminal:
-        return TaskResult(EffectState.SKIPPED, f"Request {name} no longer exists.")
+        return TaskResult(TaskState.SKIPPED, f"Request {name} no longer exists.")
     status = undone_status(undone, executed.request)
     # A step without an undo, such as a restart, does not keep the rest of a repair a success.
     is_undone = status.undone_by or len(status.undone_steps) >= len(recorded_undo(undone)) > 0
@@ -120,7 +120,7 @@ async def mark_undone(executed: ExecutedRequest) -> TaskResult:
         status = withdrawn(undone.with_status(status), "Undone", message, executed.now)
     await executed.repository.mark_undone(undone, status)
     what = "undone" if status.undone_by else "partly undone"
-    return TaskResult(EffectState.DONE, f"Request {name} was marked as {what}.")
+    return TaskResult(TaskState.DONE, f"Request {name} was marked as {what}.")
 
 
 TASKS = (

@@ -9,7 +9,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.interface import Api, ObjectPath
 from countersign.cluster.kinds import Resource, built_in
 from countersign.cluster.server_warnings import collected_warnings
-from countersign.errors import ApiError, RefusedError, is_transient
+from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.lifecycle.api_errors import explanation
 from countersign.operations.impact.data_loss import with_data_loss
 from countersign.operations.impact.target_state import state_of
@@ -52,11 +52,11 @@ async def _resolve(
             return
         where = ObjectPath(resource.api_version, resource.plural, target.namespace)
         found = await api.select(where, labels=target.selector, limit=MAX_STEPS + 1)
-    except (ApiError, RefusedError) as error:
+    except (ApiError, RejectedError) as error:
         raise explained(request, operation.on(target), error) from error
     if not found:
         message = f"There is no {target.described}. Check the labels and the namespace."
-        raise RefusedError("TargetNotFound", message)
+        raise RejectedError("TargetNotFound", message)
     for name in sorted(live["metadata"]["name"] for live in found):
         _check_not_protected(resource, name)
         yield target.model_copy(update={"name": name, "selector": None})
@@ -70,7 +70,7 @@ async def dry_run(request: ApprovalRequest, operation: Operation, api: Api) -> D
                 draft = with_data_loss(operation, await operation.plan(api))
             state = state_of(operation.one, draft.live)
             return replace(draft, state=state, server_warnings=tuple(map(_warning, warnings)))
-        except (ApiError, RefusedError) as error:
+        except (ApiError, RejectedError) as error:
             # A controller may write the target between our read and our dry run.
             conflict = isinstance(error, ApiError) and error.conflict
             if not (conflict and error.reason == "Conflict") or attempts == _DRY_RUN_ATTEMPTS:
@@ -83,12 +83,12 @@ def _warning(text: str) -> str:
 
 
 def explained(
-    request: ApprovalRequest, operation: Operation, error: ApiError | RefusedError
-) -> ApiError | RefusedError:
-    """The error itself if it is transient, else a ``RefusedError`` that says what to change."""
+    request: ApprovalRequest, operation: Operation, error: ApiError | RejectedError
+) -> ApiError | RejectedError:
+    """The error itself if it is transient, else a ``RejectedError`` that says what to change."""
     if is_transient(error):
         return error
-    return RefusedError(*explanation(request, operation, error))
+    return RejectedError(*explanation(request, operation, error))
 
 
 def _check_not_protected(resource: Resource, name: str) -> None:
@@ -102,7 +102,7 @@ def _check_not_protected(resource: Resource, name: str) -> None:
         is_crd and is_our_group(name.partition(".")[2])
     ):
         message = f"{resource.kind} {name} protects requests, so a request cannot change it."
-        raise RefusedError("Invalid", f"{message} Use kubectl.")
+        raise RejectedError("Invalid", f"{message} Use kubectl.")
 
 
 def _as_named(target: Target, resource: Resource) -> Target:
@@ -118,10 +118,10 @@ def _check_count(operation: Operation, count: int) -> None:
         message = (
             f"The request selects more than {MAX_STEPS} objects. Split it into several requests."
         )
-        raise RefusedError("Invalid", message)
+        raise RejectedError("Invalid", message)
     if count > 1 and not operation.repeatable:
         message = (
             f"{operation.type} supports only one object per request. Create a request for each "
             "object."
         )
-        raise RefusedError("Unsupported", message)
+        raise RejectedError("Unsupported", message)

@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.interface import Api, JsonObject
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.operations.bases.hold_marks import can_hold
 from countersign.operations.bases.stamp import path_of
@@ -32,13 +32,13 @@ _NOTHING = (
 async def with_hold(
     api: Api, request: ApprovalRequest, drafts: Sequence[Drafted], cautions: list[Caution]
 ) -> list[Caution]:
-    """Adapt the warnings about GitOps controllers. Raises ``RefusedError`` and ``ApiError``."""
+    """Adapt the warnings about GitOps controllers. Raises ``RejectedError`` and ``ApiError``."""
     patched = [(d, d.live, d.after) for _, d in drafts if d.live and d.after and d.changes]
     if request.spec.hold is None:
         return _with_offer(request, cautions, patched)
     namespaced = next((d for d, _, _ in patched if d.target.namespace), None)
     if namespaced and not await can_hold(api, await path_of(api, namespaced.target)):
-        raise RefusedError("Unsupported", _NO_POLICY)
+        raise RejectedError("Unsupported", _NO_POLICY)
     held = set()
     for draft, live, after in patched:
         fields = fields_after(live, after, request.metadata.uid, "")
@@ -46,7 +46,7 @@ async def with_hold(
         if any(each.request == request.metadata.uid for each in fields):
             held.add(draft.target.described)
     if not held:
-        raise RefusedError("Unsupported", _NOTHING)
+        raise RejectedError("Unsupported", _NOTHING)
     # The controller is still named, so that the operator watches whether the hold works.
     kept = (replace(each, text="") if each.reverts in held else each for each in cautions)
     return [*_gaps(patched), *kept]

@@ -9,7 +9,7 @@ from __future__ import annotations
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import listed, number, part, selector_query
-from countersign.errors import ApiError, RefusedError, is_transient
+from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.lifecycle.api_errors import explanation
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.model.lookup import kinds_to_search, needs_lookup
@@ -20,7 +20,7 @@ from countersign.operations.model.target import Target
 async def look_up(request: ApprovalRequest, operation: Operation, api: Api) -> Operation:
     """Return the operation for the object that its target stands for.
 
-    Raises ``RefusedError`` if the request has to be changed, ``ApiError`` if a retry may help.
+    Raises ``RejectedError`` if the request has to be changed, ``ApiError`` if a retry may help.
     """
     if not needs_lookup(operation):
         return operation
@@ -32,7 +32,7 @@ async def look_up(request: ApprovalRequest, operation: Operation, api: Api) -> O
             raise
         # The advice depends on a kind, and the built-in roles cover all workloads or none.
         named = operation.on(target.of_kind(target.kind or "Deployment"))
-        raise RefusedError(*explanation(request, named, error)) from error
+        raise RejectedError(*explanation(request, named, error)) from error
     return operation.on(found)
 
 
@@ -42,18 +42,18 @@ async def _workload(operation: Operation, api: Api) -> Target:
     candidates = map(target.of_kind, kinds_to_search(type(operation)))
     found = [each for each in candidates if await _exists(each, api)]
     if not found:
-        raise RefusedError(
+        raise RejectedError(
             "TargetNotFound",
             f"Namespace {target.namespace} has no workload named {target.name}. Check the name "
             "and the namespace, or write KIND/NAME.",
         )
     if len(found) > 1:
         names = ", ".join(each.short.lower() for each in found)
-        raise RefusedError(
+        raise RejectedError(
             "Invalid", f"Several workloads are named {target.name}. Write one of these: {names}."
         )
     if not operation.works_on(found[0]):
-        raise RefusedError(
+        raise RejectedError(
             "Unsupported",
             f"{operation.type} does not work on {found[0].described}. To change it, propose "
             "kubectl patch.",
@@ -84,7 +84,7 @@ async def _pod_of(target: Target, api: Api) -> Target:
         and "deletionTimestamp" not in each["metadata"]
     ]
     if not running:
-        raise RefusedError(
+        raise RejectedError(
             "TargetNotFound",
             f"{target.described} has no running pod. Propose the command again when it has one.",
         )

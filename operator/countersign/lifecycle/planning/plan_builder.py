@@ -8,19 +8,19 @@ from dataclasses import dataclass, replace
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster import pods
 from countersign.cluster.interface import Api
-from countersign.errors import ApiError, RefusedError
+from countersign.errors import ApiError, RejectedError
 from countersign.lifecycle.planning.dependencies import Drafted, verified_after
 from countersign.lifecycle.planning.dry_runs import dry_run, explained
 from countersign.lifecycle.planning.reversal import check_may_delete, expected_reversal
 from countersign.operations.bases.dry_run_operation import DryRunOperation, with_signed_times
 from countersign.operations.bases.patch_operation import DRY_RUN
-from countersign.operations.bases.simulation import Rehearsal, unplannable
+from countersign.operations.bases.simulation import Simulation, unplannable
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.delete_resource import signs_version
 from countersign.operations.drain_node import DrainNode
 from countersign.operations.impact.data_loss import with_data_loss
 from countersign.operations.model.operation import Draft, Operation
-from countersign.operations.model.plan import MAX_STEPS, SEQUENCE_FORMAT, PlanStep
+from countersign.operations.model.plan import MAX_STEPS, STEPS_FORMAT, PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.schema.models import format_time
 
@@ -56,32 +56,32 @@ class _DraftedStep:
         return 0 if disruption is None else disruption.pods
 
 
-class Drafting:
+class PlanBuilder:
     """The steps so far. ``view`` is the cluster as the next step finds it."""
 
     def __init__(self, api: Api, *, is_sequence: bool, rollback: bool) -> None:
         self._api = api
         self._rollback = rollback
-        self._rehearsal = Rehearsal(api) if is_sequence else None
+        self._simulation = Simulation(api) if is_sequence else None
         self._steps: list[_DraftedStep] = []
-        self.view: Api = self._rehearsal or api
+        self.view: Api = self._simulation or api
 
     async def add(
         self, request: ApprovalRequest, operation: Operation, undone_operation: str | None = None
     ) -> None:
-        """Make the dry run of an operation on one object. Raises ``RefusedError``, ``ApiError``."""
+        """Dry-run an operation on one object. Raises ``RejectedError``, ``ApiError``."""
         draft = await dry_run(request, operation, self.view)
         step = _DraftedStep(operation, draft, undone_operation)
-        if self._rehearsal is not None:
+        if self._simulation is not None:
             self._check_can_follow(step)
-            present = self._rehearsal.present(await path_of(self._api, draft.target))
+            present = self._simulation.present(await path_of(self._api, draft.target))
             if present is not None and present != draft.live:
                 # The state of the target is reported once, by the first step.
                 step = replace(
                     step, draft=replace(draft, state=None), alone=replace(draft, live=present)
                 )
             step = replace(step, reversal=await self._reversal(request, draft))
-            self._rehearsal.next_step()
+            self._simulation.next_step()
         self._steps.append(step)
 
     @property
@@ -104,9 +104,9 @@ class Drafting:
         steps = []
         for each, awaited in zip(self._steps, verified_after(self.drafts), strict=True):
             fields: dict[str, object] = {"verified_after": awaited}
-            if self._rehearsal is not None:
+            if self._simulation is not None:
                 fields |= {
-                    "format": SEQUENCE_FORMAT,
+                    "format": STEPS_FORMAT,
                     "risk": risk_of(each.assessed),
                     "pods": each.pods,
                     "rollback": (each.reversal is not None) or None,
@@ -139,7 +139,7 @@ class Drafting:
         draft = step.draft
         if len(self._steps) == _MAX_STEPS:
             message = f"The steps change more than {_MAX_STEPS} objects. Use several requests."
-            raise RefusedError("Invalid", message)
+            raise RejectedError("Invalid", message)
         placeholder = format_time(DRY_RUN.approved_at)
         if any(placeholder in (each.before or "") for each in draft.changes):
             raise unplannable("an earlier step restarts the same object")

@@ -13,12 +13,12 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import RequestStep
 from countersign.api.duration import format_duration
 from countersign.cluster.interface import Cluster, ServiceAccount
-from countersign.errors import ApiError, RefusedError
+from countersign.errors import ApiError, RejectedError
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.lifecycle.planning.dry_runs import explained, split
 from countersign.lifecycle.planning.holds import with_hold
 from countersign.lifecycle.planning.lookup import look_up
-from countersign.lifecycle.planning.plan_builder import Drafting
+from countersign.lifecycle.planning.plan_builder import PlanBuilder
 from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.impact import overwriting
 from countersign.operations.impact.assessment import assess_all
@@ -38,7 +38,7 @@ from countersign.operations.model.risk import Reason, Risk, effective
 from countersign.operations.model.safeguards import NO_SAFEGUARDS, Safeguards
 from countersign.parsing import parse
 from countersign.parsing.characters import look_alike
-from countersign.parsing.rejection import Foreign, Refusal
+from countersign.parsing.rejection import Foreign, Rejection
 from countersign.parsing.request_secrets import exposed_secret
 from countersign.text.untrusted import clip, clip_before, code_point
 
@@ -70,25 +70,25 @@ class Planner:
     ) -> tuple[Plan, Risk]:
         """Make a plan and assess its risk.
 
-        Raises ``RefusedError`` if the request has to be changed, ``ApiError`` if a retry may help.
+        Raises ``RejectedError`` if the request has to be changed, ``ApiError`` if a retry may help.
         """
         safeguards.ensure_fits()
         is_sequence = request.spec.steps is not None or safeguards != NO_SAFEGUARDS
         api = self._cluster.acting_as(request.service_account)
-        drafting = Drafting(api, is_sequence=is_sequence, rollback=bool(safeguards.rollback))
+        builder = PlanBuilder(api, is_sequence=is_sequence, rollback=bool(safeguards.rollback))
         for number, each in enumerate(wanted, start=1):
             with _in_step(request, number):
-                await self._draft(request, each, drafting)
-        drafts = drafting.drafts
+                await self._draft(request, each, builder)
+        drafts = builder.drafts
         async with self._measurements:
             radius = await measure(api, drafts)
             cautions = await overwriting.cautions(api, drafts)
         cautions = await with_hold(api, request, drafts, cautions)
-        assess = await self._assessor(drafting, radius)
-        risk, reasons = _effective(request, *assess(drafting.assessed))
-        warnings = _bounded((*drafting.warnings, *(each.text for each in cautions)))
-        _refuse_look_alikes(change for _, draft in drafts for change in draft.changes)
-        steps = drafting.plan_steps(lambda each: assess(each)[0])
+        assess = await self._assessor(builder, radius)
+        risk, reasons = _effective(request, *assess(builder.assessed))
+        warnings = _bounded((*builder.warnings, *(each.text for each in cautions)))
+        _reject_look_alikes(change for _, draft in drafts for change in draft.changes)
+        steps = builder.plan_steps(lambda each: assess(each)[0])
         plan = Plan(
             digest=plan_digest(steps, revision, safeguards if is_sequence else None),
             revision=revision,
@@ -114,23 +114,23 @@ class Planner:
         """
         api = self._cluster.acting_as(request.service_account)
         rollback = bool(plan.safeguards.rollback)
-        drafting = Drafting(api, is_sequence=plan.is_sequence, rollback=rollback)
+        builder = PlanBuilder(api, is_sequence=plan.is_sequence, rollback=rollback)
         for step in plan.steps:
-            await drafting.add(request, step.operation)
+            await builder.add(request, step.operation)
         if plan.is_sequence:
-            drafting.check_as_planned(plan.steps)
+            builder.check_as_planned(plan.steps)
         async with self._measurements:
-            radius = await measure(api, drafting.drafts)
-        assess = await self._assessor(drafting, radius)
-        found, reasons = _effective(request, *assess(drafting.assessed))
+            radius = await measure(api, builder.drafts)
+        assess = await self._assessor(builder, radius)
+        found, reasons = _effective(request, *assess(builder.assessed))
         named = {name for step in plan.steps for name in step.deletes}
         # A deletion names its target, also in plans of earlier releases.
         operations = (step.operation for step in plan.steps)
         named |= {each.one.described for each in operations if isinstance(each, DeleteOperation)}
-        deleted = (name for _, draft in drafting.drafts for name in draft.deletes)
+        deleted = (name for _, draft in builder.drafts for name in draft.deletes)
         return (found, "; ".join(reasons)), tuple(each for each in deleted if each not in named)
 
-    async def _draft(self, request: ApprovalRequest, wanted: Wanted, drafting: Drafting) -> None:
+    async def _draft(self, request: ApprovalRequest, wanted: Wanted, builder: PlanBuilder) -> None:
         """Add a step for each object of an operation."""
         operation, undone = wanted
         account = replace(
@@ -140,13 +140,13 @@ class Planner:
             await self._cluster.acting_as(account).check_account()
         except ApiError as error:
             raise explained(request, operation, error) from error
-        operation = await look_up(request, operation, drafting.view)
-        async for each in split(request, operation, drafting.view):
-            await drafting.add(request, each, undone)
+        operation = await look_up(request, operation, builder.view)
+        async for each in split(request, operation, builder.view):
+            await builder.add(request, each, undone)
 
-    async def _assessor(self, drafting: Drafting, radius: MeasuredRadius) -> _Assessor:
+    async def _assessor(self, builder: PlanBuilder, radius: MeasuredRadius) -> _Assessor:
         """A function that assesses the risk of some of the drafts."""
-        accounts = {found for each in drafting.assessed if (found := account_of_new_code(*each))}
+        accounts = {found for each in builder.assessed if (found := account_of_new_code(*each))}
         writers = [each for each in accounts if self._is_writer and await self._is_writer(each)]
         return lambda drafts: assess_all(drafts, radius, writers)
 
@@ -186,21 +186,21 @@ def _with_hold(summary: str, safeguards: Safeguards) -> str:
 
 
 def _of_limited_size(plan: Plan) -> Plan:
-    """The plan, without its long texts if they do not fit in. Raises ``RefusedError``."""
+    """The plan, without its long texts if they do not fit in. Raises ``RejectedError``."""
     short = tuple(step.model_copy(update={"all_changes": ()}) for step in plan.steps)
     for each in (plan, plan.model_copy(update={"steps": short})):
         written = each.model_dump_json(by_alias=True, exclude_none=True)
         if len(written.encode()) <= MAX_PLAN_BYTES:
             return each
     message = "The plan is too large for one request. Split it into several requests."
-    raise RefusedError("Invalid", message)
+    raise RejectedError("Invalid", message)
 
 
-def _refuse_look_alikes(changes: Iterable[Change]) -> None:
+def _reject_look_alikes(changes: Iterable[Change]) -> None:
     """Reject values with letters that look like others, such as a Cyrillic а."""
     for value in (change.after or "" for change in changes):
         if found := look_alike(value):
-            raise RefusedError(
+            raise RejectedError(
                 "Invalid",
                 f'"{clip(value, 64)}" contains {code_point(found)}, which looks like another '
                 "letter. Retype the value.",
@@ -208,9 +208,9 @@ def _refuse_look_alikes(changes: Iterable[Change]) -> None:
 
 
 def parse_operations(request: ApprovalRequest) -> list[Operation]:
-    """The operation of each step of a request, with all namespaces. Raises ``RefusedError``."""
+    """The operation of each step of a request, with all namespaces. Raises ``RejectedError``."""
     if exposed := exposed_secret(request):
-        raise RefusedError("Invalid", exposed)
+        raise RejectedError("Invalid", exposed)
     operations = []
     for number, step in enumerate(request.spec.all_steps, start=1):
         with _in_step(request, number):
@@ -220,19 +220,19 @@ def parse_operations(request: ApprovalRequest) -> list[Operation]:
 
 def _parsed(step: RequestStep) -> Operation:
     parsed = step.operation or parse(step.action or "")
-    if isinstance(parsed, Refusal):
-        raise RefusedError("Unparseable", parsed.message)
+    if isinstance(parsed, Rejection):
+        raise RejectedError("Unparseable", parsed.message)
     if isinstance(parsed, Foreign):
-        raise RefusedError("Unsupported", parsed.message)
+        raise RejectedError("Unsupported", parsed.message)
     return parsed
 
 
 @contextmanager
 def _in_step(request: ApprovalRequest, number: int) -> Iterator[None]:
-    """Name the step in a ``RefusedError``, if the request has several."""
+    """Name the step in a ``RejectedError``, if the request has several."""
     try:
         yield
-    except RefusedError as error:
+    except RejectedError as error:
         if len(request.spec.all_steps) == 1:
             raise
-        raise RefusedError(error.reason, f"Step {number}: {error}") from error
+        raise RejectedError(error.reason, f"Step {number}: {error}") from error

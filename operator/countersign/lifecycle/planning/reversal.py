@@ -16,7 +16,7 @@ from countersign.evidence.drift import drift
 from countersign.operations.bases.stamp import is_stamped, path_of
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Draft, Operation
-from countersign.operations.model.outcome import Stamp
+from countersign.operations.model.outcome import StepContext
 from countersign.operations.model.plan import PlanStep
 from countersign.text.untrusted import clip
 
@@ -55,11 +55,11 @@ def own_fields(steps: Sequence[PlanStep], index: int, *, left: Collection[int]) 
 
 
 async def plan_reversal(
-    api: Api, undo: Operation, step: PlanStep, own: Collection[str], stamp: Stamp
+    api: Api, undo: Operation, step: PlanStep, own: Collection[str], context: StepContext
 ) -> Draft | None:
     """Plan the undo of a step, which may restore the fields ``own``. None if none is left to.
 
-    ``stamp`` is that of the step. Raises ``StaleError`` if the rollback would overwrite a later
+    ``context`` is that of the step. Raises ``StaleError`` if the rollback would overwrite a later
     change, and what ``Operation.plan`` raises.
     """
     is_created = step.target.uid is None
@@ -75,7 +75,7 @@ async def plan_reversal(
     if not draft.changes:
         return None
     if is_created:
-        changed = _set_by_others(live) if is_stamped(live, stamp) else "metadata.uid"
+        changed = _set_by_others(live) if is_stamped(live, context) else "metadata.uid"
     else:
         changed = _changed_since(step, own, undo, draft)
     if changed is not None:

@@ -58,7 +58,7 @@ class Card:
         return tuple(filter(None, (self.text.subject, self.text.outcome, *self.text.lines)))
 
 
-class Desk(Protocol):
+class ClickHandler(Protocol):
     """Answers users. ``account`` is the ID of a full member. No method raises ``ApiError``."""
 
     async def link(self, account: str, code: str) -> Card:
@@ -104,8 +104,8 @@ class Bot(ABC):
         """Check what ``listen`` needs, without taking clicks from the relay."""
 
     @abstractmethod
-    async def listen(self, desk: Desk, connected: Callable[[], None]) -> None:
-        """Pass clicks and private messages to ``desk`` until the connection fails."""
+    async def listen(self, click_handler: ClickHandler, connected: Callable[[], None]) -> None:
+        """Pass clicks and private messages to ``click_handler`` until the connection fails."""
 
     @abstractmethod
     async def close(self) -> None:

@@ -71,12 +71,12 @@ def _notes(message: Notification, language: Language) -> Iterator[str]:
     """What only a message that follows its request has to add."""
     request = message.approval_request
     if asks_for_approval(message) and request.spec.signatures:
-        yield language.say(message.message)
+        yield language.translate(message.message)
     if (helped := request.status.helped) is not None and helped.answer != "No":
         said = Phrase("It helped. {evidence}")
         if helped.answer != "Yes":
             said = Phrase("Whether it helped is unknown. {evidence}")
-        yield language.word(said.of(evidence=language.say(helped.message)))
+        yield language.word(said.of(evidence=language.translate(helped.message)))
 
 
 def shortened(card: Card, language: Language) -> Card:
@@ -103,7 +103,7 @@ def replies(
     request, plan = message.approval_request, message.approval_request.status.plan
     title, revision = headline(message, language), plan.revision if plan else 1
     if message.withdraws_success or request.phase in (Phase.FAILED, Phase.EXPIRED):
-        why = clip(language.say(message.error or message.message))
+        why = clip(language.translate(message.error or message.message))
         yield Reply("failed", Card.saying(title, message.key, why))
     if message.break_glass:
         yield Reply("break-glass", Card.saying(title, message.key))

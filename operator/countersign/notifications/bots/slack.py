@@ -29,8 +29,8 @@ from countersign.notifications.bots.bot import (
     Bot,
     Card,
     ChatError,
+    ClickHandler,
     ContentError,
-    Desk,
     MessageGoneError,
 )
 from countersign.notifications.bots.ticket import Ticket
@@ -108,10 +108,10 @@ class SlackBot(Bot):
     async def _socket_url(self) -> str:
         return str((await self._call("apps.connections.open", token=self.config.app_token))["url"])
 
-    async def listen(self, desk: Desk, connected: Callable[[], None]) -> None:
+    async def listen(self, click_handler: ClickHandler, connected: Callable[[], None]) -> None:
         async def receive(client: AsyncBaseSocketModeClient, request: SocketModeRequest) -> None:
             try:
-                await self._receive(desk, client, request)
+                await self._receive(click_handler, client, request)
             except Exception as error:  # noqa: BLE001 - the SDK's log is off
                 why = str(error) if isinstance(error, ChatError) else type(error).__name__
                 log.warning("failed to answer a user in Slack", error=why)
@@ -135,7 +135,10 @@ class SlackBot(Bot):
         raise ChatError("Slack: the Socket Mode connection has failed.")
 
     async def _receive(
-        self, desk: Desk, client: AsyncBaseSocketModeClient, request: SocketModeRequest
+        self,
+        click_handler: ClickHandler,
+        client: AsyncBaseSocketModeClient,
+        request: SocketModeRequest,
     ) -> None:
         payload, kind = request.payload, request.payload.get("type")
         waiting = self._dialog(Card.saying(self.language.word(Phrase("Asking the cluster…"))))
@@ -145,7 +148,7 @@ class SlackBot(Bot):
         await client.send_socket_mode_response(receipt)  # Slack waits for only three seconds.
         event = payload.get("event") or {}
         if event.get("channel_type") == "im" and not {"bot_id", "subtype"} & event.keys():
-            card = await self._stranger(event["user"]) or await desk.link(
+            card = await self._stranger(event["user"]) or await click_handler.link(
                 event["user"], event["text"]
             )
             await self._call(
@@ -156,13 +159,15 @@ class SlackBot(Bot):
         ):
             user, opening = payload["user"]["id"], {"trigger_id": payload["trigger_id"]}
             view = (await self._call("views.open", opening | {"view": waiting}))["view"]
-            await self._show(view, await self._stranger(user) or await desk.review(user, ticket))
+            await self._show(
+                view, await self._stranger(user) or await click_handler.review(user, ticket)
+            )
         elif kind == "view_submission" and (
             ticket := Ticket.parse(payload["view"]["private_metadata"])
         ):
             user, view = payload["user"]["id"], payload["view"]
             comment = view["state"]["values"]["comment"]["comment"].get("value")
-            card = await self._stranger(user) or await desk.decide(user, ticket, comment)
+            card = await self._stranger(user) or await click_handler.decide(user, ticket, comment)
             await self._show(view, card)
 
     async def _stranger(self, account: str) -> Card | None:

@@ -26,8 +26,8 @@ from countersign.notifications.bots.bot import (
     Bot,
     Card,
     ChatError,
+    ClickHandler,
     ContentError,
-    Desk,
     MessageGoneError,
 )
 from countersign.notifications.bots.ticket import Ticket
@@ -101,7 +101,7 @@ class TelegramBot(Bot):
         if (await self._call("getWebhookInfo")).get("url"):
             raise ChatError("The bot has a webhook, so it cannot poll. Use a bot of its own.")
 
-    async def listen(self, desk: Desk, connected: Callable[[], None]) -> None:
+    async def listen(self, click_handler: ClickHandler, connected: Callable[[], None]) -> None:
         seconds = 0
         while True:
             kinds = ["message", "callback_query"]
@@ -112,25 +112,25 @@ class TelegramBot(Bot):
             seconds = _POLL_SECONDS
             for each in updates:
                 try:
-                    await self._receive(desk, each)
+                    await self._receive(click_handler, each)
                 except Exception as error:  # noqa: BLE001 - one update must not block the others
                     why = str(error) if isinstance(error, ChatError) else type(error).__name__
                     log.warning("failed to answer a user in Telegram", error=why)
                 self._offset = each["update_id"] + 1  # Only now, so that a crash loses no click.
 
-    async def _receive(self, desk: Desk, update: Json) -> None:
+    async def _receive(self, click_handler: ClickHandler, update: Json) -> None:
         if query := update.get("callback_query"):
-            answer = await self._clicked(desk, query)
+            answer = await self._clicked(click_handler, query)
             text = _FORMAT.cut(" ".join((answer.title, *answer.body)), _MAX_ALERT)
             await self._call(
                 "answerCallbackQuery", callback_query_id=query["id"], text=text, show_alert=True
             )
         elif (message := update.get("message")) and message["chat"]["type"] == "private":
             user, text = str(message["from"]["id"]), message.get("text", "")
-            card = await self._stranger(user) or await desk.link(user, text)
+            card = await self._stranger(user) or await click_handler.link(user, text)
             await self._call("sendMessage", chat_id=user, **self._content(card))
 
-    async def _clicked(self, desk: Desk, query: Json) -> Card:
+    async def _clicked(self, click_handler: ClickHandler, query: Json) -> Card:
         """A click in the group asks for a confirmation. Only one in the private chat decides."""
         user, message = str(query["from"]["id"]), query["message"]
         if (ticket := Ticket.parse(query.get("data", ""))) is None:
@@ -138,11 +138,11 @@ class TelegramBot(Bot):
         if (rejection := await self._stranger(user)) is not None:
             return rejection
         if str(message["chat"]["id"]) == user:
-            card = await desk.decide(user, ticket, None)
+            card = await click_handler.decide(user, ticket, None)
             with suppress(ChatError):  # The alert reports it as well.
                 await self._edit(user, message["message_id"], card)
             return card
-        card = await desk.review(user, ticket)
+        card = await click_handler.review(user, ticket)
         if not card.tickets and not card.text.command:
             return card
         try:

@@ -140,7 +140,7 @@ def details(message: Notification, view: RequestSummary, language: Language) -> 
         found += [
             (Phrase("Required approvals: {text}"), str(request.status.required_signatures or "")),
             (Phrase("Requester: {text}"), actor(requester, message.request_namespace).short),
-            (Phrase("Operation: {text}"), language.say(request.status.operation or "")),
+            (Phrase("Operation: {text}"), language.translate(request.status.operation or "")),
             (Phrase("Action: {text}"), clip(_action(message), _ACTION_LIMIT)),
             (Phrase("Namespaces: {text}"), _listed(namespaces, language)),
             (Phrase("Duration: {text} ms"), str(result.duration_milliseconds) if result else ""),

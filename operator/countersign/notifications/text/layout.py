@@ -78,7 +78,7 @@ def lay_out(message: Message, language: Language, form: ChatFormat) -> ChatMessa
         return _with_lines(chat, content.protection_lines(message, language), language, form)
     view, asks = message.summary(language), content.asks_for_approval(message)
     # While approvals are missing, the status only repeats the title and what is missing.
-    outcome = "" if asks and view.missing else language.say(message.error or message.message)
+    outcome = "" if asks and view.missing else language.translate(message.error or message.message)
     command = f"kubectl countersign show {message.request} -n {message.request_namespace}"
     chat = replace(
         chat,

@@ -45,7 +45,7 @@ def json_payload(body: Mapping[str, Any]) -> Payload:
 def headline(message: Message, language: Language = ENGLISH) -> str:
     """Return the event, special approval modes and the risk, in one line."""
     if isinstance(message, ProtectionNotification):
-        return f"🔓 {language.say(_WEAKENED[message.step])}"
+        return f"🔓 {language.translate(_WEAKENED[message.step])}"
     parts = [_event(message)]
     if message.break_glass:
         parts.append("BREAK-GLASS")
@@ -53,7 +53,7 @@ def headline(message: Message, language: Language = ENGLISH) -> str:
         parts.append("AUTOMATIC")
     if risk := message.approval_request.status.risk_level:  # Not what the requester claims.
         parts.append(f"risk {risk}")
-    said = [language.say(each) for each in parts]
+    said = [language.translate(each) for each in parts]
     rollback = rollback_outcome(message.approval_request.status.progress)
     if rollback is not None and message.step is NotificationStep.EXECUTED:
         said.insert(1, language.word(_ROLLBACKS[rollback]))

@@ -14,14 +14,14 @@ from typing import ClassVar
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import part
 from countersign.cluster.pods import controller_of, has_empty_dir, is_static
-from countersign.errors import ApiError, RefusedError
+from countersign.errors import ApiError, RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.stamp import path_of, reference
 from countersign.operations.model import phrases, risk
 from countersign.operations.model.affected_pods import AffectedPods, single_pod
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Draft, Operation
-from countersign.operations.model.outcome import Outcome, Progress, Stamp, Trace
+from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
 from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
@@ -40,7 +40,7 @@ class DeleteOperation(Operation):
     verbs: ClassVar[tuple[str, ...]] = ("delete",)
 
     def check(self, live: JsonObject) -> None:
-        """Raise ``RefusedError`` if this object must not be deleted."""
+        """Raise ``RejectedError`` if this object must not be deleted."""
         self.check_parameters()
 
     @abstractmethod
@@ -98,7 +98,7 @@ class DeleteOperation(Operation):
             target=target, changes=self.changes(live), summary=self.summary(live), live=live
         )
 
-    async def execute(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Outcome:
+    async def execute(self, api: Api, planned: PlannedChange, context: StepContext) -> Outcome:
         """Delete the object, unless it is gone."""
         path = await path_of(api, planned.target)
         try:
@@ -129,7 +129,7 @@ class DeleteOperation(Operation):
             return Outcome(changed=True, live=left, watched=path if left else None)
         raise ApiError(f"{planned.described} keeps changing", code=409)
 
-    async def trace(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Trace:
+    async def trace(self, api: Api, planned: PlannedChange, context: StepContext) -> Trace:
         """Find out whether the object is gone or being deleted; it is not known by whom."""
         path = await path_of(api, planned.target)
         try:
@@ -156,7 +156,7 @@ class DeleteOperation(Operation):
 
     def check_as_planned(self, planned: PlannedChange, live: JsonObject) -> None:
         """Raise ``StaleError`` if the object is not as it was when it was planned."""
-        with planned.stale_if_refused():
+        with planned.stale_if_rejected():
             self.check(live)
         planned.check_same_changes(self.changes(live))
 
@@ -177,10 +177,10 @@ def grace_options(seconds: int | None, *, force: bool) -> JsonObject:
 
 
 def check_grace(seconds: int | None, *, force: bool) -> None:
-    """Raise ``RefusedError`` if force is combined with a grace period."""
+    """Raise ``RejectedError`` if force is combined with a grace period."""
     if force and seconds:
         message = "force cannot be combined with a grace period. Remove one of them."
-        raise RefusedError("Invalid", message)
+        raise RejectedError("Invalid", message)
 
 
 def _ends_already(live: JsonObject, options: JsonObject) -> bool:

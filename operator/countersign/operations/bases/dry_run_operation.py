@@ -20,7 +20,7 @@ from typing import ClassVar
 from countersign.cluster import pods
 from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
 from countersign.cluster.kinds import built_in
-from countersign.errors import ApiError, RefusedError
+from countersign.errors import ApiError, RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.dry_run_changes import (
     changes_between,
@@ -39,10 +39,15 @@ from countersign.operations.bases.stamp import (
 )
 from countersign.operations.model import affected_pods as affected
 from countersign.operations.model import phrases, risk
-from countersign.operations.model.affected_pods import NO_PODS, WORKLOADS, AffectedPods, Disruption
+from countersign.operations.model.affected_pods import (
+    NO_PODS,
+    POD_CONTROLLERS,
+    AffectedPods,
+    Disruption,
+)
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Draft, Operation
-from countersign.operations.model.outcome import Outcome, Progress, Stamp, Trace
+from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
 from countersign.operations.model.target import Target
@@ -71,14 +76,14 @@ class DryRunOperation(Operation):
         """The type of the patch."""
 
     @abstractmethod
-    def body(self, live: JsonObject | None, stamp: str) -> JsonObject | list[JsonObject]:
+    def body(self, live: JsonObject | None, context: str) -> JsonObject | list[JsonObject]:
         """The patch with preconditions and the new value of the stamp.
 
-        Raises ``RefusedError`` if it would change something that it must not change.
+        Raises ``RejectedError`` if it would change something that it must not change.
         """
 
     @abstractmethod
-    def explain(self, error: ApiError) -> ApiError | RefusedError:
+    def explain(self, error: ApiError) -> ApiError | RejectedError:
         """The error of a write, or a better one that says what to do."""
 
     @abstractmethod
@@ -114,7 +119,7 @@ class DryRunOperation(Operation):
         kind, found = self.one.kind, NO_PODS
         if built_in(kind, self.one.api_version) is None:
             found = affected.of_unknown_kind(self.one)
-        elif kind in WORKLOADS:
+        elif kind in POD_CONTROLLERS:
             found = AffectedPods(disruption=_disruption(kind, changes, live))
         elif kind == "Pod" and _touches(changes, "spec", "metadata.labels"):
             found = affected.single_pod(live)
@@ -134,7 +139,7 @@ class DryRunOperation(Operation):
         path = await path_of(api, self.one)
         if is_our_group(path.api_version.rpartition("/")[0]):
             message = f"{self.one.described} is reserved for Countersign; change it directly."
-            raise RefusedError("Invalid", message)
+            raise RejectedError("Invalid", message)
         for _ in range(TRIES):
             live = await _read(api, path, may_be_absent=self.creates)
             try:
@@ -146,23 +151,23 @@ class DryRunOperation(Operation):
                 return self._draft(path, live, after)
         raise _keeps_changing(self.one)
 
-    async def execute(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Outcome:
+    async def execute(self, api: Api, planned: PlannedChange, context: StepContext) -> Outcome:
         """Write the object, unless an earlier attempt has done so."""
         path = await path_of(api, planned.target)
         for _ in range(TRIES):
             live = await _read(api, path, may_be_absent=planned.target.uid is None)
-            if live is not None and is_stamped(live, stamp):
+            if live is not None and is_stamped(live, context):
                 return Outcome(changed=True, live=live, watched=path, earlier=True)
-            check_not_reverted(planned, stamp, live)
+            check_not_reverted(planned, context, live)
             planned.check_same_object(live)
             try:
-                with planned.stale_if_refused():
+                with planned.stale_if_rejected():
                     after = await self._write(api, path, live, DRY_RUN, dry_run=True)
                     changes = self.changes(live, after)
                     planned.check_same_changes(with_signed_times(planned.changes, changes))
                     if not planned.changes:
                         return Outcome(changed=False, live=live, watched=path)
-                    after = await self._write(api, path, live, stamp)
+                    after = await self._write(api, path, live, context)
             except ApiError as error:
                 if not error.conflict:
                     raise
@@ -170,8 +175,8 @@ class DryRunOperation(Operation):
                 return Outcome(changed=True, live=after, watched=path)
         raise _keeps_changing(self.one)
 
-    async def trace(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Trace:
-        return await find_stamp(api, planned, stamp)
+    async def trace(self, api: Api, planned: PlannedChange, context: StepContext) -> Trace:
+        return await find_stamp(api, planned, context)
 
     def progress(self, planned: PlannedChange, live: JsonObject) -> Progress:
         return change_progress(planned, live)
@@ -196,23 +201,23 @@ class DryRunOperation(Operation):
         api: Api,
         path: ObjectPath,
         live: JsonObject | None,
-        stamp: Stamp,
+        context: StepContext,
         *,
         dry_run: bool = False,
     ) -> JsonObject:
         executed = reference(path, self.one.kind, live).executed
-        body = self.body(live, stamp_after(stamp.mark, executed))
+        body = self.body(live, stamp_after(context.stamp, executed))
         form = self.form()
         force = self.forces(live)
         try:
             return await write(
-                api, path, body, live, stamp, form=form, dry_run=dry_run, force=force
+                api, path, body, live, context, form=form, dry_run=dry_run, force=force
             )
         except ApiError as error:
             if live is None or not self.may_force(error):
                 raise self.explain(error) from error
         # The object still has the same version, so no other conflicts can be overridden by this.
-        return await write(api, path, body, live, stamp, form=form, dry_run=dry_run, force=True)
+        return await write(api, path, body, live, context, form=form, dry_run=dry_run, force=True)
 
     def title(self, planned: PlannedChange) -> Phrase:
         changes = planned.changes

@@ -10,7 +10,7 @@ from http import HTTPStatus
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import matches, number, part
 from countersign.cluster.pods import is_leaving, labels_of, name_of
-from countersign.errors import ApiError, RefusedError
+from countersign.errors import ApiError, RejectedError
 from countersign.operations.model.outcome import Progress
 from countersign.text.untrusted import clip
 
@@ -26,7 +26,7 @@ _SEVERAL = "more than one PodDisruptionBudget"
 async def evict(api: Api, path: ObjectPath, options: JsonObject, *, dry_run: bool = False) -> None:
     """Evict a pod with these ``DeleteOptions``.
 
-    Raises ``ApiError`` with code 429 if a disruption budget prevents it now, and ``RefusedError``
+    Raises ``ApiError`` with code 429 if a disruption budget prevents it now, and ``RejectedError``
     if the pod can never be evicted.
     """
     body = {
@@ -40,7 +40,7 @@ async def evict(api: Api, path: ObjectPath, options: JsonObject, *, dry_run: boo
         await api.create(where, body, dry_run=dry_run)
     except ApiError as error:
         if _SEVERAL in str(error):
-            raise RefusedError(
+            raise RejectedError(
                 "Invalid",
                 f"Pod {path.namespace}/{path.name} is selected by several PodDisruptionBudgets, "
                 "so Kubernetes cannot evict it. Change the budgets so that only one selects it.",
@@ -48,7 +48,7 @@ async def evict(api: Api, path: ObjectPath, options: JsonObject, *, dry_run: boo
         raise
 
 
-def is_terminating(error: ApiError | RefusedError) -> bool:
+def is_terminating(error: ApiError | RejectedError) -> bool:
     """Whether the pod's namespace is being deleted, and the pod with it.
 
     The API server then rejects evictions, which are objects to create, with 403.
@@ -119,11 +119,11 @@ async def evict_all(api: Api, pods: list[JsonObject], grace: int | None) -> Prog
     """Evict all pods that are not being deleted. Raises ``ApiError`` if that is forbidden."""
     slots = asyncio.Semaphore(_CONCURRENT_EVICTIONS)
 
-    async def try_to_evict(pod: JsonObject) -> ApiError | RefusedError | None:
+    async def try_to_evict(pod: JsonObject) -> ApiError | RejectedError | None:
         async with slots:
             try:
                 await _evict(api, pod, grace)
-            except (ApiError, RefusedError) as error:
+            except (ApiError, RejectedError) as error:
                 return error
             return None
 
@@ -158,12 +158,12 @@ async def _evict(api: Api, pod: JsonObject, grace: int | None, *, dry_run: bool 
     await evict(api, path, options, dry_run=dry_run)
 
 
-def _is_gone(error: ApiError | RefusedError) -> bool:
+def _is_gone(error: ApiError | RejectedError) -> bool:
     """Whether the pod does not exist any more; 409 means that another one has its name."""
     return isinstance(error, ApiError) and (error.not_found or error.conflict)
 
 
-async def _reasons(api: Api, held: list[tuple[JsonObject, ApiError | RefusedError]]) -> str:
+async def _reasons(api: Api, held: list[tuple[JsonObject, ApiError | RejectedError]]) -> str:
     """Say why the first of these pods could not be evicted."""
     reasons, known = [], {}
     for pod, error in held[:_REASONS_SHOWN]:

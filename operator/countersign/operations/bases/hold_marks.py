@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import strings
-from countersign.operations.model.outcome import Stamp
+from countersign.operations.model.outcome import StepContext
 from countersign.operations.objects.held_fields import HELD, fields_after, held_fields, marks
 from countersign.schema.models import format_seconds
 
@@ -16,7 +16,7 @@ async def write(
     path: ObjectPath,
     body: Body,
     live: JsonObject | None,
-    stamp: Stamp,
+    context: StepContext,
     *,
     form: PatchType,
     dry_run: bool = False,
@@ -26,9 +26,9 @@ async def write(
 
     ``body`` must have the version of ``live`` as a precondition.
     """
-    if stamp.hold_until is not None and live is not None and not dry_run:
+    if context.hold_until is not None and live is not None and not dry_run:
         after = await api.patch(path, body, form=form, dry_run=True, force=force)
-        fields = fields_after(live, after, stamp.request_uid, format_seconds(stamp.hold_until))
+        fields = fields_after(live, after, context.request_uid, format_seconds(context.hold_until))
         if fields or held_fields(live):
             body = _with_marks(body, marks(live, fields), after, form)
             # The dry run had no conflict, so this takes over nothing but the marks.

@@ -13,7 +13,7 @@ from pydantic import ValidationError
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import built_in
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.plan import MAX_STEPS
 from countersign.operations.model.target import KIND_PATTERN, Target
@@ -35,15 +35,15 @@ _LONGEST = 64
 
 
 def read_manifest(text: str) -> tuple[JsonObject, ...]:
-    """Read the objects of a manifest. Raises ``RefusedError`` if one cannot be applied."""
+    """Read the objects of a manifest. Raises ``RejectedError`` if one cannot be applied."""
     try:
         found = [each for document in documents(text) for each in _expanded(document)]
     except DocumentError as error:
-        raise _refused(f"The manifest cannot be read: {error}.") from error
+        raise _rejected(f"The manifest cannot be read: {error}.") from error
     if not found:
-        raise _refused("The manifest has no object. Write at least one.")
+        raise _rejected("The manifest has no object. Write at least one.")
     if len(found) > MAX_STEPS:
-        raise _refused(f"The manifest has more than {MAX_STEPS} objects. Use several requests.")
+        raise _rejected(f"The manifest has more than {MAX_STEPS} objects. Use several requests.")
     return tuple(_cleaned(each) for each in found)
 
 
@@ -52,7 +52,7 @@ def _expanded(document: Any) -> list[Any]:
     if isinstance(document, dict) and document.get("kind") == "List":
         items = document.get("items")
         if document.get("apiVersion") != "v1" or not isinstance(items, list):
-            raise _refused(
+            raise _rejected(
                 "A List must have apiVersion v1 and items. Provide the objects as separate "
                 "documents."
             )
@@ -72,40 +72,40 @@ def target_of(manifest: JsonObject) -> Target:
     except ValidationError as error:
         field = ".".join(str(each) for each in error.errors()[0]["loc"])
         what = f"{clip(kind, _LONGEST)} {clip(metadata['name'], _LONGEST)}"
-        raise _refused(f"The {field} of {what} in the manifest is not valid.") from error
+        raise _rejected(f"The {field} of {what} in the manifest is not valid.") from error
 
 
 def _cleaned(manifest: Any) -> JsonObject:
     """Check a manifest, and remove what the API server maintains."""
     if not isinstance(manifest, dict):
-        raise _refused(
+        raise _rejected(
             "A document of the manifest is not a mapping. Write apiVersion, kind, metadata."
         )
     kind, api_version = _string(manifest, "kind"), _string(manifest, "apiVersion")
     metadata = manifest.get("metadata")
     if not isinstance(metadata, dict):
-        raise _refused(f"{clip(kind, _LONGEST)} has no metadata. Write metadata: {{name: …}}.")
+        raise _rejected(f"{clip(kind, _LONGEST)} has no metadata. Write metadata: {{name: …}}.")
     if "generateName" in metadata:
-        raise _refused(
+        raise _rejected(
             "generateName is not supported, because it creates a different object each time. Set "
             "metadata.name."
         )
     name = _string(metadata, "name", f"metadata of {clip(kind, _LONGEST)}")
     what = f"{clip(kind, _LONGEST)} {clip(name, _LONGEST)}"
     if not re.fullmatch(KIND_PATTERN, kind):
-        raise _refused(f"The kind of {what} in the manifest is not valid.")
+        raise _rejected(f"The kind of {what} in the manifest is not valid.")
     if name in (".", ".."):
-        raise _refused(f"{what} has an invalid name.")
+        raise _rejected(f"{what} has an invalid name.")
     if not isinstance(metadata.get("namespace", ""), str):
-        raise _refused(f"The namespace of {what} is not a string. Put it in quotes.")
+        raise _rejected(f"The namespace of {what} is not a string. Put it in quotes.")
     if is_our_group(api_version.rpartition("/")[0]):
-        raise _refused(f"{what}: objects of {GROUP} cannot be applied by a request.")
+        raise _rejected(f"{what}: objects of {GROUP} cannot be applied by a request.")
     for field in ("uid", "resourceVersion"):
         if field in metadata:
-            raise _refused(
+            raise _rejected(
                 f"{what} has metadata.{field}. Remove it, because the plan identifies the object."
             )
-    _refuse_secret(manifest, what)
+    _reject_secret(manifest, what)
     cleaned = {key: value for key, value in manifest.items() if key != "status"}
     cleaned["metadata"] = _cleaned_metadata(metadata, what)
     return cleaned
@@ -114,17 +114,17 @@ def _cleaned(manifest: Any) -> JsonObject:
 def _string(fields: JsonObject, field: str, of: str = "a document of the manifest") -> str:
     value = fields.get(field)
     if not isinstance(value, str) or not value:
-        raise _refused(f"{of[:1].upper()}{of[1:]} has no {field}, or one that is not a string.")
+        raise _rejected(f"{of[:1].upper()}{of[1:]} has no {field}, or one that is not a string.")
     return value
 
 
-def _refuse_secret(manifest: JsonObject, what: str) -> None:
+def _reject_secret(manifest: JsonObject, what: str) -> None:
     if manifest["kind"] != "Secret":
         return
     annotations = manifest["metadata"].get("annotations")
     held = isinstance(annotations, dict) and LAST_APPLIED in annotations
     if manifest.get("data") or manifest.get("stringData") or held:
-        raise _refused(
+        raise _rejected(
             f"{what} has data, which anyone who can read this request would see. Create the "
             "Secret in another way, and apply only the objects that refer to it."
         )
@@ -137,7 +137,7 @@ def _cleaned_metadata(metadata: JsonObject, what: str) -> JsonObject:
             kept.pop(field, None)
             continue
         if not isinstance(kept[field], dict):
-            raise _refused(f"metadata.{field} of {what} is not a mapping. Write {{key: value}}.")
+            raise _rejected(f"metadata.{field} of {what} is not a mapping. Write {{key: value}}.")
         kept[field] = {key: value for key, value in kept[field].items() if key != STAMP}
         for key in kept[field]:
             if is_our_key(key):
@@ -145,9 +145,9 @@ def _cleaned_metadata(metadata: JsonObject, what: str) -> JsonObject:
                     f"{what} has {clip(key, _LONGEST)}: keys of {GROUP} are reserved for "
                     "Countersign."
                 )
-                raise _refused(f"{message} Remove it.")
+                raise _rejected(f"{message} Remove it.")
     return kept
 
 
-def _refused(message: str) -> RefusedError:
-    return RefusedError("Invalid", message)
+def _rejected(message: str) -> RejectedError:
+    return RejectedError("Invalid", message)

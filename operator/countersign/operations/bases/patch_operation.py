@@ -35,7 +35,7 @@ from countersign.operations.model import affected_pods, risk
 from countersign.operations.model.affected_pods import AffectedPods
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import OPERATIONS, Draft, Operation
-from countersign.operations.model.outcome import Outcome, Progress, Stamp, Trace
+from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
 from countersign.operations.model.target import ObjectReference
@@ -43,7 +43,7 @@ from countersign.operations.objects.rollout_status import change_progress, repla
 from countersign.text.untrusted import clip_before
 
 TRIES = 5
-DRY_RUN = Stamp("rehearsal", datetime(2000, 1, 1, tzinfo=UTC))
+DRY_RUN = StepContext("rehearsal", datetime(2000, 1, 1, tzinfo=UTC))
 """The stamp that dry runs use."""
 
 
@@ -59,7 +59,7 @@ class PatchOperation(Operation):
     """Whether ``patch`` depends on the object. If not, the execution saves a request."""
 
     def check(self, live: JsonObject) -> None:
-        """Raise ``RefusedError`` if the operation is not possible on this object."""
+        """Raise ``RejectedError`` if the operation is not possible on this object."""
         self.check_parameters()
 
     @abstractmethod
@@ -113,24 +113,24 @@ class PatchOperation(Operation):
                 return replace(draft, after=after, summary=clip_before(draft.summary, pods))
         raise ApiError(f"{self.one.described} keeps changing", code=409, reason="Conflict")
 
-    async def execute(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Outcome:
+    async def execute(self, api: Api, planned: PlannedChange, context: StepContext) -> Outcome:
         """Make the patch, unless an earlier attempt has done so."""
         path = await path_of(api, planned.target)
         target, live = planned.target, None
-        must_read = self.needs_live or not planned.changes or stamp.hold_until is not None
+        must_read = self.needs_live or not planned.changes or context.hold_until is not None
         for _ in range(TRIES):
             if must_read:
                 live = await api.get(path)
-                if is_stamped(live, stamp):
+                if is_stamped(live, context):
                     return Outcome(changed=True, live=live, watched=path, earlier=True)
-                check_not_reverted(planned, stamp, live)
+                check_not_reverted(planned, context, live)
                 self.check_as_planned(planned, live)
                 target = reference(path, self.one.kind, live)
             if not planned.changes:
                 return Outcome(changed=False, live=live, watched=path)
-            body = self._body(live or {}, target, stamp)
+            body = self._body(live or {}, target, context)
             try:
-                after = await write(api, path, body, live, stamp, form=self.form)
+                after = await write(api, path, body, live, context, form=self.form)
             except ApiError as error:
                 if not error.conflict:
                     raise
@@ -139,8 +139,8 @@ class PatchOperation(Operation):
                 return Outcome(changed=True, live=after, watched=path)
         raise ApiError(f"{planned.described} keeps changing", code=409)
 
-    async def trace(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Trace:
-        return await find_stamp(api, planned, stamp)
+    async def trace(self, api: Api, planned: PlannedChange, context: StepContext) -> Trace:
+        return await find_stamp(api, planned, context)
 
     def progress(self, planned: PlannedChange, live: JsonObject) -> Progress:
         return change_progress(planned, live)
@@ -148,17 +148,17 @@ class PatchOperation(Operation):
     def check_as_planned(self, planned: PlannedChange, live: JsonObject) -> None:
         """Raise ``StaleError`` if the object is not as it was when it was planned."""
         super().check_as_planned(planned, live)
-        with planned.stale_if_refused():
+        with planned.stale_if_rejected():
             self.check(live)
         planned.check_same_changes(self.changes(live))
 
-    def _body(self, live: JsonObject, target: ObjectReference, stamp: Stamp) -> JsonObject:
+    def _body(self, live: JsonObject, target: ObjectReference, context: StepContext) -> JsonObject:
         """The patch with the stamp and the preconditions."""
-        body = self.patch(live, stamp.approved_at)
+        body = self.patch(live, context.approved_at)
         metadata = body.setdefault("metadata", {})
         metadata |= {"uid": target.uid, "resourceVersion": target.resource_version}
         annotations = metadata.setdefault("annotations", {})
-        annotations[STAMP] = stamp_after(stamp.mark, target.executed)
+        annotations[STAMP] = stamp_after(context.stamp, target.executed)
         return body
 
 

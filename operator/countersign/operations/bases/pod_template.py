@@ -11,7 +11,7 @@ from pydantic import Field
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.cluster.pods import controller_of
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.operations.bases.dry_run_changes import as_patch
 from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.model.change import compact
@@ -45,7 +45,7 @@ class TemplateOperation(PatchOperation):
 
     def check(self, live: JsonObject) -> None:
         super().check(live)
-        refuse_owned_replica_set(self, live)
+        reject_owned_replica_set(self, live)
 
 
 @dataclass(frozen=True)
@@ -86,7 +86,7 @@ def find_containers(
 ) -> tuple[Container, ...]:
     """The container of that name, or all for ``*`` and None.
 
-    Raises ``RefusedError`` if there is none.
+    Raises ``RejectedError`` if there is none.
     """
     existing = containers_of(operation.one.kind, live)
     if name in (None, ALL):
@@ -97,16 +97,16 @@ def find_containers(
         names = ", ".join(each.name for each in existing[:_NAMES_SHOWN]) or "none"
         more = ", …" if len(existing) > _NAMES_SHOWN else ""
         message = f"{operation.one.described} has no container {name}; it has {names}{more}."
-        raise RefusedError("Invalid", clip(message, _MESSAGE))
+        raise RejectedError("Invalid", clip(message, _MESSAGE))
     return found
 
 
-def refuse_owned_replica_set(operation: Operation, live: JsonObject) -> None:
-    """Raise ``RefusedError`` for a ReplicaSet whose owner would revert the change."""
+def reject_owned_replica_set(operation: Operation, live: JsonObject) -> None:
+    """Raise ``RejectedError`` for a ReplicaSet whose owner would revert the change."""
     owner = controller_of(live)
     if operation.one.kind == "ReplicaSet" and owner:
         name = clip(f"{owner.get('kind')} {owner.get('name')}", _MESSAGE // 2)
-        raise RefusedError(
+        raise RejectedError(
             "Invalid", f"{operation.one.described} belongs to {name}; change the owner instead."
         )
 

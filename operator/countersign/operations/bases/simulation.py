@@ -17,7 +17,7 @@ from countersign.cluster.interface import (
 )
 from countersign.cluster.kinds import Resource
 from countersign.cluster.objects import part, strings
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.operations.bases.dry_run_changes import REVISION
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.objects.accumulation import UnpredictableError, carried_over, stacked
@@ -26,20 +26,20 @@ _COUNTS = ("replicas", "readyReplicas", "availableReplicas", "updatedReplicas")
 
 
 @dataclass(frozen=True)
-class _Rehearsed:
+class _Simulated:
     """An object before and after the steps so far."""
 
     base: JsonObject
     changed: JsonObject
 
 
-def unplannable(why: str) -> RefusedError:
+def unplannable(why: str) -> RejectedError:
     """The error for a step whose changes cannot be known before the earlier steps have run."""
     message = f"It cannot be planned, because {why}. Propose it in a separate request."
-    return RefusedError("Unsupported", message)
+    return RejectedError("Unsupported", message)
 
 
-class Rehearsal:
+class Simulation:
     """Implements ``Api`` for planning. It never writes anything.
 
     The dry runs of a step become visible to the next one when you call ``next_step``.
@@ -48,9 +48,9 @@ class Rehearsal:
     def __init__(self, api: Api) -> None:
         self._api = api
         self._read: dict[ObjectPath, JsonObject] = {}
-        self._earlier: dict[ObjectPath, _Rehearsed | str] = {}
+        self._earlier: dict[ObjectPath, _Simulated | str] = {}
         """For an object that later steps cannot use, the reason."""
-        self._current: dict[ObjectPath, _Rehearsed | str] = {}
+        self._current: dict[ObjectPath, _Simulated | str] = {}
 
     def next_step(self) -> None:
         self._earlier |= self._current
@@ -102,7 +102,7 @@ class Rehearsal:
                 result = stacked(present, earlier, result, body, form)
             except UnpredictableError as error:
                 raise unplannable("an earlier step changes the same list") from error
-            self._current[path] = _Rehearsed(present, _settled(path, earlier, result))
+            self._current[path] = _Simulated(present, _settled(path, earlier, result))
         return result
 
     async def create(
@@ -124,7 +124,7 @@ class Rehearsal:
 
     def _as_left(self, path: ObjectPath, present: JsonObject) -> JsonObject:
         earlier = self._earlier.get(path)
-        if not isinstance(earlier, _Rehearsed):
+        if not isinstance(earlier, _Simulated):
             return present
         return carried_over(earlier.base, earlier.changed, present)
 

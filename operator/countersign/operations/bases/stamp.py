@@ -11,7 +11,7 @@ from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.kinds import Resource
 from countersign.cluster.objects import strings
 from countersign.errors import ApiError, StaleError
-from countersign.operations.model.outcome import Stamp, Trace
+from countersign.operations.model.outcome import StepContext, Trace
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.target import ObjectReference, Target
 from countersign.schema.resources import GROUP
@@ -27,15 +27,15 @@ def stamps_on(live: JsonObject) -> list[str]:
     return strings(live, "metadata", "annotations").get(STAMP, "").split(",")
 
 
-def is_stamped(live: JsonObject, stamp: Stamp) -> bool:
+def is_stamped(live: JsonObject, context: StepContext) -> bool:
     """Whether the write was made. Steps run in order, so a later one implies the earlier ones."""
-    if stamp.position is None:
-        return stamp.request_uid in stamps_on(live)
+    if context.position is None:
+        return context.request_uid in stamps_on(live)
     marks = (each.partition(".") for each in stamps_on(live))
     return any(
-        uid == stamp.request_uid
+        uid == context.request_uid
         and _POSITION.fullmatch(position)
-        and int(position) >= stamp.position
+        and int(position) >= context.position
         for uid, _, position in marks
     )
 
@@ -79,7 +79,7 @@ def reference(path: ObjectPath, kind: str, live: JsonObject | None) -> ObjectRef
     )
 
 
-async def find_stamp(api: Api, planned: PlannedChange, stamp: Stamp) -> Trace:
+async def find_stamp(api: Api, planned: PlannedChange, context: StepContext) -> Trace:
     """Find out by the stamp whether a step was executed. Raises ``ApiError``."""
     path = await path_of(api, planned.target)
     try:
@@ -88,13 +88,15 @@ async def find_stamp(api: Api, planned: PlannedChange, stamp: Stamp) -> Trace:
         if not error.not_found:
             raise
         return Trace.GONE if planned.target.uid is not None else Trace.NONE
-    if is_stamped(live, stamp):
+    if is_stamped(live, context):
         return Trace.DONE
     return Trace.NONE if live["metadata"]["uid"] == planned.target.uid else Trace.GONE
 
 
-def check_not_reverted(planned: PlannedChange, stamp: Stamp, live: JsonObject | None) -> None:
+def check_not_reverted(
+    planned: PlannedChange, context: StepContext, live: JsonObject | None
+) -> None:
     """Raise ``StaleError`` if an object without the stamp was already changed by this request."""
-    if stamp.applied:
+    if context.applied:
         since = "has since been deleted" if live is None else "has since been reverted"
         raise StaleError(f"{planned.described} was changed as approved, and {since}.")

@@ -12,7 +12,7 @@ from abc import abstractmethod
 from dataclasses import replace
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
-from countersign.errors import OUTCOME_UNKNOWN, ApiError, RefusedError, StaleError
+from countersign.errors import OUTCOME_UNKNOWN, ApiError, RejectedError, StaleError
 from countersign.operations.bases.patch_operation import DRY_RUN, TRIES
 from countersign.operations.bases.stamp import (
     STAMP,
@@ -25,7 +25,7 @@ from countersign.operations.bases.stamp import (
 )
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Draft, Operation
-from countersign.operations.model.outcome import Outcome, Stamp, Trace
+from countersign.operations.model.outcome import Outcome, StepContext, Trace
 from countersign.operations.model.planned_change import PlannedChange
 
 
@@ -36,7 +36,7 @@ class StatusCommand(Operation):
 
     @abstractmethod
     def changes(self, live: JsonObject) -> tuple[Change, ...]:
-        """The state that is approved, and what changes. Raises ``RefusedError``."""
+        """The state that is approved, and what changes. Raises ``RejectedError``."""
 
     @abstractmethod
     def status_patch(self, live: JsonObject) -> JsonObject:
@@ -55,7 +55,7 @@ class StatusCommand(Operation):
         """Whether the object is in a state that the command leads to."""
 
     @abstractmethod
-    def has_moved(self, live: JsonObject, stamp: Stamp) -> bool:
+    def has_moved(self, live: JsonObject, context: StepContext) -> bool:
         """Whether the object may have left the approved state and returned since the approval."""
 
     async def plan(self, api: Api) -> Draft:
@@ -71,15 +71,15 @@ class StatusCommand(Operation):
 
     def check_as_planned(self, planned: PlannedChange, live: JsonObject) -> None:
         super().check_as_planned(planned, live)
-        with planned.stale_if_refused():
+        with planned.stale_if_rejected():
             changes = self.changes(live)
         planned.check_same_changes(changes)
 
-    async def execute(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Outcome:
+    async def execute(self, api: Api, planned: PlannedChange, context: StepContext) -> Outcome:
         """Give the command, unless an earlier attempt may have done so."""
         path = await path_of(api, planned.target)
         live = await api.get(path)
-        if planned.changes and self._was_given(planned, live, stamp):
+        if planned.changes and self._was_given(planned, live, context):
             return Outcome(changed=True, live=live, watched=path, earlier=True)
         for _ in range(TRIES):
             self.check_as_planned(planned, live)
@@ -87,7 +87,7 @@ class StatusCommand(Operation):
                 return Outcome(changed=False, live=live, watched=path)
             try:
                 return Outcome(
-                    changed=True, live=await self._give(api, path, live, stamp), watched=path
+                    changed=True, live=await self._give(api, path, live, context), watched=path
                 )
             except ApiError as error:
                 if not error.conflict:
@@ -95,53 +95,55 @@ class StatusCommand(Operation):
             live = await api.get(path)
         raise ApiError(f"{planned.described} keeps changing", code=409)
 
-    async def trace(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Trace:
-        found = await find_stamp(api, planned, stamp)
+    async def trace(self, api: Api, planned: PlannedChange, context: StepContext) -> Trace:
+        found = await find_stamp(api, planned, context)
         if found is not Trace.DONE:
             return found
         live = await api.get(await path_of(api, planned.target))
-        return Trace.NONE if self._is_untouched(planned, live, stamp) else found
+        return Trace.NONE if self._is_untouched(planned, live, context) else found
 
-    async def _give(self, api: Api, path: ObjectPath, live: JsonObject, stamp: Stamp) -> JsonObject:
+    async def _give(
+        self, api: Api, path: ObjectPath, live: JsonObject, context: StepContext
+    ) -> JsonObject:
         if not self.is_current(live):
             message = f"the controller of {self.one.described} has not seen its latest spec yet"
             raise ApiError(message, code=503)
-        if not is_stamped(live, stamp):
-            body = _stamped(live, stamp)
+        if not is_stamped(live, context):
+            body = _stamped(live, context)
             body["metadata"] |= _preconditions(live)
             live = await api.patch(path, body, form=PatchType.MERGE)
         body = {"metadata": _preconditions(live), "status": self.status_patch(live)}
         return await api.patch(_status(path), body, form=PatchType.MERGE)
 
-    def _was_given(self, planned: PlannedChange, live: JsonObject, stamp: Stamp) -> bool:
-        """Whether an earlier attempt gave the command. Raises ``RefusedError`` if it is unknown."""
-        if stamp.applied:
+    def _was_given(self, planned: PlannedChange, live: JsonObject, context: StepContext) -> bool:
+        """Whether an earlier attempt gave the command. Raises ``RejectedError`` if unknown."""
+        if context.applied:
             planned.check_same_object(live)
             return True
-        if not is_stamped(live, stamp) or self._is_untouched(planned, live, stamp):
+        if not is_stamped(live, context) or self._is_untouched(planned, live, context):
             return False
         if self.shows_command(planned, live):
             return True
-        raise RefusedError(
+        raise RejectedError(
             OUTCOME_UNKNOWN,
             f"{planned.described} has changed since an attempt was interrupted. It is unknown "
             "whether the change was applied: check the target.",
         )
 
-    def _is_untouched(self, planned: PlannedChange, live: JsonObject, stamp: Stamp) -> bool:
+    def _is_untouched(self, planned: PlannedChange, live: JsonObject, context: StepContext) -> bool:
         try:
             self.check_as_planned(planned, live)
         except StaleError:
             return False
-        return not self.has_moved(live, stamp)
+        return not self.has_moved(live, context)
 
 
 def _status(path: ObjectPath) -> ObjectPath:
     return replace(path, subresource="status")
 
 
-def _stamped(live: JsonObject, stamp: Stamp) -> JsonObject:
-    value = stamp_after(stamp.mark, ",".join(stamps_on(live)))
+def _stamped(live: JsonObject, context: StepContext) -> JsonObject:
+    value = stamp_after(context.stamp, ",".join(stamps_on(live)))
     return {"metadata": {"annotations": {STAMP: value}}}
 
 

@@ -23,7 +23,7 @@ from countersign.operations.bases.stamp import (
 )
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.outcome import Outcome, Progress, Stamp, Trace
+from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.objects import application
 from countersign.operations.objects.application import Release, initiator, last_sync
@@ -35,9 +35,9 @@ REVISION = "revision"
 """The field of the change that has the approved revisions."""
 
 
-def user_of(stamp: Stamp) -> str:
+def user_of(context: StepContext) -> str:
     """The user name that Argo CD shows for the sync of a request."""
-    return f"countersign:{stamp.mark}"
+    return f"countersign:{context.stamp}"
 
 
 class SyncOperation(Operation):
@@ -49,7 +49,7 @@ class SyncOperation(Operation):
 
     @abstractmethod
     def changes(self, live: JsonObject) -> tuple[Change, ...]:
-        """What approvers approve. Raises ``RefusedError`` if the sync is not possible."""
+        """What approvers approve. Raises ``RejectedError`` if the sync is not possible."""
 
     @abstractmethod
     def sync(self, live: JsonObject) -> JsonObject:
@@ -57,11 +57,11 @@ class SyncOperation(Operation):
 
     def check_as_planned(self, planned: PlannedChange, live: JsonObject) -> None:
         super().check_as_planned(planned, live)
-        with planned.stale_if_refused():
+        with planned.stale_if_rejected():
             planned.check_same_changes(self.changes(live))
 
     async def write(
-        self, api: Api, live: JsonObject, stamp: Stamp, *, dry_run: bool = False
+        self, api: Api, live: JsonObject, context: StepContext, *, dry_run: bool = False
     ) -> JsonObject:
         """Start the sync, unless the Application has changed since ``live`` was read."""
         path = await path_of(api, self.one)
@@ -70,48 +70,50 @@ class SyncOperation(Operation):
             "metadata": {
                 "uid": target.uid,
                 "resourceVersion": target.resource_version,
-                "annotations": {STAMP: stamp_after(stamp.mark, target.executed)},
+                "annotations": {STAMP: stamp_after(context.stamp, target.executed)},
             },
-            "operation": {"sync": self.sync(live), "initiatedBy": {"username": user_of(stamp)}},
+            "operation": {"sync": self.sync(live), "initiatedBy": {"username": user_of(context)}},
         }
         return await api.patch(path, body, form=PatchType.MERGE, dry_run=dry_run)
 
-    async def execute(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Outcome:
+    async def execute(self, api: Api, planned: PlannedChange, context: StepContext) -> Outcome:
         """Start the sync, unless an earlier attempt has done so."""
         path = await path_of(api, planned.target)
         for _ in range(TRIES):
             live = await api.get(path)
-            if stamp.applied or _has_started(live, stamp):
+            if context.applied or _has_started(live, context):
                 return Outcome(changed=True, live=live, watched=path, earlier=True)
             self.check_as_planned(planned, live)
-            if _may_have_lost_trace(live, stamp):
+            if _may_have_lost_trace(live, context):
                 raise StaleError(
                     f"{planned.described} has started another sync since the approval."
                 )
             if application.is_syncing(live):  # Argo CD would drop a second operation silently.
                 raise ApiError(f"another sync of {planned.described} is in progress", code=409)
             try:
-                return Outcome(changed=True, live=await self.write(api, live, stamp), watched=path)
+                return Outcome(
+                    changed=True, live=await self.write(api, live, context), watched=path
+                )
             except ApiError as error:
                 if not error.conflict:
                     raise
         raise ApiError(f"{planned.described} keeps changing", code=409)
 
-    async def trace(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Trace:
+    async def trace(self, api: Api, planned: PlannedChange, context: StepContext) -> Trace:
         live = await _same_object(api, planned)
         if live is None:
             return Trace.GONE
-        return Trace.DONE if _has_started(live, stamp) else Trace.NONE
+        return Trace.DONE if _has_started(live, context) else Trace.NONE
 
     def progress(self, planned: PlannedChange, live: JsonObject) -> Progress:
         """Without the stamp, the sync of this request cannot be told from others; see ``poll``."""
         return Progress("underway", "the sync is in progress")
 
     async def poll(
-        self, api: Api, planned: PlannedChange, outcome: Outcome, stamp: Stamp
+        self, api: Api, planned: PlannedChange, outcome: Outcome, context: StepContext
     ) -> Progress:
         """The result of this request's sync. Other syncs of the Application do not count."""
-        live, user = await _same_object(api, planned), user_of(stamp)
+        live, user = await _same_object(api, planned), user_of(context)
         if live is None:
             return self.gone(planned)
         state = last_sync(live)
@@ -135,20 +137,20 @@ async def _same_object(api: Api, planned: PlannedChange) -> JsonObject | None:
     return live if live["metadata"]["uid"] == planned.target.uid else None
 
 
-def _has_started(live: JsonObject, stamp: Stamp) -> bool:
+def _has_started(live: JsonObject, context: StepContext) -> bool:
     """An ApplicationSet removes the stamp, but not the user name."""
     operations = (part(live, "operation"), part(last_sync(live), "operation"))
     records = (*operations, *listed(part(live, "status"), "history"))
-    return is_stamped(live, stamp) or user_of(stamp) in map(initiator, records)
+    return is_stamped(live, context) or user_of(context) in map(initiator, records)
 
 
-def _may_have_lost_trace(live: JsonObject, stamp: Stamp) -> bool:
+def _may_have_lost_trace(live: JsonObject, context: StepContext) -> bool:
     """Whether an owner can have removed the stamp, and a later sync the record of a failed one."""
     if not part(live, "metadata").get("ownerReferences"):
         return False
     if live.get("operation") and not last_sync(live):  # Argo CD clears it for the next sync.
         return True
-    return str(last_sync(live).get("startedAt") or "") >= format_seconds(stamp.approved_at)
+    return str(last_sync(live).get("startedAt") or "") >= format_seconds(context.approved_at)
 
 
 def _of_state(changes: Sequence[Change], state: JsonObject) -> Progress:

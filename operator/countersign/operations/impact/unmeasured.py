@@ -10,10 +10,10 @@ from countersign.cluster import pods
 from countersign.cluster.kinds import built_in
 from countersign.cluster.objects import number, part
 from countersign.operations.bases.delete_operation import DeleteOperation
-from countersign.operations.model.affected_pods import WORKLOADS, loses_label, of_unknown_kind
+from countersign.operations.model.affected_pods import POD_CONTROLLERS, loses_label, of_unknown_kind
 from countersign.operations.model.operation import Draft, Operation
 
-_MEASURED = WORKLOADS | {
+_MEASURED = POD_CONTROLLERS | {
     *("Pod", "Job", "CronJob"),
     *("ConfigMap", "PersistentVolumeClaim", "Secret", "ServiceAccount"),
 }

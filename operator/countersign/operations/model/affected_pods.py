@@ -22,7 +22,7 @@ from countersign.cluster.objects import (
 from countersign.operations.model.change import Change
 from countersign.operations.model.target import Target
 
-WORKLOADS = frozenset(
+POD_CONTROLLERS = frozenset(
     {"Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController"}
 )
 _USED_BY_PODS = frozenset({"ConfigMap", "PersistentVolumeClaim", "Secret", "ServiceAccount"})
@@ -106,7 +106,7 @@ NO_PODS = AffectedPods()
 
 def of_rollout(kind: str, changes: Sequence[Change], live: JsonObject) -> AffectedPods:
     """The pods that a change of the pod template replaces; no pods for kinds without one."""
-    if kind in WORKLOADS and changes:
+    if kind in POD_CONTROLLERS and changes:
         return AffectedPods(disruption=rollout(kind, live))
     return single_pod(live) if kind == "Pod" and changes else NO_PODS
 

@@ -52,7 +52,7 @@ def digest_of(value: Any) -> str:
     return f"sha256:{digest.hexdigest()}"
 
 
-def effect_of(changes: Iterable[Change]) -> str:
+def digest_of_changes(changes: Iterable[Change]) -> str:
     """Return the digest of all changes in full."""
     return digest_of(
         [

@@ -40,5 +40,5 @@ class Command:
     """Flags that are ignored if they have one of these values."""
     sentences: Mapping[str, Sequence[str]] = field(default_factory=dict)
     """Plain sentences for each form of the command's arguments. They use the rules of
-    ``parsing/plain_language/sentences.lark``; the text that a rule such as ``object`` matches replaces
-    ``{object}``."""
+    ``parsing/plain_language/sentences.lark``; the text that a rule such as ``object`` matches
+    replaces ``{object}``."""

@@ -7,7 +7,7 @@ from typing import Any, ClassVar
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import built_in
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.change import Change
 from countersign.operations.model.command import Command
@@ -38,7 +38,7 @@ class Definition(LeanModel):
     """The ClusterRole with the fewest permissions that allows it on built-in kinds."""
     verbs: ClassVar[tuple[str, ...]]
     """The RBAC verbs that it needs on its target, except for reading: ``("patch",)``."""
-    other_rights: ClassVar[tuple[str, ...]] = ()
+    other_permissions: ClassVar[tuple[str, ...]] = ()
     """The permissions that it needs on other resources: ``("create pods/eviction",)``."""
     earns_trust: ClassVar[bool]
     """Whether past successes on a target make the next one more likely.
@@ -104,8 +104,8 @@ class Definition(LeanModel):
 
     @classmethod
     def read_arguments(cls, words: Sequence[str]) -> dict[str, Any]:
-        """Return the parameters in the arguments after the objects. Raises ``RefusedError``."""
+        """Return the parameters in the arguments after the objects. Raises ``RejectedError``."""
         if words:
             message = f'"{clip(words[0], 40)}" is not a valid argument for this command. Remove it.'
-            raise RefusedError("Invalid", message)
+            raise RejectedError("Invalid", message)
         return {}

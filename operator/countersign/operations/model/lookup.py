@@ -13,7 +13,7 @@ from countersign.operations.model.target import Target
 
 WITH_PODS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job", "Service")
 """The kinds that can stand for one of their pods."""
-_WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet")
+_CANDIDATE_KINDS = ("Deployment", "StatefulSet", "DaemonSet")
 
 
 def kinds_to_search(definition: type[Definition]) -> tuple[str, ...]:
@@ -24,7 +24,7 @@ def kinds_to_search(definition: type[Definition]) -> tuple[str, ...]:
     kinds = definition.kinds or ()
     if "Deployment" not in kinds:
         return ()
-    return (*_WORKLOADS, "CronJob") if "CronJob" in kinds else _WORKLOADS
+    return (*_CANDIDATE_KINDS, "CronJob") if "CronJob" in kinds else _CANDIDATE_KINDS
 
 
 def stands_for_pod(definition: type[Definition], target: Target) -> bool:

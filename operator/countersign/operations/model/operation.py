@@ -33,11 +33,11 @@ from pydantic_core import CoreSchema
 from countersign.cluster.interface import Api, JsonObject
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model import phrases
-from countersign.operations.model.affected_pods import WORKLOADS, AffectedPods
+from countersign.operations.model.affected_pods import POD_CONTROLLERS, AffectedPods
 from countersign.operations.model.change import Change
 from countersign.operations.model.definition import Definition
 from countersign.operations.model.operation_schema import example, operation_schema
-from countersign.operations.model.outcome import Outcome, Progress, Stamp, Trace
+from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
 from countersign.operations.model.parameters import Parameters
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
@@ -100,7 +100,7 @@ class Operation(Definition, ABC):
         return self.model_copy(update={"target": target, "targets": targets})
 
     def filled(self, labels: Mapping[str, str]) -> Self:
-        """Return the operation with labels instead of placeholders. Raises ``RefusedError``."""
+        """Return the operation with labels instead of placeholders. Raises ``RejectedError``."""
         target = None if self.target is None else self.target.filled(labels)
         targets = tuple(each.filled(labels) for each in self.targets)
         return self.model_copy(update={"target": target, "targets": targets})
@@ -112,7 +112,7 @@ class Operation(Definition, ABC):
     # --- Text -------------------------------------------------------------------------------------
 
     def check_parameters(self) -> None:
-        """Raise ``RefusedError`` if the parameters are invalid for every target.
+        """Raise ``RejectedError`` if the parameters are invalid for every target.
 
         It is called when text is parsed, with any number of targets, and for each plan.
         """
@@ -134,7 +134,7 @@ class Operation(Definition, ABC):
     def effect(self, steps: Sequence[PlannedChange], pods: int) -> tuple[Phrase, ...]:
         """What all steps of a plan do to pods, given how many were found to be affected."""
         replaces = all(
-            each.target.kind in WORKLOADS
+            each.target.kind in POD_CONTROLLERS
             and all(change.field.startswith("spec.template") for change in each.changes)
             for each in steps
         )
@@ -168,7 +168,7 @@ class Operation(Definition, ABC):
     async def plan(self, api: Api) -> Draft:
         """Read the target and make a server-side dry run, unless nothing would change.
 
-        Raises ``ApiError`` and ``RefusedError``. Most operations need two API requests.
+        Raises ``ApiError`` and ``RejectedError``. Most operations need two API requests.
         """
 
     @property
@@ -179,22 +179,23 @@ class Operation(Definition, ABC):
     def check_as_planned(self, planned: PlannedChange, live: JsonObject) -> None:
         """Raise ``StaleError`` if the object shows that the plan is not valid any more.
 
-        An operation with ``other_rights`` reads more objects for its plan, which can change too.
+        An operation with ``other_permissions`` reads more objects for its plan, which can change
+        too.
         """
         planned.check_same_object(live)
 
     @abstractmethod
-    async def execute(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Outcome:
+    async def execute(self, api: Api, planned: PlannedChange, context: StepContext) -> Outcome:
         """Make the planned change, unless an earlier attempt has done so.
 
-        Raises ``ApiError``, ``RefusedError`` and ``StaleError``.
+        Raises ``ApiError``, ``RejectedError`` and ``StaleError``.
         """
 
     @abstractmethod
-    async def trace(self, api: Api, planned: PlannedChange, stamp: Stamp) -> Trace:
+    async def trace(self, api: Api, planned: PlannedChange, context: StepContext) -> Trace:
         """Find out whether an earlier attempt has made the change, without writing anything."""
 
-    async def stop(self, api: Api, planned: PlannedChange, stamp: Stamp) -> str:
+    async def stop(self, api: Api, planned: PlannedChange, context: StepContext) -> str:
         """End what continues by itself, such as a Job. Returns what was done, empty if nothing."""
         return ""
 
@@ -318,7 +319,7 @@ class Polled(Protocol):
     """An operation whose progress cannot be seen by watching one object."""
 
     async def poll(
-        self, api: Api, planned: PlannedChange, outcome: Outcome, stamp: Stamp
+        self, api: Api, planned: PlannedChange, outcome: Outcome, context: StepContext
     ) -> Progress:
         """Continue the operation where necessary, and return its progress."""
         ...

@@ -11,8 +11,8 @@ from countersign.cluster.interface import JsonObject, ObjectPath, Printed
 
 
 @dataclass(frozen=True)
-class Stamp:
-    """The request that is executed, and the time of its approval.
+class StepContext:
+    """What an operation knows about the request and the step that it executes.
 
     Its UID is written into the target's annotation ``countersign.dev/executed`` together with the
     change, so that a later attempt knows that the change was made.
@@ -33,8 +33,8 @@ class Stamp:
     """The deadline of the request's hold, if it has one."""
 
     @property
-    def mark(self) -> str:
-        """What is written into the annotation."""
+    def stamp(self) -> str:
+        """What is written into the annotation ``countersign.dev/executed``."""
         return self.request_uid if self.position is None else f"{self.request_uid}.{self.position}"
 
 

@@ -10,7 +10,7 @@ from typing import Annotated, Any
 from pydantic import Field
 from pydantic.config import JsonDict
 
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.schema.models import ITEM_OF_SEVERAL_LINES, LeanModel
 from countersign.text.untrusted import clip
 
@@ -36,7 +36,7 @@ class Flag:
 
     ``also``: other names of the flag.
     ``unset``: a number that means the same as no flag.
-    ``read``: converts the text to the parameter's value; may raise ``RefusedError``.
+    ``read``: converts the text to the parameter's value; may raise ``RejectedError``.
     ``needs_value``: if False, the flag can stand alone, and a value needs ``=``.
     """
 
@@ -63,7 +63,7 @@ PAIR = re.compile(r".+=.*|.+-", re.DOTALL)
 
 
 def read_pairs(words: Sequence[str], what: str) -> dict[str, Any]:
-    """Read ``KEY=VALUE`` and ``KEY-`` as ``{"set": …, "remove": …}``. Raises ``RefusedError``."""
+    """Read ``KEY=VALUE`` and ``KEY-`` as ``{"set": …, "remove": …}``. Raises ``RejectedError``."""
     put: dict[str, str] = {}
     remove: list[str] = []
     for word in words:
@@ -71,16 +71,16 @@ def read_pairs(words: Sequence[str], what: str) -> dict[str, Any]:
         key = key if is_put else key.removesuffix("-")
         if not PAIR.fullmatch(word):
             message = f'"{clip(word, 40)}" follows a KEY=VALUE pair but is not one.'
-            raise RefusedError("Invalid", f"{message} Put the objects before the pairs.")
+            raise RejectedError("Invalid", f"{message} Put the objects before the pairs.")
         if key in put or key in remove:
             message = f'The {what} "{clip(key, 40)}" appears twice. Specify it once.'
-            raise RefusedError("Invalid", message)
+            raise RejectedError("Invalid", message)
         if is_put:
             put[key] = value
         else:
             remove.append(key)
     if not words:
-        raise RefusedError("Invalid", f"No {what} is given. Write {what.upper()}=VALUE.")
+        raise RejectedError("Invalid", f"No {what} is given. Write {what.upper()}=VALUE.")
     return {"set": put, "remove": remove}
 
 

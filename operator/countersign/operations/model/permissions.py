@@ -26,21 +26,21 @@ COMMON_KINDS = (
 """The kinds that a role covers for operations on any kind: no Secrets, roles or volumes."""
 
 
-def rights(role: Role) -> dict[str, set[str]]:
+def permissions_of(role: Role) -> dict[str, set[str]]:
     """The verbs for each resource, whose name is written like ``deployments.apps``."""
     found = defaultdict(set, {name: {"list"} for name in _READ_BY_ALL})
     for operation in OPERATIONS.values():
         if operation.role == role:
             for kind in operation.kinds or COMMON_KINDS:
                 found[resource_name(kind)].update(_READ, operation.verbs)
-            for verb, _, name in (each.partition(" ") for each in operation.other_rights):
+            for verb, _, name in (each.partition(" ") for each in operation.other_permissions):
                 found[name].add(verb)
     return found
 
 
 def manifest(role: Role) -> dict[str, Any]:
     by_verbs = defaultdict(list)
-    for name, verbs in sorted(rights(role).items()):
+    for name, verbs in sorted(permissions_of(role).items()):
         resource, _, sub = name.partition("/")
         plural, _, group = resource.partition(".")
         by_verbs[group, tuple(sorted(verbs))].append(f"{plural}/{sub}" if sub else plural)

@@ -7,7 +7,7 @@ from typing import Any
 
 from pydantic import Field, SerializerFunctionWrapHandler, field_validator, model_serializer
 
-from countersign.operations.model.change import Change, digest_of, effect_of
+from countersign.operations.model.change import Change, digest_of, digest_of_changes
 from countersign.operations.model.first_format import MAX_CHANGES, first_format
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.planned_change import PlannedChange
@@ -20,7 +20,7 @@ from countersign.text.untrusted import clip
 
 FORMAT = 2
 """The format of new plans. Approvals cover ``effect``; in format 1 they covered ``changes``."""
-SEQUENCE_FORMAT = 3
+STEPS_FORMAT = 3
 """The format of plans for ``spec.steps`` and of plans with safeguards."""
 SEVERAL_OPERATIONS = "Steps"
 """The type of a plan of that format that has several steps."""
@@ -55,7 +55,8 @@ class PlanStep(Model):
         description="All changes in full. Set only if changes had to be shortened.",
         json_schema_extra={"maxItems": 16_384},  # More do not fit into a plan.
     )
-    effect: str | None = Field(
+    changes_digest: str | None = Field(
+        alias="effect",
         default=None,
         description="SHA-256 digest of all changes in full. It does not depend on how they are "
         "worded.",
@@ -119,7 +120,7 @@ class PlanStep(Model):
             format=FORMAT,
             changes=shortened,
             all_changes=draft.changes if _texts(draft.changes) != _texts(shortened) else (),
-            effect=effect_of(draft.changes),
+            changes_digest=digest_of_changes(draft.changes),
             undo=draft.undo,
             server_warnings=draft.server_warnings,
             state=draft.state,
@@ -139,8 +140,8 @@ class PlanStep(Model):
     @property
     def planned(self) -> PlannedChange:
         """What the operation needs to execute the step."""
-        effect = self.effect if self.format in (FORMAT, SEQUENCE_FORMAT) else None
-        return PlannedChange(self.operation.type, self.target, self.in_full, effect)
+        digest = self.changes_digest if self.format in (FORMAT, STEPS_FORMAT) else None
+        return PlannedChange(self.operation.type, self.target, self.in_full, digest)
 
 
 def _texts(changes: tuple[Change, ...]) -> list[tuple[str, str | None, str | None]]:
@@ -280,7 +281,7 @@ class Plan(Model):
     @property
     def is_sequence(self) -> bool:
         """Whether it has format 3, whose steps can differ in type and share a target."""
-        return self.steps[0].format == SEQUENCE_FORMAT
+        return self.steps[0].format == STEPS_FORMAT
 
     @property
     def lasting_steps(self) -> tuple[PlanStep, ...]:
@@ -351,11 +352,15 @@ def plan_digest(
     target returns to its old state. ``safeguards`` is None unless the plan has format 3.
     """
     approved = [
-        {"operation": step.operation.to_json(), "targetUid": step.target.uid, "effect": step.effect}
+        {
+            "operation": step.operation.to_json(),
+            "targetUid": step.target.uid,
+            "effect": step.changes_digest,
+        }
         | ({"rollback": step.undo.to_json()} if step.rollback and step.undo else {})
         for step in steps
     ]
     whole = {"format": FORMAT, "steps": approved, "revision": revision}
     if safeguards is not None:
-        whole |= {"format": SEQUENCE_FORMAT, "safeguards": safeguards.to_json()}
+        whole |= {"format": STEPS_FORMAT, "safeguards": safeguards.to_json()}
     return digest_of(whole)

@@ -7,8 +7,8 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 
 from countersign.cluster.interface import JsonObject
-from countersign.errors import RefusedError, StaleError
-from countersign.operations.model.change import Change, effect_of
+from countersign.errors import RejectedError, StaleError
+from countersign.operations.model.change import Change, digest_of_changes
 from countersign.operations.model.first_format import first_format
 from countersign.operations.model.target import ObjectReference
 from countersign.text.untrusted import clip
@@ -20,14 +20,14 @@ _VALUES_LIMIT = 300
 class PlannedChange:
     """A step of a plan, as the operation needs it to execute the step.
 
-    ``changes`` are in full, except in old or very large plans. ``effect`` is the digest that was
-    approved; None in plans of format 1, where approvals cover the changes as written.
+    ``changes`` are in full, except in old or very large plans. ``changes_digest`` is the digest
+    that was approved; None in plans of format 1, where approvals cover the changes as written.
     """
 
     operation_type: str
     target: ObjectReference
     changes: tuple[Change, ...]
-    effect: str | None
+    changes_digest: str | None
 
     @property
     def described(self) -> str:
@@ -36,8 +36,8 @@ class PlannedChange:
 
     def is_signed(self, changes: tuple[Change, ...]) -> bool:
         """Whether these are the approved changes."""
-        if self.effect is not None:
-            return effect_of(changes) == self.effect
+        if self.changes_digest is not None:
+            return digest_of_changes(changes) == self.changes_digest
         return first_format(changes, self.operation_type) == self.changes
 
     def check_same_object(self, live: JsonObject | None) -> None:
@@ -63,11 +63,11 @@ class PlannedChange:
             raise StaleError(f"{self.described} has changed since the plan ({found}).")
 
     @contextmanager
-    def stale_if_refused(self) -> Iterator[None]:
-        """Turn a ``RefusedError`` into a ``StaleError``: the step was possible when planned."""
+    def stale_if_rejected(self) -> Iterator[None]:
+        """Turn a ``RejectedError`` into a ``StaleError``: the step was possible when planned."""
         try:
             yield
-        except RefusedError as error:
+        except RejectedError as error:
             message = f"{self.described} has changed since the plan: {error}"
             raise StaleError(message) from error
 

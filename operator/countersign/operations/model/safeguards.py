@@ -7,7 +7,7 @@ from datetime import timedelta
 
 from pydantic import Field
 
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.operations.model.checks import MAX_CHECKS, QUERY_LIMIT, PlannedCheck
 from countersign.schema.models import LeanModel
 
@@ -64,16 +64,16 @@ class Safeguards(LeanModel):
         return f"; checks metrics ({', '.join(shown)})" if names else ""
 
     def ensure_fits(self) -> None:
-        """Raises ``RefusedError`` if a plan cannot hold the checks."""
+        """Raises ``RejectedError`` if a plan cannot hold the checks."""
         if len(self.checks) > MAX_CHECKS:
-            raise RefusedError(
+            raise RejectedError(
                 "Invalid",
                 f"Policies require {len(self.checks)} metric checks for these targets, and the "
                 f"maximum is {MAX_CHECKS}. Split it into several requests.",
             )
         for each in self.checks:
             if len(each.query) > QUERY_LIMIT:
-                raise RefusedError(
+                raise RejectedError(
                     "Invalid",
                     f"The query of check {each.name} is too long with the name of this target. "
                     "Ask an administrator to shorten it.",

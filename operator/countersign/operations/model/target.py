@@ -9,7 +9,7 @@ from typing import Any
 from pydantic import ConfigDict, Field, model_validator
 
 from countersign.cluster.kinds import built_in, is_cluster_scoped
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.operations.model.parameters import NAME_PATTERN
 from countersign.schema.models import LeanModel, Model, rule, schema
 
@@ -133,14 +133,14 @@ class Target(LeanModel):
     def filled(self, labels: Mapping[str, str]) -> Target:
         """Return the target with the label instead of its placeholder.
 
-        Raises ``RefusedError`` if there is no such label, or if it is not a name.
+        Raises ``RejectedError`` if there is no such label, or if it is not a name.
         """
         if self.placeholder is None:
             return self
         name = labels.get(self.placeholder, "")
         if len(name) > _NAME_LIMIT or not _NAME.fullmatch(name):
             what = f"the alert has no label {self.placeholder} with the name of a {self.kind}"
-            raise RefusedError("Invalid", what)
+            raise RejectedError("Invalid", what)
         return self.model_copy(update={"name": name})
 
     def of_kind(self, kind: str) -> Target:

@@ -12,7 +12,7 @@ from typing import Any
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, part, strings
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.schema.models import is_our_key
 from countersign.schema.resources import GROUP
 
@@ -77,7 +77,7 @@ def marks(live: JsonObject, fields: Sequence[HeldField]) -> dict[str, dict[str, 
     """The metadata of a merge patch that leaves an object with these lines."""
     text = "\n".join("\t".join(astuple(each)) for each in fields)
     if len(fields) > _MAX_FIELDS or len(text.encode()) > _MAX_BYTES:
-        raise RefusedError(
+        raise RejectedError(
             "Unsupported",
             f"A hold is limited to {_MAX_FIELDS} fields and {_MAX_BYTES // 1024} KiB of values for "
             "each object. Hold a smaller change.",

@@ -15,7 +15,7 @@ from typing import Any
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import part, selector_query
 from countersign.cluster.pods import controller_of
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.operations.model.change import compact
 from countersign.operations.model.target import Target
 
@@ -53,7 +53,7 @@ class Revision:
 async def revisions(api: Api, target: Target, live: JsonObject) -> tuple[Revision, ...]:
     """List all revisions of a workload, oldest first.
 
-    Raises ``ApiError``, and ``RefusedError`` if there are too many objects to read.
+    Raises ``ApiError``, and ``RejectedError`` if there are too many objects to read.
     """
     plural = "replicasets" if target.kind == "Deployment" else "controllerrevisions"
     path = ObjectPath("apps/v1", plural, target.namespace)
@@ -64,7 +64,7 @@ async def revisions(api: Api, target: Target, live: JsonObject) -> tuple[Revisio
             f"{_MOST} or more {plural} have the labels of {target.described}, which is too many "
             "to choose a revision."
         )
-        raise RefusedError("Unsupported", f"{message} Set an image or patch the template instead.")
+        raise RejectedError("Unsupported", f"{message} Set an image or patch the template instead.")
     return kept_in(target.kind, live, found)
 
 
@@ -104,7 +104,7 @@ def _from_controller_revision(keeper: JsonObject) -> Revision | None:
     template = template_of(template)
     name = f"ControllerRevision {metadata['name']}"
     if _has_directive(template):  # No controller writes them, but the patch would execute them.
-        raise RefusedError("Invalid", f"{name} has patch directives in its template.")
+        raise RejectedError("Invalid", f"{name} has patch directives in its template.")
     return Revision(int(keeper["revision"]), name, metadata["uid"], template)
 
 

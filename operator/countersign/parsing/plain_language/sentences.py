@@ -20,7 +20,7 @@ from countersign.parsing.kinds import is_built_in
 from countersign.parsing.plain_language import words
 from countersign.parsing.plain_language.examples import example_for
 from countersign.parsing.prose import ProseError, is_common
-from countersign.parsing.rejection import SUPPORTED, Foreign, ParseError, RefusalClass, quote
+from countersign.parsing.rejection import SUPPORTED, Foreign, ParseError, RejectionClass, quote
 from countersign.parsing.shell import command_line
 
 _MAX_SENTENCE = 512
@@ -204,7 +204,7 @@ def _error(sentence: str, error: UnexpectedInput) -> ProseError:
     before, rest = sentence[:end].strip(), sentence[end:]
     if "NAME" in expected:
         message = f"The sentence does not name an object. {_example(sentence)}"
-        return ProseError(message, RefusalClass.NO_TARGET)
+        return ProseError(message, RejectionClass.NO_TARGET)
     if "KIND" in expected:
         return ProseError(f"{_NO_KIND} {_example(sentence)}")
     if is_complete:
@@ -214,7 +214,7 @@ def _error(sentence: str, error: UnexpectedInput) -> ProseError:
         f"{quote(unknown)} is not understood. A sentence must describe exactly one action; put "
         "reasons in spec.description. "
         f"{(words.say_nothing(rest) and _suggestion(before)) or _example(sentence)}",
-        RefusalClass.AMBIGUOUS if before else RefusalClass.UNSUPPORTED,
+        RejectionClass.AMBIGUOUS if before else RejectionClass.UNSUPPORTED,
     )
 
 

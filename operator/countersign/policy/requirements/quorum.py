@@ -153,7 +153,7 @@ class RequiredComment(Requirement):
     def rejects(self, signature: Signature) -> str | None:
         return _NO_COMMENT if self.comment and not (signature.comment or "").strip() else None
 
-    def asks_people(self) -> bool:
+    def requires_approvers(self) -> bool:
         return bool(self.comment)
 
 

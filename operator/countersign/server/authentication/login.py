@@ -91,18 +91,20 @@ class OidcLogin:
         try:
             raise await self._begin(request, to if local else "/", self.settings.scopes)
         except LoginError as error:
-            return self._refused(str(error))
+            return self._rejected(str(error))
 
     async def callback(self, request: web.Request) -> web.Response:
         """Begin a session for whom the provider has logged in."""
         self._check_rate(request)
         login = self.cookies.unseal(_LOGIN, request.query.get("state", ""), _LOGIN_SECONDS)
         if login is None:
-            return self._refused("This login was not started in this browser, or it has timed out.")
+            return self._rejected(
+                "This login was not started in this browser, or it has timed out."
+            )
         try:
             raise await self._continue(request, login)
         except LoginError as error:
-            return self._refused(str(error))
+            return self._rejected(str(error))
 
     async def _continue(self, request: web.Request, login: Mapping[str, Any]) -> web.HTTPSeeOther:
         """Where a browser has to go that comes from the provider. Raises ``LoginError``."""
@@ -156,16 +158,16 @@ class OidcLogin:
         return (self.cookies.read(request, _LOGIN, _LOGIN_SECONDS) or {}).get("browser")
 
     async def _without_scopes(
-        self, request: web.Request, login: Mapping[str, Any], refusal: ProviderError
+        self, request: web.Request, login: Mapping[str, Any], rejection: ProviderError
     ) -> web.HTTPSeeOther:
         """Begin again without scopes that the provider does not list, if there were any.
 
         They are asked for at first, because providers need not list all that they know.
         """
         scopes = await self.provider.known_scopes()
-        if scopes == login["scopes"] or refusal.error == "access_denied":
-            raise refusal
-        log.info("the provider does not know all scopes", scopes=scopes, reason=str(refusal))
+        if scopes == login["scopes"] or rejection.error == "access_denied":
+            raise rejection
+        log.info("the provider does not know all scopes", scopes=scopes, reason=str(rejection))
         return await self._begin(request, login["to"], scopes)
 
     async def log_out(self, _: web.Request) -> web.Response:
@@ -260,7 +262,7 @@ class OidcLogin:
             return self.connection.acting_as(token=token)
         return self.connection.acting_as(user=person.name, groups=person.groups)
 
-    def _refused(self, text: str) -> web.Response:
+    def _rejected(self, text: str) -> web.Response:
         log.info("login rejected", reason=text)
         return web.Response(
             text=pages.problem(None, text), status=HTTPStatus.FORBIDDEN, content_type="text/html"

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from countersign.api.phase import ENDED, may_follow
-from countersign.api.tasks import EffectState
+from countersign.api.tasks import TaskState
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.errors import ApiError
 from tests.support.fakes.api_server.errors import invalid, resource_of
@@ -53,7 +53,7 @@ def _admit_request_status(path: ObjectPath, before: JsonObject, live: JsonObject
         rule = "A decision is final: this phase cannot follow the old one."
         raise invalid(path, kind, f'status.phase: Invalid value: "{new}": {rule}')
     effects = (after.get("effects") or {}).values()
-    if after.get("completedOn") and any(each["state"] == EffectState.PENDING for each in effects):
+    if after.get("completedOn") and any(each["state"] == TaskState.PENDING for each in effects):
         rule = "completedOn cannot be set while a follow-up task is pending."
         raise invalid(path, kind, f"status: Invalid value: {rule}")
     if after.get("uid") not in (None, uid):

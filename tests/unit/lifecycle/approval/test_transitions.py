@@ -14,7 +14,7 @@ from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase, may_follow
 from countersign.api.status import Attempt, KnowledgeReference
-from countersign.api.tasks import KNOWLEDGE, EffectState, TaskResult
+from countersign.api.tasks import KNOWLEDGE, TaskResult, TaskState
 from countersign.lifecycle.approval import transitions
 from countersign.lifecycle.execution import status as execution_status
 from countersign.lifecycle.execution.status import Ending, milliseconds
@@ -59,8 +59,8 @@ def last_event(status: ApprovalRequestStatus) -> tuple[str, ...]:
 
 def late(of: ApprovalRequest, seconds: float) -> ApprovalRequestStatus:
     """The knowledge entry of a finished request is written late, because the store was down."""
-    failed = with_results(of, {KNOWLEDGE: TaskResult(EffectState.PENDING, "It is down.")}, after(5))
-    entry = TaskResult(EffectState.DONE, knowledge=LOCATION)
+    failed = with_results(of, {KNOWLEDGE: TaskResult(TaskState.PENDING, "It is down.")}, after(5))
+    entry = TaskResult(TaskState.DONE, knowledge=LOCATION)
     status = with_results(with_status(of, failed or of.status), {KNOWLEDGE: entry}, after(seconds))
     assert status is not None
     return status
@@ -143,7 +143,7 @@ def test_a_plan_clears_the_time_of_the_next_attempt() -> None:
 
 
 def test_a_request_that_cannot_be_planned_fails_with_a_reason() -> None:
-    status = transitions.refused(request(), "TargetNotFound", "No such thing.", None, START)
+    status = transitions.rejected(request(), "TargetNotFound", "No such thing.", None, START)
     assert status.phase is Phase.FAILED
     assert conditions(status) == {"Planned": "False/TargetNotFound", "Finished": "True/Failed"}
     assert status.message == "No such thing."
@@ -163,7 +163,7 @@ def test_a_plan_of_several_steps_names_its_objects() -> None:
 
 
 def test_an_action_that_cannot_be_parsed_is_an_error_of_type_exec() -> None:
-    status = transitions.refused(request(), "Unparseable", "Write a command.", None, START)
+    status = transitions.rejected(request(), "Unparseable", "Write a command.", None, START)
     assert last_event(status)[:2] == ("exec", "error")
     assert status.timeline[-1].title.lower() == "cannot parse the operation"
     assert status.phase is Phase.FAILED
@@ -354,7 +354,7 @@ def test_the_status_says_of_a_single_step_alone_that_it_was_applied(
 def _recorded_at_once(of: ApprovalRequest, end: Ending, now: datetime) -> ApprovalRequestStatus:
     """The final status, with the knowledge entry written before it."""
     ended = with_status(of, execution_status.finished(of, end, now))
-    entry = TaskResult(EffectState.DONE, knowledge=LOCATION)
+    entry = TaskResult(TaskState.DONE, knowledge=LOCATION)
     status = with_results(ended, {KNOWLEDGE: entry}, now)
     assert status is not None
     return status
@@ -509,7 +509,7 @@ WRITES: dict[str, tuple[dict[str, ApprovalRequest], Write]] = {
     ),
     "refused": (
         PENDING,
-        lambda of, text: transitions.refused(of, "Invalid", text, operation(), after(5)),
+        lambda of, text: transitions.rejected(of, "Invalid", text, operation(), after(5)),
     ),
     "planning later": (
         PENDING,

@@ -66,7 +66,7 @@ async def test_whoever_may_still_approve_a_request_undoes_it_alone(able: str) ->
     undone = await harness.incident_repository.request("shop", "scale-web")
     assert undone is not None
     assert undone.status.undone_by == "restart-web"
-    done = harness.request.status.effects["undo"]
+    done = harness.request.status.tasks["undo"]
     assert (done.state, done.message) == ("Done", "Request scale-web was marked as undone.")
 
 
@@ -89,7 +89,7 @@ async def test_an_undo_is_complete_if_its_request_was_deleted_or_replaced(
     harness.incident_repository.delete("approvalrequests")
     harness.incident_repository.put(*now)
     await harness.reconcile()
-    skipped = harness.request.status.effects["undo"]
+    skipped = harness.request.status.tasks["undo"]
     assert (skipped.state, skipped.message) == (
         "Skipped",
         "Request scale-web no longer exists.",

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from countersign.api.progress import Failure, SequenceProgress, StepProgress
+from countersign.api.progress import ExecutionProgress, Failure, StepProgress
 from countersign.api.status import Attempt
 from countersign.i18n.language import Language, Locale
 from countersign.lifecycle.execution.result import ending_of, outcome_message
@@ -29,7 +29,7 @@ def progress(*steps, back=None, reason=None, roll_back=False, cause="it was dele
         return tuple(StepProgress(step=at, started_at=START, **each) for at, each in found)
 
     failed = next((at for at, each in enumerate(steps) if each["state"] == "Failed"), None)
-    return SequenceProgress(
+    return ExecutionProgress(
         writer="a",
         steps=entries(enumerate(steps)),
         rollback=entries((back or {}).items()),
@@ -89,7 +89,7 @@ OUTCOMES = [
 @for_each(("found", "expected"), OUTCOMES)
 def test_the_message_has_the_state_the_cause_and_the_next_step(found, expected) -> None:
     assert outcome_message(request(), PLAN, found) == expected
-    translated = Language(Locale.ZH_TW).say(expected).partition("kubectl")[0]
+    translated = Language(Locale.ZH_TW).translate(expected).partition("kubectl")[0]
     assert not re.search("[a-z]", translated), translated
 
 

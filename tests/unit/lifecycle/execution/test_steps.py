@@ -8,7 +8,7 @@ import pytest
 from structlog.testing import capture_logs
 
 from countersign.api.phase import Phase
-from countersign.errors import ApiError, RefusedError, StaleError
+from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.operations.exec import ExecParameters
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import MAX_TARGETS
@@ -48,7 +48,7 @@ async def test_steps_run_in_order_and_each_has_a_result() -> None:
 @in_virtual_time
 async def test_a_failed_step_stops_the_others() -> None:
     harness = await approved_steps()
-    harness.executor.fails["b"] = RefusedError("Invalid", "No.")
+    harness.executor.fails["b"] = RejectedError("Invalid", "No.")
     await harness.reconcile()
     assert harness.executor.ran == ["a"]
     assert harness.phase is Phase.FAILED
@@ -216,7 +216,7 @@ async def test_the_outcome_of_a_command_is_unknown_after_its_timeout() -> None:
 
 @pytest.mark.parametrize(
     "error",
-    [unavailable(), RefusedError("CommandFailed", "exit status 3"), StaleError("Another pod.")],
+    [unavailable(), RejectedError("CommandFailed", "exit status 3"), StaleError("Another pod.")],
     ids=["refused by the server", "failed", "stale"],
 )
 @in_virtual_time

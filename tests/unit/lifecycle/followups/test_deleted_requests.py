@@ -12,7 +12,7 @@ from structlog.testing import capture_logs
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import Phase
 from countersign.api.status import KnowledgeReference, TimelineEvent
-from countersign.api.tasks import KNOWLEDGE, EffectState, EffectStatus
+from countersign.api.tasks import KNOWLEDGE, TaskState, TaskStatus
 from countersign.incidents.backends import Backends
 from countersign.lifecycle.followups.outbox import Outbox
 from countersign.stores.records import Execution, KnowledgeEntry
@@ -53,8 +53,8 @@ class HangingStore(MemoryStore):
 def deleted(number: int) -> ApprovalRequest:
     """A finished request, whose knowledge entry is still to be written."""
     of = approved()
-    tasks = {KNOWLEDGE: EffectStatus(state=EffectState.PENDING, since=START)}
-    status = of.status.model_copy(update={"phase": Phase.SUCCEEDED, "effects": tasks})
+    tasks = {KNOWLEDGE: TaskStatus(state=TaskState.PENDING, since=START)}
+    status = of.status.model_copy(update={"phase": Phase.SUCCEEDED, "tasks": tasks})
     metadata = of.metadata.model_copy(update={"uid": str(number), "name": f"r{number}"})
     return with_status(of, status).model_copy(update={"metadata": metadata})
 

@@ -133,7 +133,7 @@ async def test_the_evidence_covers_every_workload() -> None:
     assert await repair.answer() == "Yes/Healthy"
     evidence = repair.request.status.helped.message
     assert evidence == "2 workloads are available, without new restarts."
-    assert Language(Locale.ZH_TW).say(evidence).startswith("2 個工作負載可用")
+    assert Language(Locale.ZH_TW).translate(evidence).startswith("2 個工作負載可用")
 
 
 @in_virtual_time

@@ -53,7 +53,7 @@ class NotifyingOperator(OperatorHarness):
     @property
     def states(self) -> dict[str, str]:
         """The state of each message and follow-up task."""
-        effects = self.request.status.effects.items()
+        effects = self.request.status.tasks.items()
         return {name.removeprefix("message-"): str(each.state) for name, each in effects}
 
     @property
@@ -194,7 +194,7 @@ async def test_a_message_that_is_given_up_is_dead_and_names_the_channels() -> No
     await operator.deliver(WANTED, APPROVED)
     await operator.deliver(EXECUTED, given_up=("slack", "pager"))
     assert operator.states[EXECUTED] == "Dead"
-    assert operator.request.status.effects["message-executed"].message == "Abandoned: slack, pager."
+    assert operator.request.status.tasks["message-executed"].message == "Abandoned: slack, pager."
     recorded = operator.request.status.conditions[-1]
     assert (recorded.status, recorded.message) == ("True", "memory Abandoned: message-executed.")
 
@@ -395,11 +395,11 @@ async def test_nothing_is_written_about_messages_of_a_deleted_request() -> None:
 async def test_old_messages_make_room_for_new_ones() -> None:
     operator = NotifyingOperator()
     await operator.propose()
-    [entry] = operator.request.status.effects.values()
+    [entry] = operator.request.status.tasks.values()
     many = {f"message-stale-{n}": entry for n in range(40)}
-    status = operator.request.status.model_copy(update={"effects": many})
+    status = operator.request.status.model_copy(update={"tasks": many})
     operator.request = with_status(operator.request, status)
     await operator.sign_it()
-    messages = [name for name in operator.request.status.effects if name.startswith("message-")]
+    messages = [name for name in operator.request.status.tasks if name.startswith("message-")]
     assert len(messages) <= MAX_MESSAGES
     assert f"message-{APPROVED}" in messages

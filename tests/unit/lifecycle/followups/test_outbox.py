@@ -83,11 +83,11 @@ async def to_the_end(harness: ReconcilerHarness, *, rounds: int = 12) -> None:
 
 
 def states(harness: ReconcilerHarness) -> dict[str, str]:
-    return {name: str(each.state) for name, each in harness.request.status.effects.items()}
+    return {name: str(each.state) for name, each in harness.request.status.tasks.items()}
 
 
 def why(harness: ReconcilerHarness, name: str) -> str:
-    return harness.request.status.effects[name].message or ""
+    return harness.request.status.tasks[name].message or ""
 
 
 def the_incident(harness: ReconcilerHarness) -> Incident:

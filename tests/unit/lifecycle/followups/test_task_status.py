@@ -12,11 +12,11 @@ from countersign.api.tasks import (
     INCIDENT,
     KNOWLEDGE,
     LEARNING,
-    MAX_EFFECTS,
+    MAX_TASKS,
     PLAYBOOK,
-    EffectState,
-    EffectStatus,
     TaskResult,
+    TaskState,
+    TaskStatus,
 )
 from countersign.lifecycle.followups.task_status import MAX_MESSAGES, with_message, with_results
 from countersign.policy.decide import decide
@@ -27,7 +27,7 @@ from tests.support.virtual_time import START
 
 LATE = (INCIDENT, PLAYBOOK, LEARNING)
 ENTRY = KnowledgeReference(store="memory", entry="7d1f", location="here")
-DONE, FAILED = TaskResult(EffectState.DONE), TaskResult(EffectState.PENDING, "connection refused")
+DONE, FAILED = TaskResult(TaskState.DONE), TaskResult(TaskState.PENDING, "connection refused")
 
 
 def ended(*, well: bool = True, entry: KnowledgeReference | None = ENTRY, **spec: Any) -> Any:
@@ -35,12 +35,12 @@ def ended(*, well: bool = True, entry: KnowledgeReference | None = ENTRY, **spec
     of = finished(of, "" if well else "No.", now=after(5))
     if entry is None:
         return of
-    written = TaskResult(EffectState.DONE, knowledge=entry)
+    written = TaskResult(TaskState.DONE, knowledge=entry)
     return with_status(of, with_results(of, {KNOWLEDGE: written}, after(5)))
 
 
 def states(of: ApprovalRequest) -> dict[str, str]:
-    return {name: str(each.state) for name, each in of.status.effects.items()}
+    return {name: str(each.state) for name, each in of.status.tasks.items()}
 
 
 def said(of: ApprovalRequest) -> tuple[str, str, str]:
@@ -94,8 +94,8 @@ def test_a_result_changes_only_its_own_task() -> None:
     status = with_results(of, {INCIDENT: DONE}, after(9))
     assert status is not None
     assert states(with_status(of, status)) == states(of) | {INCIDENT: "Done"}
-    assert status.effects[INCIDENT].since == after(9)
-    assert status.effects["playbook"].since == after(5)
+    assert status.tasks[INCIDENT].since == after(9)
+    assert status.tasks["playbook"].since == after(5)
     assert (status.phase, status.message, status.timeline) == (
         of.phase,
         of.status.message,
@@ -109,7 +109,7 @@ def test_completed_on_is_the_day_of_the_last_task() -> None:
         assert of.status.completed_on is None
         of = with_status(of, with_results(of, {name: DONE}, after(number * day)))
     assert of.status.completed_on == after(len(LATE) * day).date()
-    again = with_results(of, {LATE[0]: TaskResult(EffectState.DONE, "Once more.")}, after(9 * day))
+    again = with_results(of, {LATE[0]: TaskResult(TaskState.DONE, "Once more.")}, after(9 * day))
     assert again is not None
     assert again.completed_on == of.status.completed_on
 
@@ -118,8 +118,8 @@ def test_a_repeated_failure_does_not_change_the_status() -> None:
     of = ended()
     first = with_results(of, {INCIDENT: FAILED}, after(9))
     assert first is not None
-    assert first.effects[INCIDENT].message == "connection refused"
-    assert first.effects[INCIDENT].since == after(5)
+    assert first.tasks[INCIDENT].message == "connection refused"
+    assert first.tasks[INCIDENT].since == after(5)
     assert with_results(with_status(of, first), {INCIDENT: FAILED}, after(39)) == first
 
 
@@ -133,7 +133,7 @@ def test_a_denied_request_has_messages_but_no_condition_recorded() -> None:
     due = with_message(of, denied, "message-decided", after(1))
     ended_ = with_status(of, due.model_copy(update={"phase": Phase.DENIED}))
     assert ended_.status.completed_on is None
-    assert ended_.status.effects == due.effects
+    assert ended_.status.tasks == due.tasks
     assert due.condition(ConditionType.RECORDED) is None
 
 
@@ -147,24 +147,24 @@ def test_a_message_about_the_outcome_is_outstanding_until_it_is_delivered() -> N
 
 
 def test_delivered_messages_are_removed_first_to_make_room() -> None:
-    def entry(n: int) -> EffectStatus:
-        state = EffectState.DONE if n % 2 else EffectState.PENDING
-        return EffectStatus(state=state, since=after(n))
+    def entry(n: int) -> TaskStatus:
+        state = TaskState.DONE if n % 2 else TaskState.PENDING
+        return TaskStatus(state=state, since=after(n))
 
     of = approved()
     many = {f"message-stale-{n}": entry(n) for n in range(2 * MAX_MESSAGES)}
-    status = of.status.model_copy(update={"effects": many})
-    kept = with_message(of, status, "message-new", after(99)).effects
+    status = of.status.model_copy(update={"tasks": many})
+    kept = with_message(of, status, "message-new", after(99)).tasks
     assert len(kept) == MAX_MESSAGES
-    assert len(kept) + len((KNOWLEDGE, *LATE)) <= MAX_EFFECTS
+    assert len(kept) + len((KNOWLEDGE, *LATE)) <= MAX_TASKS
     assert "message-new" in kept
-    assert all(each.state is EffectState.PENDING for each in kept.values())
+    assert all(each.state is TaskState.PENDING for each in kept.values())
 
 
 def test_long_messages_of_tasks_are_cut_to_the_limit_of_the_crd() -> None:
     of = ended()
-    status = with_results(of, {INCIDENT: TaskResult(EffectState.PENDING, "x\x1b[2J" * 5000)}, START)
+    status = with_results(of, {INCIDENT: TaskResult(TaskState.PENDING, "x\x1b[2J" * 5000)}, START)
     assert status is not None
-    message = status.effects[INCIDENT].message or ""
+    message = status.tasks[INCIDENT].message or ""
     assert len(message) <= 1024
     assert "\x1b" not in message

@@ -12,7 +12,7 @@ from countersign.operations.bases.dry_run_changes import (
     without_placeholders,
 )
 from countersign.operations.bases.stamp import STAMP
-from countersign.operations.model.change import Change, effect_of
+from countersign.operations.model.change import Change, digest_of_changes
 from countersign.operations.model.target import Target
 from tests.support.for_each import for_each
 from tests.support.harnesses.operation import REPLICAS, WEB, patch
@@ -118,7 +118,7 @@ def test_ports_and_addresses_of_a_service_are_placeholders_unless_they_are_writt
     found = without_placeholders(changes, "nodePort: 30002")
     allocated = "what the API server allocates"
     assert [each.after for each in found] == [allocated, allocated, "30002", "NodePort"]
-    assert effect_of(found) == effect_of(changes), "signed plans stay valid"
+    assert digest_of_changes(found) == digest_of_changes(changes), "signed plans stay valid"
 
 
 @for_each(

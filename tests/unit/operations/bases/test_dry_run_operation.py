@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import JsonObject
-from countersign.errors import ApiError, RefusedError, StaleError
+from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.target import Target
 from tests.support.fakes.api_server import LostResponse, conflict
@@ -43,7 +43,7 @@ async def test_an_object_that_is_not_there_is_not_made() -> None:
 async def test_our_own_objects_are_not_patched_by_requests() -> None:
     target = Target(kind="ApprovalRequest", name="x", namespace="shop")
     harness = PatchHarness({"kind": "ApprovalRequest", "metadata": {"name": "x"}, "spec": {}})
-    with pytest.raises(RefusedError, match="reserved for Countersign"):
+    with pytest.raises(RejectedError, match="reserved for Countersign"):
         await harness.plan(patch({"spec": {"cancelled": True}}, target=target))
 
 

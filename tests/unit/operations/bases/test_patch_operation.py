@@ -9,10 +9,10 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import JsonObject
-from countersign.errors import ApiError, RefusedError, StaleError
+from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.outcome import Stamp, Trace
+from countersign.operations.model.outcome import StepContext, Trace
 from countersign.operations.restart_rollout import RESTARTED_AT
 from tests.support.fakes.api_server import EXECUTOR, LostResponse, conflict, forbidden
 from tests.support.for_each import for_each
@@ -82,7 +82,7 @@ async def test_the_draft_names_the_very_object_that_was_read() -> None:
 
 async def test_planning_fails_if_the_operation_refuses_the_target() -> None:
     harness = Harness(operation(replicas=5, current=9))
-    with pytest.raises(RefusedError):
+    with pytest.raises(RejectedError):
         await harness.of.plan(harness.api)
 
 
@@ -190,9 +190,9 @@ async def test_two_concurrent_runs_make_one_change() -> None:
     plan = await harness.plan()
 
     def the_other_was_first() -> None:
-        stamp = {STAMP: UID}
+        context = {STAMP: UID}
         harness.cluster.change(
-            harness.path, lambda live: live["metadata"]["annotations"].update(stamp)
+            harness.path, lambda live: live["metadata"]["annotations"].update(context)
         )
 
     harness.cluster.faults["patch"].append(the_other_was_first)
@@ -291,7 +291,7 @@ async def test_a_change_that_somebody_has_reverted_is_not_made_again(of: Operati
     plan = await harness.plan()
     harness.cluster.change(harness.path, update_status)
     with pytest.raises(StaleError, match="was changed as approved, and has since been reverted"):
-        await harness.execute(plan, Stamp(UID, START, applied=True))
+        await harness.execute(plan, StepContext(UID, START, applied=True))
     assert harness.effects() == 0
 
 
@@ -305,7 +305,7 @@ async def test_a_stamp_survives_the_stamps_of_other_requests() -> None:
     for number, other in enumerate(OTHERS[:7]):
         harness.of = operation(replicas=10 + number)
         other_plan = await harness.plan()
-        await harness.execute(other_plan, Stamp(other, after(number)))
+        await harness.execute(other_plan, StepContext(other, after(number)))
     assert harness.stamps() == [*reversed(OTHERS[:7]), UID]
     outcome = await harness.execute(plan)
     assert outcome.earlier
@@ -317,7 +317,7 @@ async def test_the_list_of_stamps_is_bounded_and_keeps_the_latest() -> None:
     for number, other in enumerate(OTHERS):
         harness.of = operation(replicas=10 + number)
         plan = await harness.plan()
-        await harness.execute(plan, Stamp(other, after(number)))
+        await harness.execute(plan, StepContext(other, after(number)))
     assert harness.stamps() == list(reversed(OTHERS))[:8]
 
 

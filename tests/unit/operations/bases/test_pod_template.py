@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.operations.bases.dry_run_changes import PATCH_LIMIT
 from countersign.operations.bases.pod_template import (
     common_part,
@@ -55,7 +55,7 @@ def test_containers_are_found_and_patched_where_the_kind_keeps_them(kind: str) -
 @for_each("live", [{}, {"spec": None}, {"spec": {"template": {"spec": None}}}])
 def test_an_object_without_a_template_has_no_containers(live: dict[str, object]) -> None:
     assert containers_of("Deployment", live) == ()
-    with pytest.raises(RefusedError, match="it has none"):
+    with pytest.raises(RejectedError, match="it has none"):
         find_containers(PAUSE, live, None)
 
 
@@ -69,7 +69,7 @@ def test_a_name_means_one_container_and_a_star_all(name: str | None, names: list
 
 
 def test_an_unknown_container_is_refused_with_the_names_there_are() -> None:
-    with pytest.raises(RefusedError, match="no container db; it has web, prep") as caught:
+    with pytest.raises(RejectedError, match="no container db; it has web, prep") as caught:
         find_containers(PAUSE, templated(WEB, init=(PREP,)), "db")
     assert caught.value.reason == "Invalid"
 
@@ -77,7 +77,7 @@ def test_an_unknown_container_is_refused_with_the_names_there_are() -> None:
 @for_each(("count", "end"), [(16, "c14, c15."), (17, "c14, c15, ….")])
 def test_the_names_there_are_are_bounded(count: int, end: str) -> None:
     live = templated(*({"name": f"c{number}"} for number in range(count)))
-    with pytest.raises(RefusedError, match=f"{re.escape(end)}$"):
+    with pytest.raises(RejectedError, match=f"{re.escape(end)}$"):
         find_containers(PAUSE, live, "db")
 
 
@@ -96,7 +96,7 @@ def test_the_template_of_a_replica_set_that_is_owned_is_left_alone(type_: str) -
     live["metadata"]["ownerReferences"] = [{"kind": "Deployment", "name": "web"}]
     of.check(live)
     live["metadata"]["ownerReferences"][0]["controller"] = True
-    with pytest.raises(RefusedError, match="belongs to Deployment web; change the owner instead"):
+    with pytest.raises(RejectedError, match="belongs to Deployment web; change the owner instead"):
         of.check(live)
 
 

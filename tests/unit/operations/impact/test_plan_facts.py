@@ -23,7 +23,9 @@ CHINESE = Language(Locale.ZH_TW)
 
 def assert_translated(*texts: str) -> None:
     for text in texts:
-        assert not re.search(r"\b(is|are|it|its|of|the)\b", CHINESE.say(text), re.IGNORECASE), text
+        assert not re.search(
+            r"\b(is|are|it|its|of|the)\b", CHINESE.translate(text), re.IGNORECASE
+        ), text
 
 
 async def planned(action: str | Json, *objects: Json, writer: str = "") -> ReconcilerHarness:

@@ -8,12 +8,12 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import JsonObject, ObjectPath
-from countersign.errors import ApiError, RefusedError, StaleError
+from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.operations.apply import Apply, ApplyParameters
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.first_format import MAX_CHANGES
 from countersign.operations.model.operation import OPERATIONS, Operation
-from countersign.operations.model.outcome import Stamp
+from countersign.operations.model.outcome import StepContext
 from countersign.operations.model.target import Target
 from tests.support.fakes.api_server import LostResponse, conflict, not_found
 from tests.support.for_each import for_each
@@ -21,7 +21,7 @@ from tests.support.harnesses.operation import OperationHarness, changes_of
 from tests.support.objects.builders import UID
 from tests.support.virtual_time import START
 
-STAMPED = Stamp(UID, START)
+STAMPED = StepContext(UID, START)
 PATH = ObjectPath("v1", "configmaps", "shop", "a")
 
 
@@ -118,7 +118,7 @@ async def test_a_creation_is_never_forced() -> None:
 async def test_a_creation_does_not_force_conflicts_with_ourselves_either() -> None:
     harness = Harness()
     harness.cluster.faults["dry-run"].append(OURS)
-    with pytest.raises(RefusedError, match="owned by other field managers"):
+    with pytest.raises(RejectedError, match="owned by other field managers"):
         await harness.plan(apply(config({"x": "v"})))
 
 
@@ -126,7 +126,7 @@ async def test_a_namespace_that_is_not_there_is_to_be_created_first() -> None:
     harness = Harness()
     harness.cluster.faults["dry-run"].append(not_found('namespaces "shop"'))
     with pytest.raises(
-        RefusedError, match=r'namespaces "shop" not found\. Create the missing resource first'
+        RejectedError, match=r'namespaces "shop" not found\. Create the missing resource first'
     ) as no:
         await harness.plan(apply(config({"x": "v"})))
     assert no.value.reason == "TargetNotFound"
@@ -167,7 +167,7 @@ async def test_an_object_in_the_desired_state_is_not_written() -> None:
 async def test_fields_that_others_manage_are_refused_and_their_owner_named() -> None:
     harness = Harness(config({"x": "v"}))
     with pytest.raises(
-        RefusedError, match="owned by other field managers: conflict with"
+        RejectedError, match="owned by other field managers: conflict with"
     ) as refused:
         await harness.plan(apply(config({"x": "w"})))
     assert refused.value.reason == "Conflict"
@@ -280,7 +280,7 @@ def test_an_object_without_a_namespace_is_sent_without_one() -> None:
 
 def test_a_manifest_that_is_another_objects_is_not_sent() -> None:
     operation = apply(config()).on(Target(kind="ConfigMap", name="b", namespace="shop"))
-    with pytest.raises(RefusedError, match="must contain ConfigMap shop/b and no other object"):
+    with pytest.raises(RejectedError, match="must contain ConfigMap shop/b and no other object"):
         operation.body(None, "s")
 
 
@@ -290,7 +290,7 @@ def test_a_manifest_that_does_not_fit_its_kind_is_refused_and_not_tried_again() 
         "declared in schema"
     )
     explained = apply(config()).explain(ApiError(text, code=500))
-    assert isinstance(explained, RefusedError)
+    assert isinstance(explained, RejectedError)
     assert explained.reason == "Invalid"
     assert str(explained) == (
         "The manifest is not valid for ConfigMap shop/a: .bogus: field not declared in schema. "

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.operations.apply import LAST_APPLIED, ApplyParameters, read_manifest
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.model.parameters import MANIFEST_LIMIT
@@ -168,14 +168,14 @@ def test_what_the_server_has_written_is_dropped() -> None:
     ],
 )
 def test_what_no_plan_could_stand_for_is_refused(text: str, words: str) -> None:
-    with pytest.raises(RefusedError, match=words) as refused:
+    with pytest.raises(RejectedError, match=words) as refused:
         apply(text).split("shop")
     assert refused.value.reason == "Invalid"
 
 
 def test_the_same_object_is_found_whether_its_namespace_is_written_or_not() -> None:
     text = json.dumps(config()) + "\n---\n" + json.dumps(config(namespace="shop"))
-    with pytest.raises(RefusedError, match="twice"):
+    with pytest.raises(RejectedError, match="twice"):
         apply(text).split("shop")
 
 
@@ -190,7 +190,9 @@ def test_an_object_that_is_longer_as_json_has_to_fit_into_a_step_of_the_plan() -
     text = f"{CONFIG}\n---\n{{apiVersion: v1, kind: ConfigMap, metadata: {{name: b}}, data: '%s'}}"
     *_, last = apply(text % quotes).split("shop")
     assert len(last.parameters.manifest) == MANIFEST_LIMIT
-    with pytest.raises(RefusedError, match=r"^ConfigMap shop/b is longer than 65536 characters\.$"):
+    with pytest.raises(
+        RejectedError, match=r"^ConfigMap shop/b is longer than 65536 characters\.$"
+    ):
         apply(text % f"{quotes}x").split("shop")
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 
 from countersign.cluster.interface import JsonObject, PatchType
-from countersign.errors import ApiError, RefusedError
+from countersign.errors import ApiError, RejectedError
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.operation import Operation
 from countersign.operations.patch import Patch
@@ -142,7 +142,7 @@ async def test_keys_of_a_secret_can_be_removed_unseen(operation: Operation) -> N
 def test_a_strategic_patch_of_a_custom_kind_is_refused_with_the_reason() -> None:
     error = ApiError("the body of the request was in an unknown format", code=415)
     explained = REPLICAS.explain(error)
-    assert isinstance(explained, RefusedError)
+    assert isinstance(explained, RejectedError)
     assert "Write --type=merge" in str(explained)
 
 
@@ -194,7 +194,7 @@ def test_an_error_about_a_type_names_the_field_that_may_have_caused_it(body, err
 )
 def test_a_strategic_patch_that_does_not_fit_is_not_tried_again(text: str) -> None:
     explained = REPLICAS.explain(ApiError(text, code=500))
-    assert isinstance(explained, RefusedError)
+    assert isinstance(explained, RejectedError)
     assert (
         str(explained)
         == f"The patch is not valid for Deployment shop/web: {text}. Correct it and try again."

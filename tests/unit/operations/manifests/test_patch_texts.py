@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import JsonObject
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.operation import Operation
 from tests.support.for_each import for_each
@@ -42,7 +42,7 @@ PROTECTED = (
     ],
 )
 def test_a_merge_patch_does_not_touch_identity_or_stamp(body: JsonObject, form: str) -> None:
-    with pytest.raises(RefusedError, match="A patch cannot change") as refused:
+    with pytest.raises(RejectedError, match="A patch cannot change") as refused:
         patch(body, form).body(workload(), "s")
     assert refused.value.reason == "Invalid"
 
@@ -68,7 +68,7 @@ def test_a_merge_patch_does_not_touch_identity_or_stamp(body: JsonObject, form: 
     ],
 )
 def test_a_json_patch_does_not_touch_identity_or_stamp(step: JsonObject) -> None:
-    with pytest.raises(RefusedError, match="A patch cannot change"):
+    with pytest.raises(RejectedError, match="A patch cannot change"):
         patch([step], "json").body(workload(), "s")
 
 
@@ -94,7 +94,7 @@ def test_a_json_patch_does_not_touch_identity_or_stamp(step: JsonObject) -> None
     ],
 )
 async def test_a_text_that_is_no_patch_is_refused(operation: Operation, words: str) -> None:
-    with pytest.raises(RefusedError, match=words) as refused:
+    with pytest.raises(RejectedError, match=words) as refused:
         await PatchHarness().plan(operation)
     assert refused.value.reason == "Invalid"
 
@@ -147,7 +147,7 @@ def test_owners_finalizers_and_tests_are_allowed() -> None:
 )
 def test_a_patch_carries_no_secret_and_does_not_ask_for_one(operation: Operation) -> None:
     live = {"kind": "Secret", "metadata": {"name": "s", "uid": "u", "resourceVersion": "1"}}
-    with pytest.raises(RefusedError, match="Secret"):
+    with pytest.raises(RejectedError, match="Secret"):
         operation.body(live, "s")
 
 
@@ -164,7 +164,7 @@ def test_a_patch_carries_no_secret_and_does_not_ask_for_one(operation: Operation
 def test_a_test_cannot_confirm_a_guess_at_the_data_of_a_config_map(path: str, value: Any) -> None:
     target = secret_target().model_copy(update={"kind": "ConfigMap"})
     operation = patch([{"op": "test", "path": path, "value": value}], "json", target)
-    with pytest.raises(RefusedError, match="cannot test the data of a ConfigMap"):
+    with pytest.raises(RejectedError, match="cannot test the data of a ConfigMap"):
         operation.body(None, "s")
     others = [{"op": "test", "path": "/metadata/annotations", "value": {"a": "b"}}]
     patch(others, "json", target).body(workload(), "s")

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import yaml
 
-from countersign.operations.model.change import effect_of
+from countersign.operations.model.change import digest_of_changes
 from countersign.operations.model.plan import Plan, plan_digest
 from countersign.operations.model.safeguards import Safeguards
 
@@ -21,7 +21,7 @@ def test_it_is_read_without_the_guard_and_written_as_it_was() -> None:
 
 def test_its_digests_are_still_the_same() -> None:
     assert plan_digest(PLAN.steps, PLAN.revision, PLAN.safeguards) == STORED["digest"]
-    assert all(effect_of(each.in_full) == each.effect for each in PLAN.steps)
+    assert all(digest_of_changes(each.in_full) == each.changes_digest for each in PLAN.steps)
 
 
 def test_its_digest_covers_the_order_the_rollback_and_the_safeguards() -> None:

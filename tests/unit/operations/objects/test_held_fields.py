@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from countersign.errors import RefusedError
+from countersign.errors import RejectedError
 from countersign.operations.objects.held_fields import fields_after, marks, unholdable
 
 
@@ -75,5 +75,5 @@ def test_a_later_request_does_not_prolong_an_earlier_hold() -> None:
 
 @pytest.mark.parametrize("spec", [dict.fromkeys(map(str, range(31)), "x"), {"a": "x" * 70_000}])
 def test_a_hold_that_is_too_large_is_rejected(spec: Any) -> None:
-    with pytest.raises(RefusedError, match="limited to 30 fields"):
+    with pytest.raises(RejectedError, match="limited to 30 fields"):
         changed(managed(spec), dict.fromkeys(spec, "y"))

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import JsonObject
-from countersign.errors import ApiError, RefusedError, StaleError
+from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.operations.bases.delete_operation import TRIES
 from countersign.operations.delete_pod import DeletePodParameters
 from tests.support.fakes.api_server import LostResponse, conflict, forbidden, not_found, unavailable
@@ -75,7 +75,7 @@ async def test_the_summary_warns_of_a_pod_that_does_not_come_back() -> None:
 
 async def test_force_and_a_grace_period_contradict_each_other() -> None:
     harness = Harness(force=True, grace_period_seconds=5)
-    with pytest.raises(RefusedError, match="Remove one of them"):
+    with pytest.raises(RejectedError, match="Remove one of them"):
         await harness.plan()
 
 

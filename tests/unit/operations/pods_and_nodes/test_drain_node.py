@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import JsonObject
-from countersign.errors import ApiError, RefusedError, StaleError
+from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.operations import drain_node
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.drain_node import DrainNodeParameters
@@ -100,7 +100,7 @@ async def test_planning_tries_the_cordon_and_one_eviction_a_namespace() -> None:
 async def test_what_kubectl_would_stop_at_is_refused_by_name(
     live: JsonObject, flag: str, words: str
 ) -> None:
-    with pytest.raises(RefusedError, match=words) as caught:
+    with pytest.raises(RejectedError, match=words) as caught:
         await Harness(live).plan()
     assert caught.value.reason == "Invalid"
     assert f"shop/{live['metadata']['name']}" in str(caught.value)
@@ -122,7 +122,7 @@ async def test_what_kubectl_would_not_stop_at_is_no_hurdle(live: JsonObject) -> 
 @for_each(("count", "more"), [(5, ""), (9, " and 4 more")])
 async def test_many_blocking_pods_are_not_all_named(count: int, more: str) -> None:
     pods = [pod(f"alone-{number}", owner=None) for number in range(count)]
-    with pytest.raises(RefusedError, match=f"shop/alone-4{more} have no controller"):
+    with pytest.raises(RejectedError, match=f"shop/alone-4{more} have no controller"):
         await Harness(*pods).plan()
 
 
@@ -171,7 +171,7 @@ async def test_a_node_with_more_pods_than_can_be_listed_is_refused(
     monkeypatch.setattr(drain_node, "_MOST_PODS", 3)
     await Harness(pod("a"), pod("b")).plan()
     harness = Harness(pod("a"), pod("b"), pod("c"))
-    with pytest.raises(RefusedError, match="podSelector"):
+    with pytest.raises(RejectedError, match="podSelector"):
         await harness.plan()
 
 

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import JsonObject
-from countersign.errors import ApiError, RefusedError, StaleError
+from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.operations.evict_pod import EvictPodParameters
 from tests.support.fakes.api_server import LostResponse, forbidden, unavailable
 from tests.support.for_each import for_each
@@ -41,7 +41,7 @@ async def test_planning_tries_the_eviction() -> None:
 
 async def test_a_static_pod_is_refused() -> None:
     harness = Harness(pod(annotations={"kubernetes.io/config.mirror": "x"}))
-    with pytest.raises(RefusedError, match=r"static pod"):
+    with pytest.raises(RejectedError, match=r"static pod"):
         await harness.plan()
 
 
@@ -127,7 +127,7 @@ async def test_a_pod_of_two_budgets_can_never_be_evicted() -> None:
     harness = Harness()
     harness.cluster.put(budget(allowed=1))
     harness.cluster.put(budget("again", allowed=1))
-    with pytest.raises(RefusedError, match=r"so that only one selects it"):
+    with pytest.raises(RejectedError, match=r"so that only one selects it"):
         await harness.plan()
 
 

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import OUTPUT_LIMIT, CommandResult, JsonObject
-from countersign.errors import ApiError, RefusedError, StaleError
+from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.operations.exec import Exec, ExecParameters
 from countersign.operations.model.plan import VALUE_LIMIT
 from tests.support.fakes.api_server import EXECUTOR, LostResponse, forbidden, not_found, unavailable
@@ -64,13 +64,13 @@ def two_containers(**metadata: Any) -> JsonObject:
 )
 def test_only_a_shell_without_a_command_is_refused(text: str, is_shell: bool) -> None:
     words = text.split()
-    with pytest.raises(RefusedError, match="interactive shell") if is_shell else nullcontext():
+    with pytest.raises(RejectedError, match="interactive shell") if is_shell else nullcontext():
         assert Exec.read_arguments(words) == {"command": words}
 
 
 def test_a_command_has_64_words_at_most() -> None:
     assert Exec.read_arguments(["a"] * 64) == {"command": ["a"] * 64}
-    with pytest.raises(RefusedError, match="at most 64 words"):
+    with pytest.raises(RejectedError, match="at most 64 words"):
         Exec.read_arguments(["a"] * 65)
 
 
@@ -104,7 +104,7 @@ async def test_a_missing_right_is_spelled_out(verb: str) -> None:
     harness = Harness()
     harness.cluster.denied.add((verb, "pods/exec"))
     with pytest.raises(
-        RefusedError, match=rf"permission to {verb} pods/exec in shop.*verbs: \[get, cre"
+        RejectedError, match=rf"permission to {verb} pods/exec in shop.*verbs: \[get, cre"
     ) as caught:
         await harness.plan()
     assert caught.value.reason == "Forbidden"
@@ -117,7 +117,7 @@ async def test_a_review_without_an_answer_is_a_no() -> None:
         return {}
 
     harness.cluster.create = silent  # type: ignore[method-assign]
-    with pytest.raises(RefusedError):
+    with pytest.raises(RejectedError):
         await harness.plan()
 
 
@@ -158,7 +158,7 @@ async def test_a_sidecar_and_a_debugging_container_will_do() -> None:
 async def test_a_container_that_does_not_run_is_refused(
     live: JsonObject, container: str | None, words: str
 ) -> None:
-    with pytest.raises(RefusedError, match=words) as caught:
+    with pytest.raises(RejectedError, match=words) as caught:
         await Harness(live, container=container).plan()
     assert caught.value.reason == "Invalid"
 
@@ -234,7 +234,7 @@ async def test_another_exit_status_is_a_failure_that_keeps_the_output(
 ) -> None:
     harness = await Harness().planned()
     harness.cluster.endings.append(finished)
-    with pytest.raises(RefusedError) as caught:
+    with pytest.raises(RejectedError) as caught:
         await harness.execute(harness.step)
     assert caught.value.reason == "CommandFailed"
     assert str(caught.value) == text
@@ -243,7 +243,7 @@ async def test_another_exit_status_is_a_failure_that_keeps_the_output(
 async def test_the_text_of_a_failure_is_bounded_and_harmless() -> None:
     harness = await Harness().planned()
     harness.cluster.endings.append(CommandResult(1, "o" * 9000, "\x1b[31m" + "e" * 9000))
-    with pytest.raises(RefusedError) as caught:
+    with pytest.raises(RejectedError) as caught:
         await harness.execute(harness.step)
     assert len(str(caught.value)) <= VALUE_LIMIT
     assert "\x1b" not in str(caught.value)
@@ -261,7 +261,7 @@ async def test_what_a_command_prints_is_kept_without_what_looks_like_a_secret() 
     harness = await Harness().planned()
     harness.cluster.endings += [CommandResult(0, printed, ""), CommandResult(1, "", printed)]
     assert (await harness.execute(harness.step)).output == shown
-    with pytest.raises(RefusedError) as caught:
+    with pytest.raises(RejectedError) as caught:
         await harness.execute(harness.step)
     assert "hunter2" not in str(caught.value)
     assert " ".join(shown.split()) in str(caught.value)
@@ -309,7 +309,7 @@ async def test_errors_of_the_server_are_passed_on_as_they_are(fault: ApiError) -
 async def test_of_a_pod_that_has_just_gone_is_said_what_to_do() -> None:
     harness = await Harness().planned()
     harness.cluster.endings.append(not_found('pods "web-abc-1"'))
-    with pytest.raises(RefusedError, match="the command did not run") as caught:
+    with pytest.raises(RejectedError, match="the command did not run") as caught:
         await harness.execute(harness.step)
     assert caught.value.reason == "TargetNotFound"
     assert "create a new request for a running pod" in str(caught.value)

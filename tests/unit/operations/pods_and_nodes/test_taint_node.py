@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import JsonObject
-from countersign.errors import RefusedError, StaleError
+from countersign.errors import RejectedError, StaleError
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.model.target import Target
 from countersign.operations.taint_node import Taint, TaintNodeParameters, TaintRemoval
@@ -94,7 +94,7 @@ def test_the_list_is_what_kubectl_would_leave(
 def test_what_kubectl_would_refuse_is_refused(
     operation: Operation, before: list[JsonObject], words: str
 ) -> None:
-    with pytest.raises(RefusedError, match=words) as refused:
+    with pytest.raises(RejectedError, match=words) as refused:
         operation.check(node(*before))
     assert refused.value.reason == "Invalid"
 

@@ -124,7 +124,7 @@ async def _sign(
             await _show_signed(screen, client, item, me, output)
             return
         if not options.yes:
-            await _check_right(client, request, me, decision, where)
+            await _check_permission(client, request, me, decision, where)
             if decision is not signing.Decision.DENY:
                 changed = await _check_target(client, request)
         if await signing.lacks_comment(client, request, decision, comment, datetime.now(UTC)):
@@ -144,7 +144,7 @@ async def _sign(
         screen.info("Follow it with: ", (follow, "cyan"))
 
 
-async def _check_right(
+async def _check_permission(
     client: Client,
     request: ApprovalRequest,
     me: Person,

@@ -70,7 +70,7 @@ async def _show_draft(client: Client, request: ApprovalRequest, screen: Screen) 
     """Say whether the repair has become a playbook that waits for approval."""
     from countersign.api.tasks import PLAYBOOK
 
-    if PLAYBOOK not in request.status.effects:
+    if PLAYBOOK not in request.status.tasks:
         return
     from countersign.cli.plugin.output.details import draft_line
     from countersign.client import playbooks, waiting
