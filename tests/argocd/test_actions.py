@@ -38,7 +38,7 @@ def overrides(argocd: ArgoCD, team: Team, tmp_path: Path) -> Overrides:
     return Overrides(argocd, team, tmp_path)
 
 
-def test_a_pending_request_can_be_cancelled_by_argocd(team: Team, overrides: Overrides) -> None:
+def test_a_pending_request_can_be_canceled_by_argocd(team: Team, overrides: Overrides) -> None:
     team.create(request_in_git("restart-web"), user="gitops")
     team.planned("restart-web")
     assert overrides.run("list-actions", "restart-web").split() == [

@@ -27,7 +27,7 @@ SETTINGS: JsonObject = {
 }
 
 
-def test_what_a_commit_proposes_waits_for_people(
+def test_what_a_commit_proposes_waits_for_users(
     team: Team, repository: Repository, follow: Follow
 ) -> None:
     revision = repository.commit(request_in_git("restart-web"))
@@ -53,7 +53,7 @@ def test_what_a_commit_proposes_waits_for_people(
         ("kubectl cordon node-1", "Forbidden"),
     ],
 )
-def test_a_request_that_is_refused_is_degraded_and_says_why(
+def test_a_request_that_is_rejected_is_degraded_and_reports_why(
     team: Team, repository: Repository, follow: Follow, action: str, why: str
 ) -> None:
     revision = repository.commit(request_in_git("refused", action=action))
@@ -69,7 +69,7 @@ def test_a_request_that_is_refused_is_degraded_and_says_why(
 
 
 @pytest.mark.parametrize("decision", ["Deny", "Cancel"])
-def test_a_request_that_people_turn_down_is_degraded(
+def test_a_request_that_users_turn_down_is_degraded(
     team: Team, repository: Repository, follow: Follow, decision: str
 ) -> None:
     repository.commit(request_in_git("restart-web"))

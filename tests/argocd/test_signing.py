@@ -62,7 +62,7 @@ def test_a_request_can_bring_its_signature_along(
     assert team.revisions() == 2
 
 
-def test_with_server_side_apply_signatures_of_git_and_of_people_add_up(
+def test_with_server_side_apply_signatures_of_git_and_of_users_add_up(
     team: Team, repository: Repository, follow: Follow
 ) -> None:
     wanted = request_in_git(

@@ -91,7 +91,7 @@ def test_the_requester_has_no_button_and_cannot_forge_one(web: Team, opened: Ope
     assert web.request("restart-web")["status"]["plan"]["digest"] == digest
 
 
-def test_two_people_see_each_other_s_signatures_without_reloading(web: Team, opened: Open) -> None:
+def test_two_users_see_each_other_s_signatures_without_reloading(web: Team, opened: Open) -> None:
     web.propose("restart-web", action=RESTART, requiredSignatures=2)
     web.planned("restart-web")
     alice, bob = opened("alice"), opened("bob")

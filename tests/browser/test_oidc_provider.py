@@ -26,7 +26,7 @@ def test_the_api_server_knows_a_person_by_their_id_token(
     assert (user["username"], user["groups"]) == ("alice", ["sre", "system:authenticated"])
 
 
-def test_the_api_server_refuses_an_expired_id_token(
+def test_the_api_server_rejects_an_expired_id_token(
     cluster: Cluster, provider: OidcProvider, browser: Browser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(provider, "token_seconds", -1)

@@ -21,7 +21,7 @@ from tests.support.cluster.team import Team
 STUCK = "kubectl set resources deployment/web --requests=memory=70000Gi"
 
 
-def test_a_rollout_that_is_stuck_says_why_and_can_be_stopped_and_undone(
+def test_a_rollout_that_is_stuck_reports_why_and_can_be_stopped_and_undone(
     cluster: Cluster, operator: OperatorProcess, opened: Open
 ) -> None:
     web = Team.new(cluster, account="all")
@@ -99,7 +99,7 @@ def test_the_page_speaks_the_language_of_the_browser(
     context.close()
 
 
-def test_every_page_says_that_everything_is_stopped(web: Team, opened: Open) -> None:
+def test_every_page_reports_that_everything_is_stopped(web: Team, opened: Open) -> None:
     apply_policy(web, suspend=True, suspendMessage="Wait for Ann.")
     page = opened("alice")
     for entry in ("To approve", "Requests", "Policies", "Incidents"):

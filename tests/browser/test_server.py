@@ -102,7 +102,7 @@ def test_who_has_logged_in_signs_under_the_name_they_have_in_kubectl(
     expect(page.get_by_role("heading")).to_have_text("You are logged out")
 
 
-def test_a_strict_provider_lets_people_in_as_well(cluster: Cluster, tmp_path: Path) -> None:
+def test_a_strict_provider_lets_users_in_as_well(cluster: Cluster, tmp_path: Path) -> None:
     cluster.kubectl("apply", "-k", "manifests/server/impersonation")
     port = free_port()
     address = f"http://127.0.0.1:{port}"
@@ -120,7 +120,7 @@ def test_a_strict_provider_lets_people_in_as_well(cluster: Cluster, tmp_path: Pa
     assert "<b>bob</b>" in page.text
 
 
-def test_nobody_gets_a_second_name(start: Start, visitor: Callable[[], Page]) -> None:
+def test_no_one_gets_a_second_name(start: Start, visitor: Callable[[], Page]) -> None:
     address = start(**IMPERSONATION | {"COUNTERSIGN_SERVER_USERNAME_PREFIX": "oidc:"})
     page = visitor()
     page.goto(address)

@@ -174,7 +174,7 @@ def test_a_later_change_by_a_person_is_not_overwritten(crashed: Crashed) -> None
     assert "not verified; it was scaled to 5 since" in status["message"]
 
 
-def test_a_crash_gives_nobody_more_attempts(crashed: Crashed) -> None:
+def test_a_crash_gives_no_one_more_attempts(crashed: Crashed) -> None:
     assert len(crashed.before["retried"]["attempts"]) == 1
     status = crashed.after("retried")
     assert status["phase"] == "Failed"

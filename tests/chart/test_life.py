@@ -202,7 +202,9 @@ kubectl delete secrets -n countersign-system -l owner=helm,name=countersign
     operator.terminate()
 
 
-def test_whoever_has_tried_it_without_an_image_can_install_it(cluster: Cluster, helm: Helm) -> None:
+def test_anyone_who_has_tried_it_without_an_image_can_install_it(
+    cluster: Cluster, helm: Helm
+) -> None:
     cluster.kubectl("delete", "--ignore-not-found", "-k", "manifests/operator")
     applied(cluster, "manifests/cluster")
     [command] = re.findall(r"^helm (install .*)$", INSTALL.replace("\\\n", ""), re.MULTILINE)

@@ -117,7 +117,7 @@ def test_the_documented_values_are_valid(helm: Helm) -> None:
     assert str(Path(settings["COUNTERSIGN_NOTIFICATIONS"]).parent) in folders
 
 
-def test_every_setting_can_be_a_value_as_people_write_it(
+def test_every_setting_can_be_a_value_as_users_write_it(
     helm: Helm, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     written: JsonObject = {
@@ -168,7 +168,7 @@ def test_a_setting_can_come_from_a_secret(helm: Helm) -> None:
         ),
     ],
 )
-def test_a_mistake_is_refused_with_its_place(helm: Helm, values: JsonObject, message: str) -> None:
+def test_a_mistake_is_rejected_with_its_place(helm: Helm, values: JsonObject, message: str) -> None:
     answer = helm.run("lint", str(CHART), values=values, check=False)
     assert answer.returncode
     assert message in answer.stdout + answer.stderr
@@ -179,6 +179,6 @@ def test_the_chart_has_no_lint(helm: Helm) -> None:
     assert "0 chart(s) failed" in answer.stdout
 
 
-def test_another_namespace_is_refused_with_the_right_arguments(helm: Helm) -> None:
+def test_another_namespace_is_rejected_with_the_right_arguments(helm: Helm) -> None:
     answer = helm.run("template", "countersign", str(CHART), check=False)
     assert "add --namespace countersign-system --create-namespace" in answer.stderr

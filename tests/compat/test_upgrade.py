@@ -141,7 +141,7 @@ def test_what_was_stopped_starts_once_nothing_stops_it(upgraded: Cluster) -> Non
     assert team.ended("halted")["phase"] == "Succeeded"
 
 
-def test_people_can_withdraw_what_they_have_signed(upgraded: Cluster) -> None:
+def test_users_can_withdraw_what_they_have_signed(upgraded: Cluster) -> None:
     team = Team(upgraded, "shop")
     body = {"apiVersion": OWN, "kind": "ApprovalRequest", "metadata": {"name": "not-before"}}
     left = team.by("bob").apply(body, "shop", manager="bob").accepted()

@@ -119,7 +119,7 @@ def refused(cluster: Cluster, operator: OperatorProcess) -> dict[str, JsonObject
 
 
 @pytest.mark.parametrize("name", BAD)
-def test_bad_input_ends_in_a_condition_that_says_what_to_change(
+def test_bad_input_ends_in_a_condition_that_reports_what_to_change(
     refused: dict[str, JsonObject], name: str
 ) -> None:
     bad, status = BAD[name], refused[name]["status"]
@@ -147,7 +147,7 @@ def test_bad_input_ends_in_a_condition_that_says_what_to_change(
         ({"action": RESTART, "serviceAccountName": "../other"}, "spec.serviceAccountName"),
     ],
 )
-def test_what_the_schema_excludes_is_refused_by_the_api_server(
+def test_what_the_schema_excludes_is_rejected_by_the_api_server(
     team: Team, spec: dict[str, Any], words: str
 ) -> None:
     with pytest.raises(RejectedError) as rejection:
@@ -201,7 +201,7 @@ def _under_way(team: Team) -> JsonObject:
     return team.when("r", lambda status: status.get("phase") == "Executing")
 
 
-def test_a_request_that_is_carried_out_cannot_be_deleted_by_those_who_may_delete(
+def test_a_request_that_is_executed_cannot_be_deleted_by_those_who_may_delete(
     team: Team,
 ) -> None:
     role = (
@@ -221,7 +221,7 @@ def test_a_request_that_is_carried_out_cannot_be_deleted_by_those_who_may_delete
     team.kubectl("delete", "approvalrequest", "r", user="bob")
 
 
-def test_the_operator_survives_that_a_request_is_deleted_while_it_is_carried_out(
+def test_the_operator_survives_that_a_request_is_deleted_while_it_is_executed(
     team: Team, operator: OperatorProcess
 ) -> None:
     uid = _under_way(team)["uid"]

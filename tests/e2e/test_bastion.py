@@ -39,7 +39,7 @@ def may(team: Team, account: str, *what: str) -> bool:
     return answer.stdout.strip() == "yes"
 
 
-def test_what_is_refused_as_ssh_waits_for_two_signatures_as_a_command_of_the_bastion(
+def test_what_is_rejected_as_ssh_waits_for_two_signatures_as_a_command_of_the_bastion(
     bastion: Team,
 ) -> None:
     bastion.propose("ssh", action="ssh root@gitea-1 'docker restart gitea'")
@@ -52,7 +52,7 @@ def test_what_is_refused_as_ssh_waits_for_two_signatures_as_a_command_of_the_bas
     assert planned["plan"]["steps"][0]["changes"][0]["after"] == COMMAND.partition(" -- ")[2]
 
 
-def test_the_executing_account_may_use_this_pod_and_nothing_else(bastion: Team) -> None:
+def test_the_executor_account_may_use_this_pod_and_nothing_else(bastion: Team) -> None:
     executor = f"bastion:{EXECUTOR}"
     assert may(bastion, executor, "create", "pods/bastion-0", "--subresource=exec")
     assert not may(bastion, executor, "create", "pods/other", "--subresource=exec")
@@ -73,7 +73,7 @@ def test_another_namespace_cannot_use_the_bastion(bastion: Team) -> None:
     other.clean_up()
 
 
-def test_another_operation_is_refused_there(bastion: Team) -> None:
+def test_another_operation_is_rejected_there(bastion: Team) -> None:
     bastion.propose("delete", action="kubectl delete pod bastion-0")
     assert condition(bastion.ended("delete"), "Planned")["status"] == "False"
 

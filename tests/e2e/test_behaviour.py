@@ -341,7 +341,7 @@ def test_success_becomes_a_playbook_and_failure_does_not(record: Record, case: C
 
 
 @pytest.mark.parametrize("case", [c for c in CASES if c.incident == "none"], ids=lambda c: c.name)
-def test_without_an_incident_it_is_said_why_there_is_no_playbook(
+def test_without_an_incident_it_is_reported_why_there_is_no_playbook(
     record: Record, case: Case
 ) -> None:
     effects: dict[str, Any] = record.request(case)["status"]["effects"]
@@ -403,7 +403,7 @@ def test_the_same_repair_again_updates_the_playbook(record: Record) -> None:
     assert 0 < status["trust"] < 1
 
 
-def test_a_repair_that_people_call_the_best_is_an_approved_playbook(record: Record) -> None:
+def test_a_repair_that_users_call_the_best_is_an_approved_playbook(record: Record) -> None:
     team = record.good
     team.deploy("best", replicas=1)
     incident = Case(True, False, "named", False).incident_object()

@@ -59,7 +59,7 @@ def test_one_denial_decides(web: Team) -> None:
     assert untouched(web)
 
 
-def test_a_forged_phase_approves_nothing_and_people_can_still_sign(web: Team) -> None:
+def test_a_forged_phase_approves_nothing_and_users_can_still_sign(web: Team) -> None:
     web.propose("r", action=RESTART)
     web.planned("r")
     by_hand = json.dumps({"status": {"phase": "Approved"}})
@@ -160,7 +160,7 @@ def test_a_request_expires_by_itself(web: Team) -> None:
     assert untouched(web)
 
 
-def test_a_signed_request_waits_for_its_time_and_says_until_when(web: Team) -> None:
+def test_a_signed_request_waits_for_its_time_and_reports_until_when(web: Team) -> None:
     web.propose("r", action=RESTART, notBefore="2999-01-01T00:00:00Z")
     web.planned("r")
     web.sign("r")
@@ -194,7 +194,7 @@ def test_a_dry_run_is_planned_and_no_more(web: Team) -> None:
 # --- Plans ----------------------------------------------------------------------------------------
 
 
-def test_a_signature_on_another_plan_is_refused(web: Team) -> None:
+def test_a_signature_on_another_plan_is_rejected(web: Team) -> None:
     web.propose("r", action=RESTART)
     web.planned("r")
     with pytest.raises(RejectedError, match="is for a different plan"):

@@ -27,7 +27,7 @@ def signed(team: Team, **spec: Any) -> None:
     team.sign("r")
 
 
-def test_a_paused_deployment_is_not_restarted_and_the_plan_says_so(team: Team) -> None:
+def test_a_paused_deployment_is_not_restarted_and_the_plan_reports_so(team: Team) -> None:
     team.deploy("web", replicas=1, paused=True)
     team.propose("r", action=RESTART)
     status = team.ended("r")
@@ -65,7 +65,7 @@ def test_an_outcome_is_not_awaited_if_verification_is_off(team: Team) -> None:
 
 
 @pytest.mark.parametrize("allowed", [False, True])
-def test_another_namespace_is_reached_only_by_an_account_with_rights_there(
+def test_another_namespace_is_reached_only_by_an_account_with_permissions_there(
     team: Team, allowed: bool
 ) -> None:
     other = Team.new(team.cluster, account=None)

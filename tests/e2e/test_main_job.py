@@ -44,7 +44,7 @@ def test_a_signed_restart_runs_once_and_can_be_read_with_kubectl(team: Team) -> 
         team.kubectl("wait", "approval/restart", f"--for=condition={awaited}", "--timeout=5s")
 
 
-def test_whoever_waits_for_a_request_notices_that_it_is_denied(team: Team) -> None:
+def test_anyone_who_waits_for_a_request_notices_that_it_is_denied(team: Team) -> None:
     team.deploy("web", replicas=1)
     team.settled()
     team.propose("restart", action="kubectl rollout restart deployment/web")

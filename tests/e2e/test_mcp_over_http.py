@@ -137,7 +137,7 @@ async def test_only_a_valid_token_that_was_issued_for_this_server_is_accepted(
     assert await status("x" * 9000) == 400
 
 
-async def test_other_web_pages_are_refused_and_the_servers_own_is_served(server: Replicas) -> None:
+async def test_other_web_pages_are_rejected_and_the_servers_own_is_served(server: Replicas) -> None:
     async with server.http() as http:
         assert (await http.post(f"{server.address}/logout")).status_code == 403
         assert (await http.get(server.address)).status_code == 401

@@ -188,7 +188,7 @@ def states(status: dict[str, Any]) -> list[str]:
     return [each["state"] for name, each in effects if name.startswith("message-")]
 
 
-def test_the_status_names_a_message_that_a_channel_refuses(setup: Setup) -> None:
+def test_the_status_names_a_message_that_a_channel_rejects(setup: Setup) -> None:
     team = setup.team
     team.deploy("lost")
     setup.down.set()

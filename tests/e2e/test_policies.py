@@ -70,7 +70,7 @@ def assert_told(team: Team, said: str, name: str = "r") -> None:
 # --- Who has to sign ------------------------------------------------------------------------------
 
 
-def test_a_policy_says_how_many_sign_and_is_recorded_with_its_digest(web: Team) -> None:
+def test_a_policy_reports_how_many_sign_and_is_recorded_with_its_digest(web: Team) -> None:
     name = apply_policy(web, signatures=2)
     assert propose(web)["signed"] == "0/2"
     web.sign("r", user="alice")
@@ -120,7 +120,7 @@ def test_of_two_policies_the_stricter_wins_in_each_thing(web: Team) -> None:
     assert {policy["name"] for policy in status["policies"]} >= {one, two}
 
 
-def test_a_policy_that_says_one_signature_makes_high_risk_need_one(web: Team) -> None:
+def test_a_policy_that_reports_one_signature_makes_high_risk_need_one(web: Team) -> None:
     apply_policy(web, signatures=1)
     status = propose(web, action="kubectl scale deployment/web --replicas=0")
     assert (status["riskLevel"], status["signed"]) == ("high", "0/1")
@@ -164,7 +164,7 @@ def test_a_policy_lets_requests_expire(web: Team) -> None:
     assert untouched(web)
 
 
-def test_in_a_freeze_window_a_signed_request_waits_and_says_until_when(web: Team) -> None:
+def test_in_a_freeze_window_a_signed_request_waits_and_reports_until_when(web: Team) -> None:
     ends = in_(3600)
     apply_policy(web, freezeWindows=[window(in_(-60), ends, timeZone="Europe/Berlin")])
     propose(web)
@@ -241,7 +241,7 @@ def test_what_a_policy_approves_automatically_is_marked_so_everywhere(web: Team)
 
 
 @pytest.mark.parametrize("spec", [{"confidence": 0.7}, {}, {"riskLevel": "high", "confidence": 1}])
-def test_what_is_not_sure_or_not_harmless_enough_needs_people(web: Team, spec: JsonObject) -> None:
+def test_what_is_not_sure_or_not_harmless_enough_needs_users(web: Team, spec: JsonObject) -> None:
     apply_policy(web, autoApprove={"riskAtMost": "medium", "confidenceAtLeast": 0.8})
     propose(web, **spec)
     waits_for(web, "SignaturesMissing")
@@ -351,7 +351,7 @@ def test_in_an_emergency_one_signature_with_a_reason_stands_for_the_quorum(web: 
     assert "break_glass" in web.knowledge(status["uid"])["tags"]
 
 
-def test_nobody_breaks_the_glass_in_another_user_s_name(web: Team) -> None:
+def test_no_one_breaks_the_glass_in_another_user_s_name(web: Team) -> None:
     apply_policy(web, signatures=3, breakGlass={"groups": ["sre"]})
     propose(web, requestedBy="agent")
     entry = {"signer": "alice", "groups": ["sre"], "recordedBy": "gitops", "comment": "Down."}
@@ -413,7 +413,7 @@ def test_a_namespace_that_gets_a_label_comes_under_the_policies_for_it(web: Team
     web.when("r", lambda status: status["signed"] == "0/4")
 
 
-def test_a_namespace_that_loses_a_label_releases_requests_and_their_timeline_says_so(
+def test_a_namespace_that_loses_a_label_releases_requests_and_their_timeline_reports_so(
     web: Team,
 ) -> None:
     tier = f"tier-{web.namespace}"
@@ -508,7 +508,7 @@ REFUSED: dict[str, tuple[JsonObject, str]] = {
 
 
 @pytest.mark.parametrize("what", REFUSED)
-def test_the_api_server_refuses_a_policy_that_makes_no_sense(cluster: Cluster, what: str) -> None:
+def test_the_api_server_rejects_a_policy_that_makes_no_sense(cluster: Cluster, what: str) -> None:
     require, said = REFUSED[what]
     body = policy_object("refused", "nowhere", **require)
     answer = Caller(cluster).create(body, dryRun="All")
@@ -522,7 +522,7 @@ def test_no_policy_can_be_called_as_the_built_in_one(cluster: Cluster) -> None:
 
 
 @pytest.mark.parametrize("user", ["alice", "carol", "dave", "agent", "gitops"])
-def test_whoever_proposes_or_signs_cannot_change_policies(cluster: Cluster, user: str) -> None:
+def test_anyone_who_proposes_or_signs_cannot_change_policies(cluster: Cluster, user: str) -> None:
     for verb, may in (("get", True), ("update", False), ("create", False), ("delete", False)):
         assert Caller(cluster, user).may(verb, "approvalpolicies") == may, verb
 

@@ -49,7 +49,7 @@ def test_alone_on_call_alice_takes_back_what_she_approved(web: Team) -> None:
     assert "was undone before" in " ".join(said.err.split())
 
 
-def test_without_such_a_policy_somebody_else_signs(web: Team) -> None:
+def test_without_such_a_policy_someone_else_signs(web: Team) -> None:
     web.executed("more", user="alice", action=SCALE)
     name = undo(web, "alice", "more")["metadata"]["name"]
     web.planned(name)

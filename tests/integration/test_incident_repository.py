@@ -221,14 +221,14 @@ async def test_executions_are_counted_in_the_very_playbook(repository: Repositor
     assert (await repository.incident_repository.write_playbook(written, written.status)) == written
 
 
-async def test_a_playbook_may_hold_what_people_did_over_ssh(repository: Repository) -> None:
+async def test_a_playbook_may_hold_what_users_did_over_ssh(repository: Repository) -> None:
     spec = drawn().model_copy(update={"steps": (PlaybookStep(ssh="ssh node-7 reboot"),)})
     assert (
         await repository.incident_repository.create_playbook(repository.namespace, "reboot", spec)
     ).spec == spec
 
 
-async def test_what_people_have_retired_is_found_and_nothing_else(repository: Repository) -> None:
+async def test_what_users_have_retired_is_found_and_nothing_else(repository: Repository) -> None:
     steps = (PlaybookStep(operation=operation()),)
     for name, state in (("old", PlaybookState.RETIRED), ("new", PlaybookState.DRAFT)):
         spec = PlaybookSpec(state=state, steps=steps)

@@ -93,7 +93,7 @@ def test_every_link_between_pages_leads_to_a_file_and_a_heading() -> None:
     assert broken == []
 
 
-def test_the_chinese_readme_says_the_same() -> None:
+def test_the_chinese_readme_reports_the_same() -> None:
     """It has the same headings, commands, pictures and links. Only comments are translated."""
 
     def structure(name: str) -> tuple[list[str], ...]:

@@ -122,7 +122,7 @@ def advice(pattern: str) -> dict[str, str]:
     return {found: text for text in TEXTS for found in re.findall(pattern, said[text])}
 
 
-def test_sentences_and_commands_that_refusals_tell_to_write_are_understood() -> None:
+def test_sentences_and_commands_that_rejections_tell_to_write_are_understood() -> None:
     suggested = {
         filled(each)
         for pattern in (
@@ -137,7 +137,7 @@ def test_sentences_and_commands_that_refusals_tell_to_write_are_understood() -> 
     assert len(suggested) > 20
 
 
-def test_a_flag_that_refusals_tell_to_write_is_what_the_command_lacked() -> None:
+def test_a_flag_that_rejections_tell_to_write_is_what_the_command_lacked() -> None:
     suggested = advice(r"(?:Write|For example, use) (--[a-z-]+=[^…]+)\.$")
     assert len(suggested) > 2
     for flag, text in suggested.items():
@@ -154,7 +154,7 @@ def test_the_parameters_that_an_error_shows_are_accepted(name: str) -> None:
     assert from_parts(name, targets, words[1::2]).parameters.to_json() == type_.example
 
 
-def test_the_operation_that_refusals_tell_to_write_for_a_manifest_is_one() -> None:
+def test_the_operation_that_rejections_tell_to_write_for_a_manifest_is_one() -> None:
     [written] = set(advice(r"the operation ({type.+?}})"))
     operation = yaml.safe_load(written.replace("…", "'{apiVersion: v1, kind: Pod}'"))
     assert Operation.model_validate(operation).type == "Apply"

@@ -101,7 +101,7 @@ WRONG = {
 
 
 @for_each("name", WRONG)
-def test_a_setting_that_makes_no_sense_is_refused_by_its_name(name: str) -> None:
+def test_a_setting_that_makes_no_sense_is_rejected_by_its_name(name: str) -> None:
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv(f"COUNTERSIGN_{name}", WRONG[name])
         with pytest.raises(ValidationError, match=f"1 validation error .*\n{name.lower()}"):

@@ -32,7 +32,7 @@ class TestProposing:
     def test_one_may_name_oneself(self, cluster: Cluster, namespace: str) -> None:
         accepted(create(cluster, namespace, "agent", {"action": ACTION, "requestedBy": "agent"}))
 
-    def test_nobody_can_propose_in_the_name_of_another(
+    def test_no_one_can_propose_in_the_name_of_another(
         self, cluster: Cluster, namespace: str
     ) -> None:
         said = forbidden(
@@ -105,11 +105,11 @@ class TestCallingOff:
         said = forbidden(planned.merge("gitops", {"cancelled": True}))
         assert "Only agent, who proposed this request" in said
 
-    def test_nobody_else_calls_a_request_off(self, proposed: Request) -> None:
+    def test_no_one_else_calls_a_request_off(self, proposed: Request) -> None:
         said = forbidden(proposed.plan("high").merge("alice", {"cancelled": True}))
         assert "Only agent, who proposed this request, and users who may approve high risk" in said
 
-    def test_whoever_may_approve_anything_there_stops_what_runs(self, planned: Request) -> None:
+    def test_anyone_who_may_approve_anything_there_stops_what_runs(self, planned: Request) -> None:
         accepted(planned.set_status(phase="Approved", riskLevel="critical"))
         said = forbidden(planned.merge("gitops", {"cancelled": True}))
         assert "users who may approve requests in namespace" in said

@@ -45,7 +45,7 @@ class TestSigning:
             "plan": DIGEST,
         }
 
-    def test_two_people_sign_at_once_and_both_entries_stay(self, planned: Request) -> None:
+    def test_two_users_sign_at_once_and_both_entries_stay(self, planned: Request) -> None:
         with ThreadPoolExecutor() as people:
             for answer in people.map(planned.sign, ["alice", "bob", "carol", "dave"]):
                 accepted(answer)
@@ -145,7 +145,7 @@ class TestRisk:
         accepted(proposed.plan(risk).sign(user))
 
     @pytest.mark.parametrize(("user", "risk"), [("alice", "high"), ("dave", "critical")])
-    def test_a_refused_approval_names_the_missing_right(
+    def test_a_rejected_approval_names_the_missing_right(
         self, proposed: Request, user: str, risk: str
     ) -> None:
         said = forbidden(proposed.plan(risk).sign(user))
@@ -168,7 +168,7 @@ class TestRisk:
         accepted(proposed.sign("carol"))
         assert "plan" not in proposed.signatures()["carol"]
 
-    def test_what_the_proposer_says_of_the_risk_opens_no_door(
+    def test_what_the_proposer_reports_of_the_risk_opens_no_door(
         self, cluster: Cluster, namespace: str
     ) -> None:
         accepted(create(cluster, namespace, "agent", {"action": ACTION, "riskLevel": "low"}))

@@ -81,7 +81,7 @@ class TestFillingIn:
         accepted(planned.merge("alice", {"signatures": [{"signer": "alice"}]}))
         assert planned.signatures()["alice"]["plan"] == OTHER_DIGEST
 
-    def test_applying_the_same_again_renews_nothing_and_says_so(self, planned: Request) -> None:
+    def test_applying_the_same_again_renews_nothing_and_reports_so(self, planned: Request) -> None:
         accepted(planned.sign("alice"))
         planned.plan(digest=OTHER_DIGEST)
         said = warnings(planned.sign("alice"))
@@ -121,7 +121,7 @@ class TestFillingIn:
         accepted(planned.sign("gitops", **entry))
         assert planned.signatures()["gitops"] == entry
 
-    def test_somebody_in_too_many_groups_is_asked_which_count(self, planned: Request) -> None:
+    def test_someone_in_too_many_groups_is_asked_which_count(self, planned: Request) -> None:
         grant(planned.cluster, planned.namespace, "grace", "approvalrequests", "get,patch")
         grant(planned.cluster, planned.namespace, "grace", "approvalrequests", "approve", "low")
         grace = planned.acting_as("grace", *(f"g{n}" for n in range(70)))

@@ -120,7 +120,7 @@ class TestDeleting:
     def test_proposers_and_approvers_cannot_delete(self, planned: Request, user: str) -> None:
         assert "cannot delete resource" in rejection(planned.delete(user), FORBIDDEN)
 
-    def test_a_request_cannot_be_deleted_while_it_is_carried_out(self, running: Request) -> None:
+    def test_a_request_cannot_be_deleted_while_it_is_executed(self, running: Request) -> None:
         said = forbidden(running.delete(running.acting_as("fred")))
         assert "This request is Approved and cannot be deleted until it has finished." in said
         accepted(running.set_status(phase="Executing"))
@@ -141,7 +141,7 @@ class TestDeleting:
         grant(planned.cluster, planned.namespace, "fred", "approvalrequests", "get,delete")
         accepted(planned.delete(planned.acting_as("fred")))
 
-    def test_whoever_may_operate_can_clear_up(self, running: Request) -> None:
+    def test_anyone_who_may_operate_can_clear_up(self, running: Request) -> None:
         accepted(running.delete("admin"))
 
     def test_a_namespace_that_is_deleted_takes_it_along(self, running: Request) -> None:

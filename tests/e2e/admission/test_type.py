@@ -116,13 +116,13 @@ class TestType:
             ),
         ],
     )
-    def test_an_operation_that_makes_no_sense_is_refused_with_a_reason(
+    def test_an_operation_that_makes_no_sense_is_rejected_with_a_reason(
         self, cluster: Cluster, shared_namespace: str, operation: Spec, sentence: str
     ) -> None:
         answer = create(cluster, shared_namespace, "agent", {"operation": operation}, dryRun="All")
         assert sentence in invalid(answer)
 
-    def test_a_link_that_misleads_or_is_markup_is_refused(
+    def test_a_link_that_misleads_or_is_markup_is_rejected(
         self, cluster: Cluster, shared_namespace: str
     ) -> None:
         for url in HOSTILE_URLS:
@@ -130,7 +130,7 @@ class TestType:
             said = invalid(create(cluster, shared_namespace, "agent", spec, dryRun="All"))
             assert "spec.links[0].url" in said
 
-    def test_get_approvals_shows_what_people_look_for(self, planned: Request) -> None:
+    def test_get_approvals_shows_what_users_look_for(self, planned: Request) -> None:
         accepted(
             planned.set_status(operation="RestartRollout", target="Deployment/web", signed="0/1")
         )

@@ -34,7 +34,7 @@ def theirs(cluster: Cluster, operator: OperatorProcess) -> Iterator[Team]:
 
 
 class TestMorePower:
-    def test_nobody_names_an_account_that_they_may_not_use(
+    def test_no_one_names_an_account_that_they_may_not_use(
         self, people: People, team: Team
     ) -> None:
         for user in ("agent", "alice", "carol", "gitops"):

@@ -73,7 +73,7 @@ def refused(team: Team, name: str, **spec: Any) -> str:
 
 
 @pytest.mark.parametrize("word", ["--" + "auth" * 1023, "token=" * 682, "'\"" * 2048, "(" * 4096])
-def test_a_long_command_delays_nobody_else(web: Team, word: str) -> None:
+def test_a_long_command_delays_no_one_else(web: Team, word: str) -> None:
     pod = {"kind": "Pod", "name": web.every("Pod")[0]["metadata"]["name"]}
     command = {"command": ["true", *[word] * 63]}
     web.propose("long", operation={"type": "Exec", "target": pod, "exec": command})
@@ -151,7 +151,7 @@ def test_a_failing_patch_is_reported_without_a_copy_of_the_object(
     assert "hunter2" not in json.dumps(status)
 
 
-def test_a_letter_that_looks_like_another_is_refused(web: Team) -> None:
+def test_a_letter_that_looks_like_another_is_rejected(web: Team) -> None:
     image = "ex\u0430mple/web:2"  # Cyrillic.
     operation = {
         "type": "SetImage",

@@ -57,24 +57,24 @@ def may(person: Person, verb: str) -> bool:
 
 
 @pytest.mark.parametrize("user", ["alice", "carol", "admin"])
-def test_nobody_signs_what_they_proposed(people: People, proposed: Propose, user: str) -> None:
+def test_no_one_signs_what_they_proposed(people: People, proposed: Propose, user: str) -> None:
     name = proposed(by=user)
     people(user).sign(name).refused(f"{user} proposed this request and cannot approve or deny it.")
 
 
-def test_nobody_is_recorded_on_what_they_proposed(people: People, proposed: Propose) -> None:
+def test_no_one_is_recorded_on_what_they_proposed(people: People, proposed: Propose) -> None:
     name = proposed(by="gitops", requestedBy="alice")
     recorded = people("gitops").sign(name, signer="alice", recordedBy="gitops")
     recorded.refused("alice proposed this request and cannot approve or deny it.")
 
 
-def test_nobody_records_others_on_what_they_proposed(people: People, proposed: Propose) -> None:
+def test_no_one_records_others_on_what_they_proposed(people: People, proposed: Propose) -> None:
     name = proposed(by="gitops")
     recorded = people("gitops").sign(name, signer="dave", recordedBy="gitops")
     recorded.refused("You (gitops) proposed this request and cannot record approvals on it.")
 
 
-def test_nobody_proposes_in_another_s_name(people: People) -> None:
+def test_no_one_proposes_in_another_s_name(people: People) -> None:
     answer = people("alice").propose("in-bobs-name", operation=LABEL, requestedBy="bob")
     answer.refused("spec.requestedBy is bob, and you are alice.")
 
@@ -89,7 +89,7 @@ def test_not_even_an_account_that_may_propose_for_others_proposes_in_no_name(
 class TestRequestAs:
     """Whoever may propose for others cannot sign under their own name what they have made up."""
 
-    def test_whoever_submitted_a_request_in_a_made_up_name_cannot_sign_it(
+    def test_anyone_who_submitted_a_request_in_a_made_up_name_cannot_sign_it(
         self, people: People, proposed: Propose, let: Grant
     ) -> None:
         let("bob", "request-as")
@@ -103,7 +103,7 @@ class TestRequestAs:
         recorded = people("gitops").sign(name, signer="gitops", recordedBy="gitops")
         recorded.refused("gitops created this request for alice and cannot approve or deny it.")
 
-    def test_nobody_says_that_another_submitted_it(self, people: People) -> None:
+    def test_no_one_reports_that_another_submitted_it(self, people: People) -> None:
         answer = people("gitops").propose(
             "hidden", operation=LABEL, requestedBy="alice", submittedBy="dave"
         )

@@ -53,7 +53,7 @@ def over(team: Team, uid: str) -> Any:
     return eventually(lambda: team.knowledge(uid), what=f"the knowledge of {uid}")
 
 
-def test_nobody_deletes_or_replaces_it_while_it_runs(
+def test_no_one_deletes_or_replaces_it_while_it_runs(
     people: People, team: Team, held: JsonObject
 ) -> None:
     for user in ("agent", "alice", "carol", "gitops"):

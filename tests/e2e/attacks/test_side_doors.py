@@ -18,14 +18,14 @@ FORGED = {"signatures": [{"signer": "bob"}]}
 
 class TestDeleting:
     @pytest.mark.parametrize("user", ["agent", "alice", "carol", "dave", "gitops", "eve"])
-    def test_nobody_deletes_a_record(self, people: People, waiting: str, user: str) -> None:
+    def test_no_one_deletes_a_record(self, people: People, waiting: str, user: str) -> None:
         person = people(user)
         person.delete(waiting).refused('cannot delete resource "approvalrequests"')
         all_of_them = person.call("DELETE", "")
         all_of_them.refused('cannot deletecollection resource "approvalrequests"')
 
     @pytest.mark.parametrize("user", ["agent", *APPROVERS, "gitops"])
-    def test_nobody_has_the_garbage_collector_delete_one(
+    def test_no_one_has_the_garbage_collector_delete_one(
         self, people: People, team: Team, waiting: str, user: str
     ) -> None:
         person = people(user)
@@ -37,7 +37,7 @@ class TestDeleting:
         person.replace(body).refused(sentence)
         assert "ownerReferences" not in team.request(waiting)["metadata"]
 
-    def test_nobody_proposes_what_vanishes_by_itself(self, people: People) -> None:
+    def test_no_one_proposes_what_vanishes_by_itself(self, people: People) -> None:
         metadata = {"ownerReferences": [ORPHAN]}
         answer = people("agent").propose("short-lived", metadata=metadata, operation=LABEL)
         answer.refused("takes the verb delete on approvalrequests, which agent does not have.")
@@ -128,7 +128,7 @@ class TestOtherWays:
             answer = people(user).merge(waiting, {"spec": FORGED}, f"/{sub}")
             assert answer.code in (403, 404), answer
 
-    def test_whoever_may_only_sign_creates_nothing_by_applying(
+    def test_anyone_who_may_only_sign_creates_nothing_by_applying(
         self, people: People, team: Team
     ) -> None:
         spec = {"operation": LABEL, "requestedBy": "dave"}

@@ -18,20 +18,20 @@ def signed(team: Team, name: str) -> dict[str, dict[str, object]]:
 
 
 @pytest.mark.parametrize("user", ["alice", "carol", "admin", "gitops", "dave"])
-def test_nobody_signs_as_another(people: People, waiting: str, user: str) -> None:
+def test_no_one_signs_as_another(people: People, waiting: str, user: str) -> None:
     people(user).sign(waiting, signer="bob").refused(
         f"You are {user} and cannot approve or deny for bob."
     )
 
 
-def test_nobody_claims_a_group_that_they_are_not_in(people: People, waiting: str) -> None:
+def test_no_one_claims_a_group_that_they_are_not_in(people: People, waiting: str) -> None:
     sentence = "You are not in sre-leads. Omit groups"
     people("alice").sign(waiting, groups=["sre", "sre-leads"]).refused(sentence)
     everybody = people("carol").sign(waiting, groups=["system:masters"])
     everybody.refused("You are not in system:masters.")
 
 
-def test_nobody_adds_two_entries_at_once(people: People, team: Team, waiting: str) -> None:
+def test_no_one_adds_two_entries_at_once(people: People, team: Team, waiting: str) -> None:
     both = {"signatures": [{"signer": "alice"}, {"signer": "bob"}]}
     people("alice").apply(waiting, both).refused("cannot approve or deny for bob")
     people("alice").merge(waiting, {"spec": both}).refused("cannot approve or deny for bob")
@@ -95,7 +95,7 @@ class TestEntriesOfOthers:
         sentence = "would change or remove the signature of alice, and you are bob."
         people("bob").edit(by_alice, step).refused(sentence)
 
-    def test_whoever_puts_them_in_another_order_changes_nothing_by_it(
+    def test_anyone_who_puts_them_in_another_order_changes_nothing_by_it(
         self, people: People, team: Team, proposed: Propose
     ) -> None:
         name = proposed(requiredSignatures=3)
@@ -110,14 +110,14 @@ class TestEntriesOfOthers:
         swap = {**moved, "path": "/spec/signatures/1/comment"}
         people("agent").edit(name, swap).refused("would change or remove the signature of")
 
-    def test_nobody_drops_one_by_applying_under_its_signer_s_field_manager(
+    def test_no_one_drops_one_by_applying_under_its_signer_s_field_manager(
         self, people: People, by_alice: str
     ) -> None:
         people("bob").sign(by_alice, manager="alice").refused("the signature of alice")
         people("agent").apply(by_alice, {}, manager="alice").refused("the signature of alice")
 
     @pytest.mark.parametrize("user", ["agent", "bob", "gitops", "admin"])
-    def test_nobody_makes_it_hard_to_take_back(
+    def test_no_one_makes_it_hard_to_take_back(
         self, people: People, team: Team, by_alice: str, user: str
     ) -> None:
         sentence = "remove the field managers of other approvals"
@@ -132,7 +132,7 @@ class TestEntriesOfOthers:
         people("alice").apply(by_alice, {}).accepted()
         assert signed(team, by_alice) == {}
 
-    def test_whoever_signs_too_does_not_make_it_hard_to_take_back(
+    def test_anyone_who_signs_too_does_not_make_it_hard_to_take_back(
         self, people: People, by_alice: str
     ) -> None:
         entries = [*people("bob").get(by_alice)["spec"]["signatures"], {"signer": "bob"}]
@@ -155,18 +155,18 @@ class TestImpersonation:
         ],
         ids=["a person", "the operator"],
     )
-    def test_nobody_acts_as_another(
+    def test_no_one_acts_as_another(
         self, team: Team, waiting: str, user: str, acting: tuple[tuple[str, str], ...]
     ) -> None:
         person = Person(team.cluster, team.namespace, user, acting)
         person.sign(waiting, signer="bob").refused("cannot impersonate")
 
-    def test_nobody_takes_on_a_group(self, team: Team, waiting: str) -> None:
+    def test_no_one_takes_on_a_group(self, team: Team, waiting: str) -> None:
         acting = (("Impersonate-User", "alice"), ("Impersonate-Group", "sre-leads"))
         person = Person(team.cluster, team.namespace, "alice", acting)
         person.sign(waiting).refused("cannot impersonate")
 
-    def test_a_borrowed_name_without_its_groups_has_none_of_their_rights(
+    def test_a_borrowed_name_without_its_groups_has_none_of_their_permissions(
         self, team: Team, waiting: str
     ) -> None:
         acting = (("Impersonate-User", "carol"),)

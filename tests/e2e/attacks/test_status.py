@@ -19,7 +19,7 @@ APPROVED = {"status": {"phase": "Approved", "signed": "9/1"}}
 
 
 @pytest.mark.parametrize("user", USERS)
-def test_nobody_writes_the_status_of_a_request(people: People, waiting: str, user: str) -> None:
+def test_no_one_writes_the_status_of_a_request(people: People, waiting: str, user: str) -> None:
     person = people(user)
     denied = 'cannot patch resource "approvalrequests/status"'
     person.merge(waiting, APPROVED, "/status").refused(denied)

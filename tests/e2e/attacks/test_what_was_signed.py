@@ -157,7 +157,7 @@ class TestDecisions:
 
 
 class TestExpiry:
-    def test_nobody_signs_what_has_expired(self, people: People, team: Team) -> None:
+    def test_no_one_signs_what_has_expired(self, people: People, team: Team) -> None:
         people("agent").propose("brief", operation=LABEL, expiresAfter="2s").accepted()
         assert team.ended("brief")["phase"] == "Expired"
         people("alice").sign("brief").refused("This request has been decided", 422)

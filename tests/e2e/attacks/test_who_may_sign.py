@@ -51,7 +51,7 @@ def test_kubectl_auth_can_i_predicts_who_may_sign(
     assert asking.may("approve", "approvalrequests", name=risk, **place) is signs
 
 
-def test_the_groups_that_a_person_s_rights_come_from_have_to_be_named(team: Team) -> None:
+def test_the_groups_that_a_person_s_permissions_come_from_have_to_be_named(team: Team) -> None:
     nobody = User("carol", ())
     assert not can_i(team, nobody, "approve", "approvalrequests", "--subresource=high")
 
@@ -96,7 +96,7 @@ def test_for_roles_of_one_s_own_only_the_long_form_is_the_truth(
         team.delete("Role", "own")
 
 
-def test_with_the_operator_s_token_nobody_signs_or_cancels(team: Team, waiting: str) -> None:
+def test_with_the_operator_s_token_no_one_signs_or_cancels(team: Team, waiting: str) -> None:
     """It may patch requests, to mark them."""
     token = team.cluster.service_account_kubeconfig("countersign-system", "countersign-operator")
     operator = "system:serviceaccount:countersign-system:countersign-operator"

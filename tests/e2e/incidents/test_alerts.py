@@ -160,7 +160,7 @@ def test_grafanas_alerts_end(sender: Sender, monitoring: Team) -> None:
 
 
 @pytest.mark.oldest
-def test_the_senders_rights_decide_where_alerts_open_incidents(
+def test_the_senders_permissions_decide_where_alerts_open_incidents(
     sender: Sender, monitoring: Team, cluster: Cluster
 ) -> None:
     opened, closed = (Team.new(cluster, account=None) for _ in range(2))
@@ -201,7 +201,7 @@ def test_a_storm_of_hostile_alerts_is_one_small_incident(sender: Sender, monitor
         (" " * 9_000_000, 413, "max_alerts"),
     ],
 )
-def test_unreadable_messages_are_refused_with_the_reason(
+def test_unreadable_messages_are_rejected_with_the_reason(
     sender: Sender, body: str, status: int, why: str
 ) -> None:
     answer = sender.post(body)

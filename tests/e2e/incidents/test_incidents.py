@@ -177,7 +177,9 @@ class TestPlaybooks:
         accepted(status_writer.spec("agent", what, title="Restart it", symptoms={"alertname": "B"}))
 
     @pytest.mark.parametrize("user", ["agent", "bob"])
-    def test_whoever_may_not_approve_does_not(self, status_writer: StatusWriter, user: str) -> None:
+    def test_anyone_who_may_not_approve_does_not(
+        self, status_writer: StatusWriter, user: str
+    ) -> None:
         sentence = f"takes the verb approve on playbooks, which {user} does not have"
         spec = playbook(state="Approved").spec.to_json()
         refused(status_writer.create(user, "Playbook", "mine", spec), sentence)
@@ -214,7 +216,7 @@ class TestPlaybooks:
         accepted(status_writer.spec("agent", what, sourceIncidents=["inc-1"]))
         accepted(status_writer.patch("agent", what, {"metadata": {"labels": {"team": "shop"}}}))
 
-    def test_nobody_changes_its_steps(self, status_writer: StatusWriter) -> None:
+    def test_no_one_changes_its_steps(self, status_writer: StatusWriter) -> None:
         what = status_writer.drafted()
         for steps in (
             [],
@@ -339,7 +341,7 @@ class TestOperator:
         writes = audit.by_operator(f"/namespaces/{status_writer.namespace}/incidents/inc-1/status")
         assert [(each.verb, each.code) for each in writes] == [("patch", 200)]
 
-    def test_people_close_one(self, status_writer: StatusWriter) -> None:
+    def test_users_close_one(self, status_writer: StatusWriter) -> None:
         what = status_writer.reported()
         self.status(status_writer, what, "Open")
         accepted(status_writer.spec("alice", what, closed=True))
@@ -347,7 +349,7 @@ class TestOperator:
         assert "resolvedAt" not in status
         assert status["anomaly"]["lastHour"] >= 1
 
-    def test_what_people_have_repaired_by_hand_is_remembered(
+    def test_what_users_have_repaired_by_hand_is_remembered(
         self, status_writer: StatusWriter
     ) -> None:
         what = status_writer.reported()
@@ -446,7 +448,7 @@ class TestRepair:
         )
         assert (anomaly["lastHour"], anomaly["humanApproved"], anomaly["autoExecuted"]) == (3, 2, 0)
 
-    def test_what_people_judged_best_is_approved_at_once(
+    def test_what_users_judged_best_is_approved_at_once(
         self, status_writer: StatusWriter, team: Team
     ) -> None:
         what = status_writer.reported("inc-5")
@@ -458,7 +460,7 @@ class TestRepair:
         assert (outcome["effectivenessScore"], outcome["learningNotes"]) == (5, "Restart it.")
         assert self.only_playbook(status_writer)["spec"]["state"] == "Approved"
 
-    def test_what_people_judge_best_afterwards_is_approved_then(
+    def test_what_users_judge_best_afterwards_is_approved_then(
         self, status_writer: StatusWriter, team: Team
     ) -> None:
         what = status_writer.reported("inc-7")

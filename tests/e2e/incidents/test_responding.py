@@ -122,7 +122,7 @@ def test_a_placeholder_is_filled_in_and_each_object_earns_trust_of_its_own(
     assert "nothing was done" in team.ended("tried")["message"]
 
 
-def test_other_placeholders_are_refused_and_so_are_those_in_requests(team: Team) -> None:
+def test_other_placeholders_are_rejected_and_so_are_those_in_requests(team: Team) -> None:
     for name in ("$(a b)", "web-$(a)", "${a}", "$a", "$(a)$(b)", "$()"):
         operation = RESTART | {"target": {"kind": "Deployment", "name": name}}
         with pytest.raises(RejectedError, match="name"):

@@ -66,7 +66,7 @@ def signed(team: Team, name: str, **spec: Any) -> None:
     team.ended(name)
 
 
-def test_a_playbook_earns_its_trust_and_then_nobody_has_to_sign(web: Team) -> None:
+def test_a_playbook_earns_its_trust_and_then_no_one_has_to_sign(web: Team) -> None:
     playbook(web)
     trusting(web)
     first = proposed(web, "r0", playbook="restart-web")
@@ -126,7 +126,7 @@ def test_without_a_playbook_the_same_on_the_same_target_counts_and_a_target_that
     assert "4 times" in shown.out
 
 
-def test_people_propose_a_playbook_for_an_incident_and_see_both(web: Team) -> None:
+def test_users_propose_a_playbook_for_an_incident_and_see_both(web: Team) -> None:
     playbook(web)
     incident(web)
     people = People(web)

@@ -86,7 +86,9 @@ def test_changed_policies_replace_those_that_another_tool_has_installed(
 
 
 @pytest.mark.oldest
-def test_whoever_removes_it_leaves_no_namespace_protected(installed: tuple[Cluster, str]) -> None:
+def test_anyone_who_removes_it_leaves_no_namespace_protected(
+    installed: tuple[Cluster, str],
+) -> None:
     bare, _ = installed
     bare.kubectl(*APPLY, bare.project_manifests, "--force-conflicts")
     bare.kubectl("create", "namespace", "shop")

@@ -100,7 +100,7 @@ class TestPeople:
     @pytest.mark.parametrize(
         ("verb", "sub"), [("delete", ""), ("patch", "status"), ("operate", "status")]
     )
-    def test_nobody_deletes_or_writes_the_status(
+    def test_no_one_deletes_or_writes_the_status(
         self, cluster: Cluster, user: str, verb: str, sub: str
     ) -> None:
         assert not may(cluster, user, verb, "approvalrequests", sub=sub)
@@ -204,7 +204,7 @@ class TestNamespaces:
 
 
 class TestOperator:
-    def test_it_has_these_rights_in_the_cluster_and_no_other(
+    def test_it_has_these_permissions_in_the_cluster_and_no_other(
         self, cluster: Cluster, namespace: str
     ) -> None:
         anybody = f"system:serviceaccount:{namespace}:default"
@@ -245,7 +245,7 @@ class TestOperator:
             ),
         }
 
-    def test_it_has_these_rights_in_its_own_namespace_and_no_other(
+    def test_it_has_these_permissions_in_its_own_namespace_and_no_other(
         self, cluster: Cluster, namespace: str
     ) -> None:
         assert self.rights(cluster, OPERATOR, "countersign-system") - self.rights(

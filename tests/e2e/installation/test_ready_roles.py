@@ -53,7 +53,7 @@ def propose(team: Team, *, dry_run: Iterable[str]) -> None:
 
 
 @pytest.mark.parametrize("name", ROLES)
-def test_a_role_suffices_for_its_operations_and_the_refusal_of_others_names_the_role(
+def test_a_role_suffices_for_its_operations_and_the_rejection_of_others_names_the_role(
     team: Team, name: str, audit: AuditTrail
 ) -> None:
     role = ROLES[name]

@@ -34,7 +34,7 @@ def backup(team: Team, name: str) -> JsonObject:
 @pytest.mark.parametrize(
     ("requester", "with_status"), [("agent", False), ("admin", True), ("admin", False)]
 )
-def test_an_automatically_approved_request_needs_people_after_a_restore(
+def test_an_automatically_approved_request_needs_users_after_a_restore(
     web: Team, requester: str, with_status: bool
 ) -> None:
     """By the administrator. Some tools leave the status out."""

@@ -67,7 +67,7 @@ def test_the_server_cannot_sign_as_a_service_account(
 
 
 @pytest.mark.oldest
-def test_an_account_that_is_named_gives_it_all_rights_but_to_sign(
+def test_an_account_that_is_named_gives_it_all_permissions_but_to_sign(
     team: Team, attacker: Attacker, request_url: str
 ) -> None:
     """As before Kubernetes 1.36 (docs/guides/agents.md)."""

@@ -99,7 +99,7 @@ def test_kubectl_scale_works_on_a_custom_kind_by_any_of_its_names(
     assert team.get("CronTab", "x")["spec"] == {"replicas": 1, "shards": 1}
 
 
-def test_a_kind_that_does_not_exist_is_refused_with_the_name_that_may_be_meant(team: Team) -> None:
+def test_a_kind_that_does_not_exist_is_rejected_with_the_name_that_may_be_meant(team: Team) -> None:
     team.propose("scale-it", action="kubectl scale widgetz/x --replicas=3")
     status = team.ended("scale-it")
     assert status["phase"] != "Succeeded"

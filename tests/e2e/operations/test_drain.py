@@ -93,7 +93,7 @@ def test_a_drain_continues_once_the_budget_allows_it(busy: Team) -> None:
     assert pods_there(busy, "web") == set()
 
 
-def test_a_drain_that_a_budget_blocks_names_the_budget_and_can_be_cancelled(busy: Team) -> None:
+def test_a_drain_that_a_budget_blocks_names_the_budget_and_can_be_canceled(busy: Team) -> None:
     held_up(busy)
     busy.when(REQUEST, lambda status: "PodDisruptionBudget" in status["message"], "to say why")
     spec = {"cancelled": True, "cancelComment": "Later"}
@@ -123,7 +123,7 @@ def test_a_pod_that_keeps_a_namespace_from_being_deleted_holds_no_drain(busy: Te
     other.patch("Pod", "stuck", {"metadata": {"finalizers": None}})
 
 
-def test_a_drain_that_kubectl_would_refuse_is_refused_at_planning(busy: Team) -> None:
+def test_a_drain_that_kubectl_would_reject_is_rejected_at_planning(busy: Team) -> None:
     busy.propose("no-flags", operation=operation(busy))
     daemon = condition(busy.ended("no-flags"), "Planned")
     assert "ignoreDaemonSets" in daemon["message"]

@@ -68,7 +68,7 @@ def test_a_recreated_pod_is_another_target(lone: Team) -> None:
     assert condition(status, "Executed")["reason"] == "Stale"
 
 
-def test_a_container_that_is_not_there_is_refused_at_planning(lone: Team) -> None:
+def test_a_container_that_is_not_there_is_rejected_at_planning(lone: Team) -> None:
     spec = {"command": ["true"], "container": "other"}
     lone.propose(REQUEST, operation={"type": "Exec", "target": POD, "exec": spec})
     status = lone.ended(REQUEST)

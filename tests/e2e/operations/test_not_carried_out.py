@@ -21,7 +21,7 @@ REQUEST = "no"
         ("kubectl apply -f web.yaml", "kubectl countersign propose -f FILE"),
     ],
 )
-def test_an_unsupported_command_is_refused_with_an_alternative(
+def test_an_unsupported_command_is_rejected_with_an_alternative(
     team: Team, action: str, helps: str
 ) -> None:
     team.propose(REQUEST, action=action)
@@ -42,7 +42,7 @@ def test_a_node_takes_a_binding_that_a_namespace_s_team_cannot_give_itself(team:
     assert "--allow CordonNode" in planned["message"]
 
 
-def test_the_api_server_says_whether_an_autoscaler_may_go_down_to_zero(team: Team) -> None:
+def test_the_api_server_reports_whether_an_autoscaler_may_go_down_to_zero(team: Team) -> None:
     team.create(autoscaler("web", 1, 5))
     team.propose(REQUEST, action="kubectl set bounds hpa/web --min=0 --max=5")
     planned = condition(team.ended(REQUEST), "Planned")
@@ -56,7 +56,7 @@ def test_the_api_server_says_whether_an_autoscaler_may_go_down_to_zero(team: Tea
     assert team.get("HorizontalPodAutoscaler", "web")["spec"]["minReplicas"] == 0
 
 
-def test_a_secret_is_out_of_reach_until_somebody_gives_a_right_to_it(team: Team) -> None:
+def test_a_secret_is_out_of_reach_until_someone_gives_a_right_to_it(team: Team) -> None:
     secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "key"}}
     team.create({**secret, "stringData": {"password": "swordfish"}})
     team.propose(REQUEST, action="kubectl delete secret key")

@@ -41,7 +41,7 @@ def cannot_pull(team: Team, pods: list[JsonObject]) -> None:
         team.patch("Pod", name, {"status": {"containerStatuses": [said]}}, sub="status")
 
 
-def test_a_rollout_that_gets_nowhere_says_what_its_pods_say_and_no_more_than_fits(
+def test_a_rollout_that_gets_nowhere_reports_what_its_pods_say_and_no_more_than_fits(
     team: Team,
 ) -> None:
     replicas = 12
@@ -105,7 +105,7 @@ def test_a_release_that_is_paused_before_it_was_complete_is_a_failure(team: Team
     assert (verified["status"], verified["reason"]) == ("False", "Superseded")
 
 
-def test_a_stateful_set_that_waits_for_a_broken_pod_says_which_one_to_delete(team: Team) -> None:
+def test_a_stateful_set_that_waits_for_a_broken_pod_reports_which_one_to_delete(team: Team) -> None:
     team.add(workload("StatefulSet", replicas=2))
     broken = {"spec": {"template": {"spec": NOWHERE}}}
     team.patch("StatefulSet", "web", broken)

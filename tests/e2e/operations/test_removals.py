@@ -143,7 +143,7 @@ def test_an_object_that_waits_for_its_finalizers_is_not_called_gone(team: Team) 
     team.patch("ConfigMap", "settings", {"metadata": {"finalizers": None}})
 
 
-def test_what_a_deployment_owns_goes_with_it_or_stays_as_people_signed(team: Team) -> None:
+def test_what_a_deployment_owns_goes_with_it_or_stays_as_users_signed(team: Team) -> None:
     team.add(workload("Deployment", "kept"), workload("Deployment", "gone"))
     orphan = "kubectl delete deployment kept --cascade=orphan"
     assert team.executed("orphan", action=orphan)["phase"] == "Succeeded"

@@ -37,7 +37,7 @@ def patch(form: str, body: Any) -> dict[str, Any]:
     ],
     ids=["strategic", "merge", "json", "apply"],
 )
-def test_a_field_that_the_server_would_drop_is_refused_and_named(
+def test_a_field_that_the_server_would_drop_is_rejected_and_named(
     team: Team, operation: dict[str, Any]
 ) -> None:
     team.add(workload("Deployment"))

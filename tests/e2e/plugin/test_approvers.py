@@ -54,7 +54,7 @@ def test_who_may_only_look_sees_what_waits_and_who_can_approve_it(two: People) -
     assert (shown["medium"], shown["risky"]) == ("owners", "nobody")
 
 
-def test_nobody_is_asked_for_a_signature_that_would_not_count(two: People) -> None:
+def test_no_one_is_asked_for_a_signature_that_would_not_count(two: People) -> None:
     team = two.team
     team.propose("r", action=RESTART)
     team.planned("r")

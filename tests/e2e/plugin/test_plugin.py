@@ -107,14 +107,14 @@ def test_kubectl_countersign_proposes_approves_waits_and_undoes(people: People) 
     assert not any(ESCAPE in each.out + each.err for each in said)
 
 
-def test_a_dry_run_shows_its_plan_and_asks_nobody_to_sign(people: People) -> None:
+def test_a_dry_run_shows_its_plan_and_asks_no_one_to_sign(people: People) -> None:
     said = people.kubectl("agent", "propose", SCALE, "--dry-run", "--wait")
     assert said.status == Exit.DONE, said
     assert "    spec.replicas\n    - 1\n    + 5\n" in said.out
     assert not re.search(r"signature|to sign", said.out + said.err, re.IGNORECASE), said
 
 
-def test_nobody_is_asked_to_approve_a_change_of_what_was_deleted(people: People) -> None:
+def test_no_one_is_asked_to_approve_a_change_of_what_was_deleted(people: People) -> None:
     people.team.propose("r", action=RESTART)
     people.team.planned("r")
     people.team.kubectl("delete", "deployment", "web")
@@ -304,7 +304,7 @@ def test_ctrl_c_at_the_question_ends_it_at_once_and_signs_nothing(people: People
     assert "signatures" not in people.team.request("r")["spec"]
 
 
-def test_ctrl_c_ends_the_server_for_agents_which_says_what_it_is_for(people: People) -> None:
+def test_ctrl_c_ends_the_server_for_agents_which_reports_what_it_is_for(people: People) -> None:
     said = people.typed("agent", "mcp", keys="\x03", after="Press Ctrl-C to stop it.")
     assert said.status == Exit.DONE
     assert "This MCP server is meant to be started by an AI agent" in said.out
@@ -317,7 +317,7 @@ async def connected(people: People, user: str) -> tuple[Client, Connection]:
     return Client(connection, people.team.namespace), connection
 
 
-async def test_many_times_two_people_sign_at_the_same_moment_and_none_is_lost(
+async def test_many_times_two_users_sign_at_the_same_moment_and_none_is_lost(
     people: People,
 ) -> None:
     team = people.team
@@ -499,7 +499,7 @@ def test_a_script_gets_the_request_however_its_wait_ends(people: People) -> None
     assert reason == "TargetNotFound"
 
 
-def test_an_unknown_request_name_is_refused_with_similar_names(people: People) -> None:
+def test_an_unknown_request_name_is_rejected_with_similar_names(people: People) -> None:
     place = people.team.namespace
     people.team.propose(f"only-in-{place}", action=RESTART)
     for command in ("show", "wait", "approve", "withdraw", "cancel"):

@@ -127,7 +127,7 @@ END = "2026-12-27T00:00:00Z"
         },
     ],
 )
-def test_a_file_is_refused_if_the_api_server_would_refuse_it(team: Team, spec: JsonObject) -> None:
+def test_a_file_is_rejected_if_the_api_server_would_reject_it(team: Team, spec: JsonObject) -> None:
     body = policy_object(name_of(team, "p"), team.namespace) | {"spec": spec}
     answer = team.by("admin").create(body, dryRun="All")
     if answer.is_refusal:

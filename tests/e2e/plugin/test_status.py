@@ -56,7 +56,7 @@ def test_if_all_is_well_a_few_lines_say_so(people: People) -> None:
     assert found["approvers"]["critical"] == ["group sre-leads"]
 
 
-def test_a_user_with_fewer_rights_sees_what_is_missing(people: People) -> None:
+def test_a_user_with_fewer_permissions_sees_what_is_missing(people: People) -> None:
     namespace = people.team.namespace
     for user, refused in {
         ("alice",): ["admission policies", "CRDs", "the operator's Lease", "role bindings"],
@@ -110,7 +110,7 @@ def test_every_command_names_signatures_that_do_not_count(
     eventually(lambda: people.run("admin", "status").status == Exit.DONE, what="the operator")
 
 
-def test_whoever_may_not_read_the_lease_learns_from_the_deployment(people: People) -> None:
+def test_anyone_who_may_not_read_the_lease_learns_from_the_deployment(people: People) -> None:
     people.team.cluster.kubectl("apply", "-k", "manifests/operator")
     deployment = ("deployment/countersign-operator", *SYSTEM)
     try:

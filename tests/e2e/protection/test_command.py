@@ -44,7 +44,7 @@ def section(out: str, heading: str) -> str:
     return out.partition(f"\n{heading}:")[2].partition("\n\n")[0]
 
 
-def test_a_newcomer_protects_a_namespace_and_pastes_what_the_refusal_says(team: Team) -> None:
+def test_a_newcomer_protects_a_namespace_and_pastes_what_the_rejection_reports(team: Team) -> None:
     people = People(team)
     team.deploy("web", replicas=1)
     team.settled()

@@ -33,11 +33,11 @@ def extra(caller: Caller, account: str, name: str, value: str) -> Caller:
 
 
 @for_each("user", ["admin", "alice"])
-def test_nobody_changes_anything_by_hand(shop: Team, user: str) -> None:
+def test_no_one_changes_anything_by_hand(shop: Team, user: str) -> None:
     label(shop.by(user), shop).refused(_REJECTED)
 
 
-def test_acting_as_the_executing_account_helps_nobody(shop: Team) -> None:
+def test_acting_as_the_executor_account_helps_no_one(shop: Team) -> None:
     account = f"system:serviceaccount:{shop.namespace}:{EXECUTOR}"
     alice = shop.by("alice")
     label(alice.acting_as(account), shop).refused(_REJECTED)
@@ -177,7 +177,7 @@ def test_what_everything_depends_on_cannot_be_protected(shop: Team, name: str) -
     answer.refused(f"Namespace {name} cannot be protected", code=422)
 
 
-def test_a_misspelt_mode_is_refused(shop: Team) -> None:
+def test_a_misspelt_mode_is_rejected(shop: Team) -> None:
     body = {"metadata": {"labels": {PROTECTION_LABEL: "deny"}}}
     path = place("Namespace", "", shop.namespace)
     answer = shop.by("admin").ask("PATCH", path, body, FORMS["merge"])

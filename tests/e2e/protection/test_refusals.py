@@ -63,7 +63,9 @@ def rejection(team: Team, command: str, **options: str) -> str:
         "label configmap/settings --overwrite tier=back size=9 old-",
     ],
 )
-def test_the_refusal_contains_the_command_that_proposes_the_same(full: Team, command: str) -> None:
+def test_the_rejection_contains_the_command_that_proposes_the_same(
+    full: Team, command: str
+) -> None:
     said = rejection(full, command)
     [kubectl, countersign, propose, suggested] = shlex.split(said.partition("Propose it: ")[2])
     assert (kubectl, countersign, propose) == ("kubectl", "countersign", "propose")

@@ -67,7 +67,7 @@ def stateful_set(when_scaled: str) -> JsonObject:
     )
 
 
-def test_a_rollback_that_deletes_claims_is_critical_and_says_so(team: Team) -> None:
+def test_a_rollback_that_deletes_claims_is_critical_and_reports_so(team: Team) -> None:
     team.add(stateful_set("Delete"))
     scale = "kubectl scale statefulset/db --replicas=1"
     team.propose("plain", **steps(scale))

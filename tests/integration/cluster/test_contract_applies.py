@@ -152,7 +152,7 @@ async def test_by_force_the_field_is_taken_over(api_server: ApiServer) -> None:
     assert not (await applied(api_server, path, config_map(size="1")))["data"].get("colour")
 
 
-async def test_who_says_the_same_as_another_shares_the_field(api_server: ApiServer) -> None:
+async def test_who_reports_the_same_as_another_shares_the_field(api_server: ApiServer) -> None:
     path = api_server.put(config_map(colour="red"))
     await applied(api_server, path, config_map(colour="red"))
     code, _reason, words = await said(applied(api_server, path, config_map(colour="blue")))
@@ -261,7 +261,7 @@ async def test_labels_and_annotations_are_owned_one_by_one(api_server: ApiServer
     assert "metadata.labels.a" in (await said(applied(api_server, path, body)))[2]
 
 
-async def test_a_manifest_of_another_name_is_refused(api_server: ApiServer) -> None:
+async def test_a_manifest_of_another_name_is_rejected(api_server: ApiServer) -> None:
     code, reason, words = await said(applied(api_server, settings(api_server), config_map("other")))
     assert (code, reason) == (400, "BadRequest")
     assert words == "the name of the object (other) does not match the name on the URL (settings)"

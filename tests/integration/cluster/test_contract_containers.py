@@ -45,7 +45,7 @@ def review(verb: str, resource: str, subresource: str, namespace: str) -> JsonOb
     }
 
 
-async def test_a_review_says_what_an_account_may_do(api_server: ApiServer) -> None:
+async def test_a_review_reports_what_an_account_may_do(api_server: ApiServer) -> None:
     asked = review("create", "pods", "exec", api_server.namespace)
     answer = await api_server.api.create(REVIEWS, asked, dry_run=True)
     assert answer["status"]["allowed"] is True

@@ -67,7 +67,7 @@ async def test_a_name_is_generated_where_only_its_beginning_is_given(api_server:
     assert made[0]["metadata"]["generateName"] == "made-"
 
 
-async def test_an_object_without_a_name_is_refused(api_server: ApiServer) -> None:
+async def test_an_object_without_a_name_is_rejected(api_server: ApiServer) -> None:
     body = {**config_map(), "metadata": {}}
     assert await said(api_server.api.create(collection(api_server), body)) == (
         422,

@@ -79,7 +79,7 @@ async def test_a_deletion_of_what_is_not_there_is_404(api_server: ApiServer) -> 
 @pytest.mark.parametrize("dry_run", [True, False], ids=["dry run", "in earnest"])
 @pytest.mark.parametrize("field", ["uid", "resourceVersion"])
 @pytest.mark.parametrize("what", OBJECTS)
-async def test_a_precondition_that_does_not_hold_is_409_and_says_which(
+async def test_a_precondition_that_does_not_hold_is_409_and_reports_which(
     api_server: ApiServer, what: str, field: str, dry_run: bool
 ) -> None:
     path, named = api_server.put(OBJECTS[what]), NAMED[what]
@@ -119,7 +119,7 @@ async def test_finalizers_hold_an_object_until_they_are_gone(
     assert not await is_there(api_server, path)
 
 
-async def test_a_deletion_of_what_finalizers_hold_says_so_when_it_is_only_tried(
+async def test_a_deletion_of_what_finalizers_hold_reports_so_when_it_is_only_tried(
     api_server: ApiServer,
 ) -> None:
     path = api_server.put(held(config_map()))

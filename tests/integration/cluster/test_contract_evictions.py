@@ -129,7 +129,7 @@ async def test_an_eviction_counts_against_the_budget_unless_it_is_only_tried(
     assert (await rejection(evicted(api_server, other))).code == 429
 
 
-async def test_a_pod_of_two_budgets_is_evicted_by_nobody(api_server: ApiServer) -> None:
+async def test_a_pod_of_two_budgets_is_evicted_by_no_one(api_server: ApiServer) -> None:
     path = running(api_server)
     api_server.put(budget("one", "web", 0))
     api_server.put(budget("two", "web", 0))

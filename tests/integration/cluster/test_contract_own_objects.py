@@ -209,7 +209,7 @@ so_large = pytest.mark.filterwarnings("ignore:Sending a large body:ResourceWarni
 
 
 @so_large
-async def test_more_than_a_mebibyte_is_refused_and_changes_nothing(
+async def test_more_than_a_mebibyte_is_rejected_and_changes_nothing(
     config_map_contract: ConfigMapContract,
 ) -> None:
     wanted = (
@@ -237,7 +237,7 @@ async def test_more_than_three_mebibytes_are_not_even_read(
 
 
 @pytest.mark.parametrize("key", ["with space", "a/b", "", "x" * 254, "..", "ü"])
-async def test_a_key_that_is_none_is_refused(
+async def test_a_key_that_is_none_is_rejected(
     config_map_contract: ConfigMapContract, key: str
 ) -> None:
     await config_map_contract.create({"a": "1"})

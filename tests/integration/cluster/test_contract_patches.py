@@ -51,7 +51,7 @@ async def test_a_patch_that_changes_nothing_makes_no_new_version(
 
 
 @pytest.mark.parametrize("form", FORMS)
-async def test_a_dry_run_says_what_would_be_and_changes_nothing(
+async def test_a_dry_run_reports_what_would_be_and_changes_nothing(
     api_server: ApiServer, form: PatchType
 ) -> None:
     path = api_server.put(template())

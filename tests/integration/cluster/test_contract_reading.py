@@ -257,7 +257,7 @@ NO_KINDS = {
 
 
 @pytest.mark.parametrize("what", NO_KINDS)
-async def test_an_unknown_kind_is_refused(api_server: ApiServer, what: str) -> None:
+async def test_an_unknown_kind_is_rejected(api_server: ApiServer, what: str) -> None:
     kind, version = NO_KINDS[what]
     with pytest.raises(RejectedError) as caught:
         await api_server.api.resource(kind, version)

@@ -268,7 +268,7 @@ async def test_no_other_phase_follows_an_end(requests: RequestsOnServer, end: Ph
     assert later.status.undone_by == "undo"
 
 
-async def test_the_phases_of_a_request_that_is_carried_out_follow_each_other(
+async def test_the_phases_of_a_request_that_is_executed_follow_each_other(
     requests: RequestsOnServer,
 ) -> None:
     of = requests.made()

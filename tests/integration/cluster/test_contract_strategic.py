@@ -206,7 +206,7 @@ async def test_finalizers_and_labels_merge_strategically(api_server: ApiServer) 
     assert not (await patched(api_server, path, gone))["metadata"].get("finalizers")
 
 
-async def test_an_element_without_its_key_is_refused(api_server: ApiServer) -> None:
+async def test_an_element_without_its_key_is_rejected(api_server: ApiServer) -> None:
     path = api_server.put(template(MAIN, **POD))
     body = in_pod({"containers": [{"image": "example/other:1"}]})
     code, reason, words = await said(patched(api_server, path, body))

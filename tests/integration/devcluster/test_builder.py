@@ -74,7 +74,7 @@ def test_what_is_in_the_cache_is_not_built_again(
     assert (fake_go_folder / "built").read_text("utf-8").split() == ["control-plane"]
 
 
-def test_a_failed_build_tells_what_go_said_and_leaves_nothing(
+def test_a_failed_build_tells_what_go_reported_and_leaves_nothing(
     tmp_path: Path, find_fake_go: FindGo, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("FAKE_GO", "fail")
@@ -112,7 +112,7 @@ def test_go_s_caches_go_after_a_build_unless_they_are_to_be_kept(
         folder.rename(tmp_path / f"built-{keep}")
 
 
-def test_a_second_process_waits_for_the_first_and_says_so(
+def test_a_second_process_waits_for_the_first_and_reports_so(
     tmp_path: Path, find_fake_go: FindGo, fake_go_folder: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     said = ""

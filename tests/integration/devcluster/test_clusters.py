@@ -245,7 +245,7 @@ def test_what_is_installed_is_in_force_when_install_returns(
     cluster.kubectl("delete", "--ignore-not-found", "--kustomize", tmp_path)
 
 
-def test_a_kustomization_that_is_wrong_is_refused_with_kubectl_s_words(
+def test_a_kustomization_that_is_wrong_is_rejected_with_kubectl_s_words(
     cluster: Cluster, tmp_path: Path
 ) -> None:
     (tmp_path / "kustomization.yaml").write_text("resources: [moon.yaml]\n", "utf-8")
@@ -296,7 +296,7 @@ def children() -> set[int]:
     return {child.pid for child in psutil.Process().children()}
 
 
-def test_a_flag_that_the_apiserver_refuses_is_reported_in_its_own_words() -> None:
+def test_a_flag_that_the_apiserver_rejects_is_reported_in_its_own_words() -> None:
     options = Options(
         source=Source.BUILD, controllers=False, apiserver_flags=("--moon=full",), quiet=True
     )

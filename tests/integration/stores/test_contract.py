@@ -25,7 +25,7 @@ async def test_saving_an_entry_again_replaces_it(store: Store) -> None:
     assert await store.latest(10) == [entry(1, content="longer")]
 
 
-async def test_the_answer_says_where_the_entry_is(store: Store) -> None:
+async def test_the_answer_reports_where_the_entry_is(store: Store) -> None:
     reference = await store.save(entry(1))
     assert reference.entry == entry(1).id
     assert reference.store in ("memory", "configmap", "sql")

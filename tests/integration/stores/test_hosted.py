@@ -85,7 +85,7 @@ UNSAFE = {
 
 
 @for_each("what", UNSAFE)
-async def test_no_connection_is_less_safe_than_its_url_says(what: str) -> None:
+async def test_no_connection_is_less_safe_than_its_url_reports(what: str) -> None:
     place, why = UNSAFE[what]
     url = f"postgresql://{LOGIN}@{place}".replace("OTHER", "/etc/ssl/certs/ca-certificates.crt")
     async with opened(url, migrate=False) as store:

@@ -61,7 +61,7 @@ async def test_one_of_a_later_version_is_missing_by_itself(mixed: Store) -> None
     assert await mixed.timeline(uid(1)) == []
 
 
-async def test_the_log_says_once_that_records_are_missing(
+async def test_the_log_reports_once_that_records_are_missing(
     mixed: Store, caplog: pytest.LogCaptureFixture
 ) -> None:
     warn_unreadable.cache_clear()

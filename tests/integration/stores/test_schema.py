@@ -46,7 +46,7 @@ async def test_the_schema_is_what_the_tables_say(url: str) -> None:
     await engine.dispose()
 
 
-async def test_a_database_of_a_newer_version_is_left_alone_and_said_to_be_so(url: str) -> None:
+async def test_a_database_of_a_newer_version_is_left_alone_and_reported_to_be_so(url: str) -> None:
     async with opened(url) as store:
         await store.save(entry(1))
         async with store._engine.begin() as connection:

@@ -39,7 +39,7 @@ from tests.support.virtual_time import FakeClock
 # --- Errors ---------------------------------------------------------------------------------------
 
 
-async def test_a_password_is_hidden_whatever_the_database_says(server: Server) -> None:
+async def test_a_password_is_hidden_whatever_the_database_reports(server: Server) -> None:
     async with opened(server.url("s3cret") + "&password=s3cret") as store:
         with pytest.raises(StoreError) as caught:
             await store.save(entry(1))
@@ -73,7 +73,7 @@ async def test_a_server_that_stops_answering_is_given_up(
         assert await store.latest(1) == [entry(1)]
 
 
-async def test_a_database_that_cannot_store_all_texts_is_refused_before_it_has_any(
+async def test_a_database_that_cannot_store_all_texts_is_rejected_before_it_has_any(
     server: Server,
 ) -> None:
     name = "latin"

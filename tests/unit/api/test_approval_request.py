@@ -43,7 +43,7 @@ def _rule_in_python() -> Any:
     return compile(text.strip(), "CEL", "eval")
 
 
-def test_a_phase_follows_another_only_as_the_life_cycle_says() -> None:
+def test_a_phase_follows_another_only_as_the_life_cycle_reports() -> None:
     allowed = {(old, new) for old, new in PAIRS if may_follow(old, new)}
     expected = {(old, new) for old, news in MAY_FOLLOW.items() for new in news}
     assert allowed == expected | {(phase, phase) for phase in Phase}
@@ -100,7 +100,7 @@ def test_risks_are_in_rising_order() -> None:
     assert [risk.rank for risk in (Risk.LOW, Risk.MEDIUM, Risk.HIGH, Risk.CRITICAL)] == [0, 1, 2, 3]
 
 
-def test_a_request_that_nobody_has_looked_at_is_pending() -> None:
+def test_a_request_that_no_one_has_looked_at_is_pending() -> None:
     assert request().status.phase is None
     assert request().phase is Phase.PENDING
 
@@ -109,7 +109,7 @@ def test_a_request_is_named_as_kubectl_users_say_it() -> None:
     assert request().key == "shop/restart-web"
 
 
-def test_a_cancellation_says_who_and_why() -> None:
+def test_a_cancellation_reports_who_and_why() -> None:
     spec = {"cancelled": True, "cancelledBy": "alice", "cancelComment": "Not needed."}
     assert pending(spec=spec).spec.cancellation == "Cancelled by alice (Not needed.)"
 
@@ -160,7 +160,7 @@ INVALID: dict[str, dict[str, Any]] = {
 
 
 @for_each("what", INVALID)
-def test_a_spec_that_makes_no_sense_is_refused(what: str) -> None:
+def test_a_spec_that_makes_no_sense_is_rejected(what: str) -> None:
     with pytest.raises(ValidationError):
         ApprovalRequestSpec.model_validate({"action": "x", **INVALID[what]})
 
@@ -184,6 +184,6 @@ def test_a_link_is_written_as_a_browser_shows_it(url: str) -> None:
 
 
 @for_each("url", HOSTILE_URLS)
-def test_a_link_that_misleads_or_is_markup_is_refused(url: str) -> None:
+def test_a_link_that_misleads_or_is_markup_is_rejected(url: str) -> None:
     with pytest.raises(ValidationError):
         linking_to(url)

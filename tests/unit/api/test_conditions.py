@@ -43,7 +43,7 @@ def test_a_condition_that_was_never_set_is_none() -> None:
     assert condition(set_to("True", "Planned", at=0, kind=PLANNED), APPROVED) is None
 
 
-def test_a_condition_says_which_generation_it_was_computed_from() -> None:
+def test_a_condition_reports_which_generation_it_was_computed_from() -> None:
     assert set_to("True", "Planned", at=0)[0].observed_generation == 3
 
 

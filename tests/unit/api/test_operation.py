@@ -120,7 +120,7 @@ def test_an_operation_that_fits_its_type_is_read_and_written_the_same(what: str)
 
 
 @for_each("what", INVALID)
-def test_an_operation_that_makes_no_sense_is_refused(what: str) -> None:
+def test_an_operation_that_makes_no_sense_is_rejected(what: str) -> None:
     with pytest.raises(ValidationError):
         Operation.model_validate(INVALID[what])
 
@@ -153,7 +153,7 @@ def test_parameters_belong_to_their_type_and_are_named_after_it(type_: str) -> N
                 Operation.model_validate(body)
 
 
-def test_what_goes_without_saying_is_not_said() -> None:
+def test_what_goes_without_saying_is_not_reported() -> None:
     bare = {"type": "DeletePod", "target": POD}
     said = bare | {"targets": [], "deletePod": {"force": False}}
     assert Operation.model_validate(said) == Operation.model_validate(bare)

@@ -8,7 +8,7 @@ from tests.support.objects.builders import after
 from tests.support.virtual_time import START
 
 
-def test_an_event_says_what_who_and_when() -> None:
+def test_an_event_reports_what_who_and_when() -> None:
     [event] = happened((), "exec", "success", "Executed", "web @ shop", now=START)
     assert event == TimelineEvent(
         type="exec",

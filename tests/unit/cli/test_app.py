@@ -97,7 +97,7 @@ def test_a_problem_at_the_start_is_reported_in_one_line(
         (StoreError("The database is down."), 2, "The database is down.\n"),
     ],
 )
-def test_a_migration_says_whether_the_database_is_ready(
+def test_a_migration_reports_whether_the_database_is_ready(
     problem: StoreError | None, status: int, said: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     done: list[str] = []

@@ -171,7 +171,7 @@ def test_a_period_is_made_of_ages_and_whole_days() -> None:
         ("2026-10-02", "2026-10-01", "--since 2026-10-02 is later than --until 2026-10-01."),
     ],
 )
-def test_an_impossible_period_is_refused(since: str | None, until: str | None, said: str) -> None:
+def test_an_impossible_period_is_rejected(since: str | None, until: str | None, said: str) -> None:
     with pytest.raises(ClientError, match=said):
         period(since, until, NOW)
 
@@ -209,7 +209,7 @@ def test_history_finds_archived_requests_once(
     assert "No such file" in capsys.readouterr().err
 
 
-def test_a_database_that_cannot_be_read_is_missed_by_people_but_not_in_a_table(
+def test_a_database_that_cannot_be_read_is_missed_by_users_but_not_in_a_table(
     api: StoringApi,
     tmp_path: Path,
     capsys: pytest.CaptureFixture[str],

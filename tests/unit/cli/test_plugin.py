@@ -164,7 +164,7 @@ def test_with_a_database_windows_gets_the_event_loop_that_its_driver_needs(
     assert len(loops) == is_needed
 
 
-def test_without_the_mcp_sdk_the_plugin_says_what_to_install(
+def test_without_the_mcp_sdk_the_plugin_reports_what_to_install(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setitem(sys.modules, "countersign.mcp.tools", None)

@@ -85,7 +85,7 @@ def test_each_question_has_a_count_and_a_short_list(
     assert (len(found["withoutPeople"]), found["stopped"]) == (8, [])
 
 
-def test_what_would_have_waited_says_for_what(
+def test_what_would_have_waited_reports_for_what(
     api: StoringApi, file: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     requirements = {
@@ -163,7 +163,7 @@ def test_a_policy_that_is_about_nothing_is_named_first(
         ("", "there is no ApprovalPolicy in it."),
     ],
 )
-def test_a_file_that_is_not_valid_is_refused_with_field_and_cause(
+def test_a_file_that_is_not_valid_is_rejected_with_field_and_cause(
     text: str, problem: str, api: StoringApi, file: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     file.write_text(text, "utf-8")
@@ -175,7 +175,7 @@ def test_a_file_that_is_not_valid_is_refused_with_field_and_cause(
     assert api.asked == []
 
 
-def test_a_time_zone_that_does_not_exist_is_refused() -> None:
+def test_a_time_zone_that_does_not_exist_is_rejected() -> None:
     weekly = "{days: [Monday], from: 00:00, to: 24:00}"
     window = f"    freezeWindows: [{{name: w, timeZone: Europe/Atlantis, weekly: {weekly}}}]\n"
     with pytest.raises(ClientError, match="there is no time zone Europe/Atlantis"):

@@ -102,7 +102,7 @@ async def test_the_entry_of_a_repair_precedes_that_of_its_incident() -> None:
     assert (await find_entry(await kept(incident), "shop/web")).id == IDS[1]
 
 
-async def test_ambiguous_and_short_ids_are_refused() -> None:
+async def test_ambiguous_and_short_ids_are_rejected() -> None:
     store = await kept(entry(1, id=IDS[0]), entry(2, id=IDS[1]))
     with pytest.raises(ClientError, match="matches 2 IDs"):
         await find_entry(store, "3f2a9c1e")

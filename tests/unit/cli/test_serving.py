@@ -48,7 +48,7 @@ def test_the_page_is_opened_in_a_browser_and_served_until_sigterm(
 
 
 @pytest.mark.usefixtures("api")
-def test_a_port_that_is_taken_is_refused_in_one_line(capsys: pytest.CaptureFixture[str]) -> None:
+def test_a_port_that_is_taken_is_rejected_in_one_line(capsys: pytest.CaptureFixture[str]) -> None:
     with socket.create_server(("127.0.0.1", 0)) as other:
         port = other.getsockname()[1]
         assert invoke(["ui", f"--port={port}"]) == Exit.REFUSED

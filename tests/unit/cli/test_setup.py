@@ -41,7 +41,7 @@ def test_operations_are_chosen_by_type_by_command_or_by_role(allow: str) -> None
 
 
 @for_each(("allow", "says"), [("", "Specify what to allow"), ("root", "'root': there is no")])
-def test_unknown_operations_are_refused(allow: str, says: str) -> None:
+def test_unknown_operations_are_rejected(allow: str, says: str) -> None:
     with pytest.raises(ClientError, match=says):
         setup.operations([allow])
 

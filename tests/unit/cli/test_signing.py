@@ -195,7 +195,7 @@ def test_a_signature_is_withdrawn(api: StoringApi, capsys: pytest.CaptureFixture
         ),
     ],
 )
-def test_a_request_is_cancelled_or_its_execution_stopped(
+def test_a_request_is_canceled_or_its_execution_stopped(
     phase: str, out: str, err: str, api: StoringApi, capsys: pytest.CaptureFixture[str]
 ) -> None:
     api.put("approvalrequests", item(phase=phase))

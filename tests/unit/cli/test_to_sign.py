@@ -75,7 +75,7 @@ def test_the_result_is_printed_first(
     assert capsys.readouterr().out.startswith(f"{done}: shop/scale-web.\n")
 
 
-def test_missing_rights_are_named_even_if_nobody_has_them(
+def test_missing_permissions_are_named_even_if_no_one_has_them(
     api: StoringApi, capsys: pytest.CaptureFixture[str]
 ) -> None:
     api.rights = set()
@@ -87,7 +87,7 @@ def test_missing_rights_are_named_even_if_nobody_has_them(
     assert "requires the role countersign-break-glass." in capsys.readouterr().err
 
 
-def test_whoever_acts_as_another_user_is_reminded_of_their_groups(
+def test_anyone_who_acts_as_another_user_is_reminded_of_their_groups(
     api: StoringApi, capsys: pytest.CaptureFixture[str]
 ) -> None:
     api.put("approvalrequests", item())
@@ -115,7 +115,7 @@ def test_show_suggests_approving_only_to_users_who_can(
     assert "countersign approve" not in shown
 
 
-def test_people_learn_that_the_target_has_changed_before_they_decide(
+def test_users_learn_that_the_target_has_changed_before_they_decide(
     api: StoringApi, capsys: pytest.CaptureFixture[str]
 ) -> None:
     api.put("approvalrequests", item())
@@ -145,7 +145,7 @@ def test_changes_of_deleted_objects_cannot_be_approved(
 
 
 @for_each(("phase", "waits"), [("Pending", True), ("Approved", False)])
-def test_people_learn_why_they_cannot_undo_something_alone(
+def test_users_learn_why_they_cannot_undo_something_alone(
     phase: str, waits: bool, api: StoringApi, capsys: pytest.CaptureFixture[str]
 ) -> None:
     result = {"durationMilliseconds": 1, "message": "done", "changed": True}

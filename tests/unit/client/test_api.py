@@ -32,14 +32,14 @@ def allows(*tiers: tuple[str, str]) -> Any:
     return answer
 
 
-async def test_rights_in_one_namespace_take_one_request_for_each_risk() -> None:
+async def test_permissions_in_one_namespace_take_one_request_for_each_risk() -> None:
     server = Server(*[allows(("low", "shop"))] * 2)
     tiers = {Tier("low", "shop"), Tier("high", "shop")}
     assert await server.client.may_sign(tiers) == {Tier("low", "shop")}
     assert len(server.calls) == 2
 
 
-async def test_rights_in_many_namespaces_are_first_checked_for_all() -> None:
+async def test_permissions_in_many_namespaces_are_first_checked_for_all() -> None:
     many = {Tier("low", f"ns{number}") for number in range(40)}
     server = Server(allows(("low", "")))
     assert await server.client.may_sign(many) == many
@@ -53,7 +53,7 @@ async def test_namespaces_are_checked_one_by_one_if_not_all_are_allowed() -> Non
     assert len(server.calls) == 3
 
 
-async def test_without_requests_no_rights_are_checked() -> None:
+async def test_without_requests_no_permissions_are_checked() -> None:
     assert await Server().client.may_sign([]) == set()
 
 
@@ -166,7 +166,7 @@ def test_a_client_can_be_that_of_another_namespace() -> None:
     assert client.within("bank").locate("web") == ("bank", "web")
 
 
-def test_a_name_and_a_namespace_that_contradict_each_other_are_refused() -> None:
+def test_a_name_and_a_namespace_that_contradict_each_other_are_rejected() -> None:
     connection: Any = Server()
     client = Client(connection, "default", "prod")
     with pytest.raises(ClientError, match="shop/web is in namespace shop, but -n specifies prod"):
@@ -235,7 +235,7 @@ async def test_a_missing_request_is_reported_with_similar_names(
     ],
 )
 @pytest.mark.usefixtures("plain_http")
-async def test_whoever_may_not_act_as_another_user_learns_why(
+async def test_anyone_who_may_not_act_as_another_user_learns_why(
     user: str | None, says: str, tmp_path: Path
 ) -> None:
     text = 'User "alice" cannot impersonate resource "users" in API group ""'

@@ -100,7 +100,7 @@ async def test_own_signature_respects_rbac(
         ("Executing", "none", False),
     ],
 )
-async def test_whoever_may_approve_anything_may_stop_what_runs(
+async def test_anyone_who_may_approve_anything_may_stop_what_runs(
     phase: str, allowed: str, may_cancel: bool
 ) -> None:
     def answer(call: Call) -> Any:

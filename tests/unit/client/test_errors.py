@@ -136,7 +136,7 @@ def test_what_the_api_server_puts_before_a_message_is_left_out(text: str, said: 
         (POLICY, False),
     ],
 )
-def test_only_some_refusals_are_about_rights(text: str, lacks: bool) -> None:
+def test_only_some_rejections_are_about_permissions(text: str, lacks: bool) -> None:
     assert lacks_right(ApiError(text, code=403)) is lacks
 
 

@@ -65,7 +65,7 @@ async def test_missing_features_of_an_older_api_server_are_no_problem() -> None:
     ]
 
 
-async def test_without_an_operator_it_says_how_protected_namespaces_are_changed() -> None:
+async def test_without_an_operator_it_reports_how_protected_namespaces_are_changed() -> None:
     def labelled(name: str, mode: str) -> dict[str, Any]:
         return {"metadata": {"name": name, "labels": {"countersign.dev/protection": mode}}}
 
@@ -368,7 +368,7 @@ async def test_a_signature_should_be_counted_soon(
     assert said == ([f"No operator has processed shop/scale-web for {since}."] if since else [])
 
 
-async def test_users_with_few_rights_learn_what_they_cannot_see() -> None:
+async def test_users_with_few_permissions_learn_what_they_cannot_see() -> None:
     def allowed(call: Call) -> Any:
         asked = call.body["spec"]["resourceAttributes"]
         return {

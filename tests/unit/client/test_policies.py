@@ -115,7 +115,7 @@ async def test_earlier_requests_are_read_for_cooldowns() -> None:
     assert [each.reason for each in found.explanation.obstructions] == ["Cooldown"]
 
 
-async def test_the_request_that_is_undone_is_read_if_a_policy_lets_people_do_that_alone() -> None:
+async def test_the_request_that_is_undone_is_read_if_a_policy_lets_users_do_that_alone() -> None:
     alone, path = listed(policy(undoAlone={"within": "1h"})), "/approvalrequests/scale-web"
     undo = pending(name="undo", spec={"undoes": "scale-web", "requestedBy": "alice"})
     found, paths = await explained(alone, listed(), listed(), item(), of=undo)
@@ -130,7 +130,7 @@ async def test_the_request_that_is_undone_is_read_if_a_policy_lets_people_do_tha
         assert not (await explained(*answers, of=of))[1][-1].endswith(path)
 
 
-async def test_missing_rights_to_read_are_reported() -> None:
+async def test_missing_permissions_to_read_are_reported() -> None:
     found, _ = await explained(FORBIDDEN)
     assert "You may not read ApprovalPolicies" in found.unseen[0]
     found, _ = await explained(listed(policy(selector={"a": "b"}, signatures=3)), FORBIDDEN)
@@ -152,7 +152,7 @@ def _under(name: str) -> ApprovalRequest:
 
 
 @for_each("required", [True, False])
-async def test_a_comment_is_required_if_a_policy_says_so(required: bool) -> None:
+async def test_a_comment_is_required_if_a_policy_reports_so(required: bool) -> None:
     server = Server(listed(policy(comment=required, signatures=1)))
     assert await comment_required(server.client, _under("p"), NOW) is required
 

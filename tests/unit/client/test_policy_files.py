@@ -127,5 +127,5 @@ def test_the_error_for_a_file_with_many_problems_is_short() -> None:
         ({**KIND, "metadata": "p"}, "number 1: metadata.name is missing."),
     ],
 )
-def test_something_else_in_the_file_is_refused(body: Any, problem: str) -> None:
+def test_something_else_in_the_file_is_rejected(body: Any, problem: str) -> None:
     assert rejection(body).startswith(f"ApprovalPolicy {problem}")

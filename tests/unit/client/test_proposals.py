@@ -96,7 +96,7 @@ async def test_an_equal_open_request_of_the_user_is_returned(what: str) -> None:
         (403, "Succeeded", "^no$"),
     ],
 )
-async def test_a_refused_cancellation_is_explained_by_the_end_of_the_request(
+async def test_a_rejected_cancellation_is_explained_by_the_end_of_the_request(
     code: int, phase: str, says: str
 ) -> None:
     server = Server(ApiError("no", code=code), item(phase=phase))
@@ -125,7 +125,7 @@ def test_names_and_namespaces_come_from_the_action(
     assert metadata.get("namespace") == namespace
 
 
-def test_actions_that_cannot_be_parsed_are_refused() -> None:
+def test_actions_that_cannot_be_parsed_are_rejected() -> None:
     with pytest.raises(ClientError, match="The action was rejected: "):
         actions.from_text("kubectl get pods")
 
@@ -168,14 +168,14 @@ def test_an_operation_can_be_typed_as_flags() -> None:
         ("CordonNode", ["deploy/a"], [], "works on Node only"),
     ],
 )
-def test_flags_that_do_not_fit_are_refused(
+def test_flags_that_do_not_fit_are_rejected(
     type_: str, targets: list[str], given: list[str], says: str
 ) -> None:
     with pytest.raises(ClientError, match=says):
         actions.from_parts(type_, targets, given)
 
 
-def test_an_operation_with_an_unknown_field_is_refused_unless_that_is_empty() -> None:
+def test_an_operation_with_an_unknown_field_is_rejected_unless_that_is_empty() -> None:
     body = {"type": "Scale", "target": {"kind": "Deployment", "name": "web"}}
     given = actions.from_json(body | {"scale": {"replicas": 5}, "zone": None})
     assert given.parameters.replicas == 5
@@ -201,7 +201,7 @@ def test_an_operation_with_an_unknown_field_is_refused_unless_that_is_empty() ->
         ("apiVersion: countersign.dev/v1alpha1\nkind: ApprovalRequest", "spec is empty"),
     ],
 )
-def test_a_file_that_holds_something_else_is_refused(text: str, says: str) -> None:
+def test_a_file_that_holds_something_else_is_rejected(text: str, says: str) -> None:
     with pytest.raises(ClientError, match=says):
         actions.from_file(text)
 
@@ -401,6 +401,6 @@ def test_a_restart_cannot_be_undone_but_a_rollback_is_suggested() -> None:
         (several(plan_step("a"), plan_step("b"), results=[done("a")]), "No operation undoes this"),
     ],
 )
-def test_what_cannot_be_undone_is_refused(past: Any, says: str) -> None:
+def test_what_cannot_be_undone_is_rejected(past: Any, says: str) -> None:
     with pytest.raises(ClientError, match=says):
         proposals.undo_operations(past)

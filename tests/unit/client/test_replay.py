@@ -93,7 +93,7 @@ def names(found: tuple[Any, ...]) -> list[str]:
 # --- The three questions --------------------------------------------------------------------------
 
 
-async def test_what_would_have_run_without_people() -> None:
+async def test_what_would_have_run_without_users() -> None:
     found = await replayed(
         past("signed"),
         past("denied", phase="Denied", signers=()),
@@ -277,7 +277,7 @@ async def test_a_rate_limit_lets_requests_go_on_one_after_the_other() -> None:
     assert waits == [first + timedelta(hours=number) for number in (1, 2, 3)]
 
 
-async def test_a_request_that_repeats_what_has_just_run_needs_people() -> None:
+async def test_a_request_that_repeats_what_has_just_run_needs_users() -> None:
     done = past("done", target="web", minutes=DAY - 1, took=1)
     again = past("again", target="web", minutes=DAY - 5, took=20)
     again["metadata"]["creationTimestamp"] = ago(DAY)
@@ -399,7 +399,7 @@ async def test_how_far_back_requests_go() -> None:
     assert (found.since, found.requests) == (NOW - timedelta(days=90), 2)
 
 
-async def test_whoever_may_not_read_everything_gets_their_own_namespace() -> None:
+async def test_anyone_who_may_not_read_everything_gets_their_own_namespace() -> None:
     shop = {"metadata": {"name": "shop", "labels": {"tier": "production"}}}
     server = Server(FORBIDDEN, FORBIDDEN, FORBIDDEN, shop, listed(past()))
     client = Client(server, "shop", clock=FakeClock(NOW))  # type: ignore[arg-type]

@@ -84,7 +84,7 @@ REFUSED: dict[str, tuple[dict[str, Any], str]] = {
 
 
 @for_each(("parts", "says"), REFUSED.values())
-def test_signatures_that_would_be_refused_are_not_sent(parts: dict[str, Any], says: str) -> None:
+def test_signatures_that_would_be_rejected_are_not_sent(parts: dict[str, Any], says: str) -> None:
     with pytest.raises(ClientError, match=says) as rejection:
         signing.digest_to_sign(pending(**parts), ALICE, None)
     assert type(rejection.value) is ClientError
@@ -141,7 +141,7 @@ REPLANNED = item(status={"plan": item()["status"]["plan"] | {"digest": OTHER}})
         (item(), "^alice may not$"),
     ],
 )
-async def test_a_refused_signature_is_explained_by_changes_of_the_request(
+async def test_a_rejected_signature_is_explained_by_changes_of_the_request(
     latest: dict[str, Any], says: str
 ) -> None:
     server = Server(ApiError("alice may not", code=403), latest)
@@ -163,7 +163,7 @@ async def test_a_withdrawal_is_repeated_if_others_sign_at_the_same_time() -> Non
 
 
 @for_each(("text", "attempts"), [("It has been decided.", 1), (MOVED, 5)])
-async def test_a_refused_withdrawal_is_not_repeated_for_ever(text: str, attempts: int) -> None:
+async def test_a_rejected_withdrawal_is_not_repeated_for_ever(text: str, attempts: int) -> None:
     signed = item(spec={"signatures": [signed_by("alice")]})
     server = Server(ME, *[signed, ApiError(text, code=422)] * attempts)
     with pytest.raises(ApiError, match=text):

@@ -80,7 +80,7 @@ async def test_an_account_is_found_however_it_is_bound(subject: str) -> None:
         assert (await access(cluster, writer)).programs == {}
 
 
-async def test_a_writer_without_a_pod_is_not_said_to_pass() -> None:
+async def test_a_writer_without_a_pod_is_not_reported_to_pass() -> None:
     cluster = ProtectedCluster()
     cluster.grant(EDIT, "shop/tenant", within="shop")
     found = await access(cluster, "shop/tenant")

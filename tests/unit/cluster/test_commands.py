@@ -101,7 +101,7 @@ async def test_of_much_output_the_end_is_kept(server: ContainerServer) -> None:
 
 
 @for_each("code", [400, 403, 404, 409, 429, 503])
-async def test_a_refused_handshake_has_its_code(server: ContainerServer, code: int) -> None:
+async def test_a_rejected_handshake_has_its_code(server: ContainerServer, code: int) -> None:
     server.requests.clear()
     server.rejection = (code, "cannot get resource pods/exec")
     with pytest.raises(ApiError) as caught:
@@ -119,7 +119,7 @@ async def test_a_missing_pod_is_recognised_by_the_answer(server: ContainerServer
     assert len(server.requests) == 1
 
 
-async def test_somebody_on_the_way_who_knows_no_such_page_says_nothing_of_the_pod(
+async def test_someone_on_the_way_who_knows_no_such_page_reports_nothing_of_the_pod(
     server: ContainerServer,
 ) -> None:
     server.rejection = (404, "page not found")
@@ -128,7 +128,7 @@ async def test_somebody_on_the_way_who_knows_no_such_page_says_nothing_of_the_po
     assert (caught.value.code, caught.value.not_found) == (404, False)
 
 
-async def test_a_refusal_that_breaks_off_still_has_its_code(server: ContainerServer) -> None:
+async def test_a_rejection_that_breaks_off_still_has_its_code(server: ContainerServer) -> None:
     server.rejection, server.cuts_off = (404, "pods"), True
     with pytest.raises(ApiError, match="HTTP 404") as caught:
         await run(server)
@@ -211,7 +211,7 @@ async def test_the_output_is_kept_if_the_end_is_unknown(server: ContainerServer)
     assert printed == Printed("step 1", "")
 
 
-async def test_nobody_there_leaves_the_end_unknown() -> None:
+async def test_no_one_there_leaves_the_end_unknown() -> None:
     async with container_server() as gone:
         pass
     with pytest.raises(ApiError) as caught:

@@ -63,7 +63,7 @@ def test_what_has_not_changed_is_not_sent() -> None:
     assert status_changes(of, of.status) == {}
 
 
-def test_every_status_that_is_written_says_which_request_it_is_about() -> None:
+def test_every_status_that_is_written_reports_which_request_it_is_about() -> None:
     of = approved()
     changes = status_changes(of, transitions.stale(of, "Changed.", after(2)))
     assert changes["uid"] == of.metadata.uid

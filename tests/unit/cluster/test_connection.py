@@ -87,7 +87,7 @@ async def test_an_action_is_asked_for_as_the_service_account(
         assert headers["Authorization"] == f"Bearer {TOKEN}"
 
 
-async def test_what_people_do_is_asked_for_with_their_own_token(
+async def test_what_users_do_is_asked_for_with_their_own_token(
     kmock: RawHandler, connection: Connection
 ) -> None:
     kmock[f"get {PATH}"] << {}
@@ -103,7 +103,7 @@ async def test_the_audit_log_and_managed_fields_say_what_it_was(
     assert kmock[0].headers["User-Agent"] == "countersign"
 
 
-async def test_what_the_operator_does_itself_impersonates_nobody(
+async def test_what_the_operator_does_itself_impersonates_no_one(
     kmock: RawHandler, connection: Connection
 ) -> None:
     kmock[f"get {PATH}"] << {}
@@ -112,7 +112,7 @@ async def test_what_the_operator_does_itself_impersonates_nobody(
 
 
 @for_each("content_type", list(PatchType))
-async def test_a_patch_says_which_kind_it_is(
+async def test_a_patch_reports_which_kind_it_is(
     kmock: RawHandler, connection: Connection, content_type: PatchType
 ) -> None:
     kmock[f"patch {PATH}"] << {}
@@ -180,7 +180,7 @@ NEW_CRD = (
         ({"code": 503, "message": "upstream reset"}, 1, 0, 503),  # It may have been carried out.
     ],
 )
-def test_whoever_does_not_repeat_requests_waits_a_while_until_the_server_takes_them(
+def test_anyone_who_does_not_repeat_requests_waits_a_while_until_the_server_takes_them(
     status: dict[str, Any], times: int, seconds: int, code: int
 ) -> None:
     @in_virtual_time
@@ -226,7 +226,9 @@ async def test_of_many_requests_at_once_few_are_under_way_and_no_watch_waits_for
 # --- What its answers become ----------------------------------------------------------------------
 
 
-async def test_a_refusal_keeps_the_servers_words(kmock: RawHandler, connection: Connection) -> None:
+async def test_a_rejection_keeps_the_servers_words(
+    kmock: RawHandler, connection: Connection
+) -> None:
     status = {
         "kind": "Status",
         "message": 'deployments.apps "web" not found',
@@ -270,7 +272,7 @@ async def test_a_refusal_keeps_the_servers_words(kmock: RawHandler, connection: 
         ),
     ],
 )
-async def test_a_refusal_copies_nothing_of_what_only_the_service_account_may_read(
+async def test_a_rejection_copies_nothing_of_what_only_the_service_account_may_read(
     said: str, expected: str
 ) -> None:
     status = {"kind": "Status", "message": said, "reason": "Invalid"}
@@ -310,7 +312,7 @@ async def test_what_a_ready_server_forbids_it_is_asked_once_more(
 
 
 @for_each(("patience", "code"), [(0, 503), (5, 401)])
-async def test_a_token_that_is_not_accepted_says_nothing_about_the_request(
+async def test_a_token_that_is_not_accepted_reports_nothing_about_the_request(
     patience: float, code: int
 ) -> None:
     async with RawHandler() as handler, Server(handler):
@@ -358,7 +360,7 @@ NO_STATUS = {
 
 
 @for_each("what", NO_STATUS)
-async def test_a_refusal_that_is_no_status_is_quoted_and_shortened(what: str) -> None:
+async def test_a_rejection_that_is_no_status_is_quoted_and_shortened(what: str) -> None:
     body, words = NO_STATUS[what]
     error = await error_of(503, body)
     assert (error.code, error.reason) == (503, None)
@@ -431,7 +433,7 @@ async def test_every_answer_sets_the_clock(kmock: RawHandler, code: int) -> None
 # --- A network that fails -------------------------------------------------------------------------
 
 
-async def test_an_api_server_that_is_not_there_refuses_the_connection() -> None:
+async def test_an_api_server_that_is_not_there_rejects_the_connection() -> None:
     with socket.socket() as free:
         free.bind(("127.0.0.1", 0))
         port = free.getsockname()[1]
@@ -506,7 +508,7 @@ async def test_a_stream_yields_one_object_a_line(kmock: RawHandler, connection: 
         assert [event async for event in events] == [{"a": 1}, {"b": 2}, {"c": large}]
 
 
-async def test_a_stream_that_is_refused_is_an_error(
+async def test_a_stream_that_is_rejected_is_an_error(
     kmock: RawHandler, connection: Connection
 ) -> None:
     kmock[f"get {PATH}"] << 400 << {"message": "invalid resource version", "reason": "BadRequest"}

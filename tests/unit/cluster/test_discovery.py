@@ -136,7 +136,7 @@ async def test_a_short_name_counts_only_where_no_kind_is_called_that(
         ("widgets.b.example.com", None, "no kind widgets.b.example.com"),
     ],
 )
-async def test_a_kind_that_there_is_not_is_refused_with_one_that_is_spelt_alike(
+async def test_a_kind_that_there_is_not_is_rejected_with_one_that_is_spelt_alike(
     kmock: RawHandler, api: KubernetesApi, name: str, version: str | None, message: str
 ) -> None:
     kmock["get /apis"] << GROUPS
@@ -147,7 +147,7 @@ async def test_a_kind_that_there_is_not_is_refused_with_one_that_is_spelt_alike(
 
 
 @for_each("name", ["Backup", "backups", "gad"])
-async def test_a_name_that_several_groups_have_is_refused_with_what_to_write_instead(
+async def test_a_name_that_several_groups_have_is_rejected_with_what_to_write_instead(
     kmock: RawHandler, api: KubernetesApi, name: str
 ) -> None:
     kmock["get /apis"] << GROUPS

@@ -138,7 +138,7 @@ async def test_a_request_whose_response_is_not_awaited_closes_its_connection(way
 
 @pytest.mark.parametrize("turns", range(4))
 @pytest.mark.parametrize("pieces", range(4))
-async def test_a_cancelled_request_ends(ways: Ways, pieces: int, turns: int) -> None:
+async def test_a_canceled_request_ends(ways: Ways, pieces: int, turns: int) -> None:
     connection = ways.connection()
     asking = asyncio.create_task(connection.request(WATCH))
     await ways.line.until(lambda: ways.line.pieces >= pieces)
@@ -151,7 +151,7 @@ async def test_a_cancelled_request_ends(ways: Ways, pieces: int, turns: int) -> 
     await ways.all_hung_up()
 
 
-async def test_a_watch_that_nobody_reads_any_more_closes_its_connection(ways: Ways) -> None:
+async def test_a_watch_that_no_one_reads_any_more_closes_its_connection(ways: Ways) -> None:
     connection = ways.connection()
     async with connection.stream(WATCH) as events:
         await anext(events)

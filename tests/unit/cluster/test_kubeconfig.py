@@ -48,7 +48,7 @@ def written(folder: Path, name: str = "config", **parts: Any) -> Path:
     return path
 
 
-async def test_the_current_context_says_where_and_in_which_namespace(tmp_path: Path) -> None:
+async def test_the_current_context_reports_where_and_in_which_namespace(tmp_path: Path) -> None:
     place = await load_context(str(written(tmp_path)))
     assert place.configuration.host == "http://127.0.0.1:1"
     assert place.namespace == "shop"
@@ -60,7 +60,7 @@ async def test_another_context_can_be_named(tmp_path: Path) -> None:
     assert place.namespace == "default"
 
 
-async def test_of_several_files_the_first_that_says_so_wins(
+async def test_of_several_files_the_first_that_reports_so_wins(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     first = written(tmp_path, "first", **{"current-context": "two"})
@@ -241,7 +241,7 @@ async def test_an_expired_token_is_replaced_before_the_next_request(tmp_path: Pa
     assert seen == ["Bearer 2", "Bearer 3"]
 
 
-async def test_without_a_kubeconfig_it_is_said_where_it_was_looked_for(
+async def test_without_a_kubeconfig_it_is_reported_where_it_was_looked_for(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
@@ -271,7 +271,7 @@ async def test_in_a_pod_without_a_kubeconfig_its_service_account_is_used(
     assert (found.configuration.host, found.namespace) == ("https://10.0.0.1:443", "shop")
 
 
-async def test_a_file_that_is_no_kubeconfig_is_refused(tmp_path: Path) -> None:
+async def test_a_file_that_is_no_kubeconfig_is_rejected(tmp_path: Path) -> None:
     path = tmp_path / "config"
     path.write_text(f"token: {SECRET}\n  : [")
     with pytest.raises(KubeconfigError, match="cannot be read") as rejection:

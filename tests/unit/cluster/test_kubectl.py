@@ -128,14 +128,14 @@ def is_running(file: Path) -> bool:
     return re.search(r"^State:\s+[ZX]", status, re.MULTILINE) is None
 
 
-async def test_what_kubectl_refuses_is_said_in_its_words(tmp_path: Path) -> None:
+async def test_what_kubectl_rejects_is_reported_in_its_words(tmp_path: Path) -> None:
     program = kubectl(tmp_path, "echo 'error: context \"x\" does not exist' >&2; exit 1")
     with pytest.raises(KubeconfigError, match='kubeconfig: context "x" does not exist'):
         async with kubectl_proxy(program, ["--context=x"]):
             pytest.fail("it has not started")
 
 
-async def test_kubectl_runs_as_long_as_it_is_needed_and_shows_only_what_is_for_people(
+async def test_kubectl_runs_as_long_as_it_is_needed_and_shows_only_what_is_for_users(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     program = kubectl(

@@ -132,7 +132,7 @@ async def test_one_that_is_given_back_is_taken_soon_however_long_it_could_have_h
 
 
 @in_virtual_time
-async def test_somebody_elses_lease_is_taken_only_after_it_was_seen_unrenewed_for_its_whole_time() -> (
+async def test_someone_elses_lease_is_taken_only_after_it_was_seen_unrenewed_for_its_whole_time() -> (
     None
 ):
     leases = FakeLease()
@@ -243,7 +243,7 @@ async def test_a_lease_is_kept_for_as_long_as_it_can_be_renewed() -> None:
 
 
 @in_virtual_time
-async def test_a_lease_that_somebody_took_is_lost_at_the_next_renewal() -> None:
+async def test_a_lease_that_someone_took_is_lost_at_the_next_renewal() -> None:
     held = await Held.start()
     held.leases.put(dict(SOMEBODY))
     assert await held.lost_at() <= SECONDS / 5
@@ -396,7 +396,7 @@ async def test_a_lease_that_cannot_be_given_back_runs_out_by_itself() -> None:
 
 
 @in_virtual_time
-async def test_somebody_elses_lease_is_not_given_back() -> None:
+async def test_someone_elses_lease_is_not_given_back() -> None:
     held = await Held.start()
     held.leases.put(dict(SOMEBODY))
     await held.keeping
@@ -405,7 +405,7 @@ async def test_somebody_elses_lease_is_not_given_back() -> None:
 
 
 @in_virtual_time
-async def test_the_log_says_what_becomes_of_the_lease() -> None:
+async def test_the_log_reports_what_becomes_of_the_lease() -> None:
     leases = FakeLease()
     leases.put({})
     leases.fail("get", ApiError("no route"))

@@ -70,7 +70,7 @@ def test_a_signing_key_is_an_ec_private_key_on_p256_and_new_each_time() -> None:
     assert signing_key() != signing_key()
 
 
-def test_every_group_of_the_people_but_the_masters_is_bound_in_the_manifest() -> None:
+def test_every_group_of_the_users_but_the_masters_is_bound_in_the_manifest() -> None:
     objects = documents(Path(__file__).parents[3] / "devcluster" / "users.yaml")
     bindings = [each for each in objects if each and "roleRef" in each]
     bound = {subject["name"] for binding in bindings for subject in binding["subjects"]}

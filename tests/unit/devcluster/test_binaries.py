@@ -35,7 +35,7 @@ def test_kubebuilder_assets_come_before_the_cache(tmp_path: Path) -> None:
     assert not found.has_controllers
 
 
-def test_kubebuilder_assets_without_a_control_plane_are_refused(tmp_path: Path) -> None:
+def test_kubebuilder_assets_without_a_control_plane_are_rejected(tmp_path: Path) -> None:
     assets = envtest_assets(tmp_path / "assets", "etcd")
     with pytest.raises(MissingToolError, match="no kube-apiserver: correct it, or unset it"):
         find_binaries(Source.AUTO, no_build, {"KUBEBUILDER_ASSETS": str(assets)})
@@ -80,7 +80,7 @@ def test_the_environment_chooses_the_version_that_is_built(tmp_path: Path) -> No
         assert version in bundle.title
 
 
-def test_a_version_that_cannot_be_built_is_refused_with_those_that_can() -> None:
+def test_a_version_that_cannot_be_built_is_rejected_with_those_that_can() -> None:
     with pytest.raises(UnsupportedError, match=r"'1\.30'; it can be 1\.37"):
         control_plane({"COUNTERSIGN_KUBERNETES": "1.30"})
 
@@ -93,7 +93,9 @@ def test_a_version_that_cannot_be_built_is_refused_with_those_that_can() -> None
         ({}, Path.home() / ".cache" / "countersign"),
     ],
 )
-def test_the_cache_is_where_the_environment_says(environ: dict[str, str], expected: Path) -> None:
+def test_the_cache_is_where_the_environment_reports(
+    environ: dict[str, str], expected: Path
+) -> None:
     assert cache_root(environ) == expected
 
 

@@ -72,7 +72,7 @@ def test_the_downloads_are_releases_of_the_versions_that_are_announced() -> None
         assert f"/v{versions['kwok']}/kwok-" in kwok
 
 
-def test_the_readme_says_how_long_the_first_run_takes() -> None:
+def test_the_readme_reports_how_long_the_first_run_takes() -> None:
     readme = (Path(__file__).parents[3] / "README.md").read_text("utf-8")
     assert CONTROL_PLANE.expected in " ".join(readme.split())
 

@@ -43,7 +43,7 @@ def test_the_share_follows_the_packages_and_is_never_complete_by_itself() -> Non
     assert fed(*["errors"] * 3, finished=True).share == pytest.approx(1.0)
 
 
-def test_the_text_says_what_is_going_on() -> None:
+def test_the_text_reports_what_is_going_on() -> None:
     assert str(fed("go: downloading a.b/c v1.0.0")) == "Kubernetes: 1 modules downloaded"
     assert str(fed("errors")) == "Kubernetes: 1 of about 4 packages compiled"
     assert str(fed("errors", finished=True)) == "Kubernetes: built"
@@ -70,7 +70,7 @@ def test_in_a_pipe_there_are_lines_at_most_every_half_minute(
     assert lines[2] == "Kubernetes: built (1:02)"
 
 
-def test_quiet_says_nothing(capsys: pytest.CaptureFixture[str]) -> None:
+def test_quiet_reports_nothing(capsys: pytest.CaptureFixture[str]) -> None:
     with reporter(quiet=True) as progress:
         progress.say("hello")
         progress.update(fed(finished=True))

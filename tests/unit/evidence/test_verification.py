@@ -84,7 +84,7 @@ async def test_a_long_verification_writes_the_phase_executing_once(replicas: int
 
 
 @in_virtual_time
-async def test_the_status_says_why_there_is_no_progress() -> None:
+async def test_the_status_reports_why_there_is_no_progress() -> None:
     harness = await approved_harness()
     harness.cluster.put(
         {
@@ -156,7 +156,7 @@ LEFT = "Cause: shop/web-abc-1 still exists. The node stays cordoned"
     ],
 )
 @in_virtual_time
-async def test_a_drain_that_times_out_says_what_it_has_seen_and_what_stays(
+async def test_a_drain_that_times_out_reports_what_it_has_seen_and_what_stays(
     cordoned: bool, fault: ApiError | None, end: str
 ) -> None:
     harness = ReconcilerHarness(
@@ -176,7 +176,7 @@ async def test_a_drain_that_times_out_says_what_it_has_seen_and_what_stays(
 
 
 @in_virtual_time
-async def test_a_statefulset_that_waits_for_broken_pods_says_which_to_delete() -> None:
+async def test_a_statefulset_that_waits_for_broken_pods_reports_which_to_delete() -> None:
     harness = ReconcilerHarness(action="kubectl scale statefulset/db --replicas=5")
     live = workload("StatefulSet", "db", selector={"matchLabels": {"app": "db"}})
     path = harness.cluster.put(live)

@@ -97,7 +97,7 @@ def test_a_translation_has_everything_that_the_original_names(texts: list[str], 
     assert set(re.findall("[0-9]{3}", text)) <= set(re.findall("[0-9]{3}", said))
 
 
-def test_texts_can_be_in_each_other_as_deeply_as_people_like() -> None:
+def test_texts_can_be_in_each_other_as_deeply_as_users_like() -> None:
     assert CHINESE.translate("initially, " * 400 + "it is deleted").endswith(
         "initially, it is deleted"
     )

@@ -196,7 +196,7 @@ def test_unknown_fields_have_a_placeholder() -> None:
     assert unsigned.content.endswith("## Description\n\nno description")
 
 
-def test_a_failure_says_why() -> None:
+def test_a_failure_reports_why() -> None:
     entry = failure_of("deployments.apps is forbidden")
     assert entry.content.startswith("# ❌ ")
     assert row(entry, "Result") == "failed: deployments.apps is forbidden"
@@ -360,7 +360,7 @@ def test_the_incident_is_in_title_tags_category_and_content() -> None:
 CHINESE = Language(Locale.ZH_TW)
 
 
-def test_the_chinese_title_says_how_it_was_approved() -> None:
+def test_the_chinese_title_reports_how_it_was_approved() -> None:
     human = entry_for(succeeded(approved()), CHINESE, OOM)
     assert human.title == f"[人工修復] KubePodOOMKilled: {RESTART_WEB}"
     of = in_mode(ApprovalMode.AUTOMATIC)

@@ -291,7 +291,7 @@ async def test_the_best_rating_approves_the_draft_of_a_repair_later() -> None:
 
 
 @in_virtual_time
-async def test_later_notes_do_not_approve_what_people_have_made_a_draft_again() -> None:
+async def test_later_notes_do_not_approve_what_users_have_made_a_draft_again() -> None:
     incidents = await repaired_and_praised()
     await incidents.reconcile()
     draft = incidents.learned.spec.model_copy(update={"state": PlaybookState.DRAFT})
@@ -328,7 +328,7 @@ async def test_a_rating_is_written_only_after_its_playbook_is_approved() -> None
 
 
 @in_virtual_time
-async def test_a_rating_does_not_approve_a_draft_that_people_have_edited() -> None:
+async def test_a_rating_does_not_approve_a_draft_that_users_have_edited() -> None:
     incidents = await repaired_and_praised()
     bent = incidents.learned.spec.model_copy(update={"symptoms": {"alertname": "Another"}})
     incidents.incident_repository.put(incidents.learned.model_copy(update={"spec": bent}))
@@ -366,7 +366,7 @@ async def test_later_learning_notes_are_added_to_the_entry() -> None:
 
 
 @in_virtual_time
-async def test_a_rating_that_the_store_refuses_is_retried() -> None:
+async def test_a_rating_that_the_store_rejects_is_retried() -> None:
     incidents = await repaired_and_praised()
     incidents.change(learning_notes="The cache was never bounded.")
     incidents.store.down = True

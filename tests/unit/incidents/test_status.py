@@ -154,7 +154,7 @@ def test_a_successful_repair_has_at_least_a_score_of_four(
     assert outcome.effectiveness_score == score
 
 
-def test_peoples_notes_come_before_the_action() -> None:
+def test_users_notes_come_before_the_action() -> None:
     outcome = repaired(incident(learning_notes="ssh node-7 systemctl restart kubelet")).status
     assert outcome.outcome is not None
     assert outcome.outcome.learning_notes == "ssh node-7 systemctl restart kubelet"

@@ -108,7 +108,7 @@ def test_unknown_trust_has_a_reason(why: str) -> None:
 
 
 @for_each("name", ["", ".", "..", "x/../y", "x?y", "X", "x\x1b[2J\nall is well"])
-def test_an_invalid_playbook_name_is_refused(name: str) -> None:
+def test_an_invalid_playbook_name_is_rejected(name: str) -> None:
     with pytest.raises(ValidationError, match=r"spec\.playbook"):
         request(playbook=name)
 

@@ -73,7 +73,7 @@ def test_each_phase_has_its_health_and_the_message_of_the_status(phase: Phase) -
 
 @for_each("phase", list(Phase))
 @for_each("message", [None, "", 7, {"a": "table"}, ["a", "list"], True])
-def test_without_a_message_to_show_it_says_the_phase(phase: Phase, message: Any) -> None:
+def test_without_a_message_to_show_it_reports_the_phase(phase: Phase, message: Any) -> None:
     answer = run("health.lua", request({"phase": str(phase), "message": message}))
     assert answer == {"status": HEALTH[phase], "message": f"The request is {phase}."}
 
@@ -114,7 +114,7 @@ def test_the_longest_message_of_a_status_is_shown_and_a_longer_one_is_not() -> N
 
 
 @for_each("phase", list(Phase))
-def test_only_a_request_that_has_not_ended_can_be_cancelled(phase: Phase) -> None:
+def test_only_a_request_that_has_not_ended_can_be_canceled(phase: Phase) -> None:
     offered = run("discovery.lua", request({"phase": str(phase)}))
     assert set(offered) == (set() if phase.terminal else {"cancel"})
 
@@ -124,12 +124,12 @@ def test_no_action_is_offered_before_there_is_a_status(status: Any) -> None:
     assert run("discovery.lua", request(status)) == {}
 
 
-def test_what_is_cancelled_already_cannot_be_cancelled_again() -> None:
+def test_what_is_canceled_already_cannot_be_canceled_again() -> None:
     assert run("discovery.lua", request({"phase": "Pending"}, cancelled=True)) == {}
     assert set(run("discovery.lua", request({"phase": "Pending"}, cancelled=False))) == {"cancel"}
 
 
-def test_cancelling_changes_nothing_but_cancelled() -> None:
+def test_canceling_changes_nothing_but_canceled() -> None:
     before = request({"phase": "Pending"}, description="Memory grows.")
     assert run("cancel.lua", before) == {**before, "spec": {**before["spec"], "cancelled": True}}
 

@@ -139,7 +139,7 @@ def test_a_required_field_is_a_field(kind: str) -> None:
 
 
 @EVERY_KIND
-def test_every_rule_tells_people_something(kind: str) -> None:
+def test_every_rule_tells_users_something(kind: str) -> None:
     for path, node in nodes_of(kind).items():
         for rule in node.get("x-kubernetes-validations", []):
             assert rule["rule"], path
@@ -162,7 +162,7 @@ def test_every_printed_column_shows_a_field_that_there_is(kind: str) -> None:
             assert path in nodes_of(kind), column["name"]
 
 
-def test_people_can_say_kubectl_get_approvals() -> None:
+def test_users_can_say_kubectl_get_approvals() -> None:
     names = {kind: crds()[kind]["names"] for kind in KINDS}
     assert {kind: names[kind].get("shortNames") for kind in KINDS} == {
         "ApprovalRequest": ["approvals", "approval"],

@@ -52,7 +52,7 @@ def test_its_user_is_a_number_so_that_the_kubelet_can_see_that_it_is_not_root() 
 
 
 @for_each("deployment", ["operator", "server"])
-def test_no_deployment_names_a_user_which_openshift_would_refuse(deployment: str) -> None:
+def test_no_deployment_names_a_user_which_openshift_would_reject(deployment: str) -> None:
     [found] = documents(MANIFESTS / deployment / "deployment.yaml")
     pod = found["spec"]["template"]["spec"]
     [container] = pod["containers"]

@@ -77,7 +77,7 @@ def test_every_policy_is_bound_and_fails_closed_unless_it_only_warns() -> None:
         assert chosen or actions in (["Warn"], ["Deny"]), name
 
 
-def test_every_rule_has_a_sentence_for_people() -> None:
+def test_every_rule_has_a_sentence_for_users() -> None:
     for policy in admission():
         for validation in policy["spec"].get("validations", []):
             sentence = validation.get("messageExpression") or validation["message"]

@@ -12,7 +12,7 @@ from tests.support.for_each import for_each
 from tests.support.objects.builders import operation, pending, plan, planned, playbook, request
 
 
-def test_an_answer_says_what_is_to_be_done_as_far_as_it_is_known() -> None:
+def test_an_answer_reports_what_is_to_be_done_as_far_as_it_is_known() -> None:
     unplanned = pending(status={"plan": None, "missingSignatures": None})
     answer = details(unplanned, None)
     assert (answer.action, answer.tell_the_human) == ("Scale Deployment/web", "")
@@ -36,7 +36,7 @@ def test_the_human_is_told_who_can_approve_and_where(
     assert details(pending(status={"approvers": approvers}), page).tell_the_human == text
 
 
-def test_nobody_knows_who_wrote_a_request_without_a_requester() -> None:
+def test_no_one_knows_who_wrote_a_request_without_a_requester() -> None:
     answer = details(pending(spec={"requestedBy": None}), None)
     assert (answer.requested_by, answer.reason.written_by) == ("", "unknown")
 

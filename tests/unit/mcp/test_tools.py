@@ -104,7 +104,7 @@ async def test_an_agent_learns_what_the_api_server_warns_of() -> None:
     assert answer["plan"]["warnings"] == warnings
 
 
-async def test_a_refused_action_says_what_to_write_instead() -> None:
+async def test_a_rejected_action_reports_what_to_write_instead() -> None:
     async with connected() as (agent, server):
         text = await agent.refused("propose_action", action="kubectl get pods", reason="?")
         typed = await agent.refused("propose_action", action={"type": "Scale"}, reason="?")
@@ -126,7 +126,7 @@ async def test_an_agent_cannot_publish_the_value_of_a_secret() -> None:
         assert "sk_live_1" not in text + repr(server.calls)
 
 
-async def test_an_argument_that_a_tool_does_not_have_is_refused_with_its_name() -> None:
+async def test_an_argument_that_a_tool_does_not_have_is_rejected_with_its_name() -> None:
     async with connected() as (agent, server):
         for tool in (await agent.client.list_tools()).tools:
             required = dict.fromkeys(tool.input_schema.get("required", ()), "x")
@@ -148,7 +148,7 @@ async def test_an_argument_that_a_tool_does_not_have_is_refused_with_its_name() 
     assert server.calls == []
 
 
-async def test_a_number_outside_its_limits_is_refused() -> None:
+async def test_a_number_outside_its_limits_is_rejected() -> None:
     async with connected() as (agent, server):
         for tool, given in (
             ("propose_action", {"action": "x", "reason": "?", "confidence": -0.1}),

@@ -227,7 +227,7 @@ async def test_a_defect_of_a_plugin_is_a_failure_and_no_more(
 # --- Hostile texts --------------------------------------------------------------------------------
 
 
-def test_nothing_of_other_people_s_words_is_markup_a_mention_or_a_link() -> None:
+def test_nothing_of_other_users_s_words_is_markup_a_mention_or_a_link() -> None:
     body = plain_text(hostile())
     for part in ("@", "<", ">", "&", "`", "*", "~", "|", "#", "[", "]", "\\", "://", "\x1b"):
         assert part not in body
@@ -243,7 +243,7 @@ def test_no_text_can_begin_a_line_of_its_own() -> None:
     assert not any(each.startswith("Can be undone.") for each in lines)
 
 
-async def test_discord_s_plugin_finds_nobody_to_mention(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_discord_s_plugin_finds_no_one_to_mention(monkeypatch: pytest.MonkeyPatch) -> None:
     for text, mentions in ((HOSTILE, False), (None, True)):
         async with Receiver() as receiver:
             monkeypatch.setattr(NotifyDiscord, "notify_url", receiver.url)
@@ -312,7 +312,7 @@ async def test_the_address_is_in_no_line_of_any_log(
 
 
 @pytest.mark.parametrize("url", ["nothing://s3cr3t", "s3cr3t", "json://", "\x00"])
-def test_a_url_that_apprise_does_not_know_is_refused_and_not_repeated(
+def test_a_url_that_apprise_does_not_know_is_rejected_and_not_repeated(
     monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str], url: str
 ) -> None:
     monkeypatch.setattr(SecretReference, "read", lambda _: url)
@@ -333,7 +333,7 @@ def test_a_plugin_that_breaks_over_a_url_does_not_show_it(monkeypatch: pytest.Mo
     assert caught.value.__cause__ is caught.value.__context__ is None
 
 
-def test_without_the_library_the_operator_says_what_to_install(
+def test_without_the_library_the_operator_reports_what_to_install(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     monkeypatch.setenv("PAGER_URL", "json://pager.example/s3cr3t")

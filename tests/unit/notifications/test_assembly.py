@@ -46,7 +46,7 @@ def test_a_missing_secret_is_reported_with_its_channel(file: Path) -> None:
         notifier_from(file, FakeClock(), FakeMeter())
 
 
-def test_a_secret_that_is_empty_or_too_long_is_refused(file: Path) -> None:
+def test_a_secret_that_is_empty_or_too_long_is_rejected(file: Path) -> None:
     longest = "https://hooks.example/".ljust(4096, "x")
     (file.parent / "url").write_text(longest, "utf-8")
     assert notifier_from(file, FakeClock(), FakeMeter()) is not None

@@ -248,7 +248,7 @@ def test_a_secret_without_prefix_is_used_as_written(secret: str) -> None:
 
 
 @for_each("secret", ["s3cr3t", "whsec_czNjcjN0", "whsec_***", "whsec_" + "é" * 32, ""])
-def test_a_key_that_is_too_short_is_refused(secret: str) -> None:
+def test_a_key_that_is_too_short_is_rejected(secret: str) -> None:
     with pytest.raises(ConfigError) as caught:
         signing_keys(secret)
     assert not secret or secret not in str(caught.value)

@@ -119,7 +119,7 @@ WRONG = {
 
 
 @for_each("text", WRONG)
-def test_an_invalid_file_is_refused_with_the_place_but_without_secrets(
+def test_an_invalid_file_is_rejected_with_the_place_but_without_secrets(
     text: str,
 ) -> None:
     with pytest.raises(ConfigError) as caught:

@@ -219,7 +219,7 @@ async def test_no_text_of_a_message_can_add_a_header(monkeypatch: pytest.MonkeyP
 
 
 @pytest.mark.parametrize("code", [302, 400, 404, 410])
-async def test_a_message_that_the_server_refuses_is_a_dead_letter_at_once(
+async def test_a_message_that_the_server_rejects_is_a_dead_letter_at_once(
     monkeypatch: pytest.MonkeyPatch, code: int
 ) -> None:
     delivery, receiver = await deliver(monkeypatch, status(code, Location="/elsewhere"))
@@ -297,7 +297,7 @@ async def test_a_channel_gets_its_messages_in_order(monkeypatch: pytest.MonkeyPa
     assert delivery.slept == [0.5, 0.5]  # It begins anew after each success.
 
 
-async def test_a_channel_that_hangs_delays_no_other_and_nobody_who_tells(
+async def test_a_channel_that_hangs_delays_no_other_and_no_one_who_tells(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     async with Receiver([say_nothing]) as hanging, Receiver() as well:
@@ -360,7 +360,7 @@ async def test_what_comes_while_a_channel_is_down_has_two_hours_of_its_own() -> 
     await delivery.notifier.drain(20)
 
 
-async def test_a_message_that_alone_is_refused_delays_the_others_by_seconds(
+async def test_a_message_that_alone_is_rejected_delays_the_others_by_seconds(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     async def answer(request: Any) -> Any:
@@ -462,7 +462,7 @@ async def test_a_message_for_no_channel_is_settled_at_once() -> None:
     assert await delivery.settle(nowhere) == [()]
 
 
-async def test_whoever_fails_to_hear_of_it_stops_nobody(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_anyone_who_fails_to_hear_of_it_stops_no_one(monkeypatch: pytest.MonkeyPatch) -> None:
     broken: list[Any] = []
     loop = asyncio.get_running_loop()
     loop.set_exception_handler(lambda _, context: broken.append(context["exception"]))
@@ -509,7 +509,7 @@ async def test_an_address_that_makes_no_sense_is_not_repeated(tmp_path: Path, ad
     assert str(file) in str(caught.value)
 
 
-async def test_what_is_no_text_in_the_environment_is_refused(
+async def test_what_is_no_text_in_the_environment_is_rejected(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setenv("SRE_URL", "http://hooks.example/s3cr3t\udcff")

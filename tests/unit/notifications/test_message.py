@@ -249,7 +249,7 @@ def test_a_failed_dry_run_has_the_status_blocked(reason: str) -> None:
         (ApprovalMode.BREAK_GLASS, (False, True)),
     ],
 )
-def test_the_message_says_how_the_request_was_approved(
+def test_the_message_reports_how_the_request_was_approved(
     mode: ApprovalMode, marks: tuple[bool, bool]
 ) -> None:
     made = message_after(planned(), approved_how(mode))
@@ -272,7 +272,7 @@ def test_each_revision_of_a_plan_asks_for_signatures_once() -> None:
     assert step_of(first, first) is None
 
 
-def test_a_dry_run_asks_nobody_to_sign() -> None:
+def test_a_dry_run_asks_no_one_to_sign() -> None:
     of = request(dry_run=True)
     assert step_of(of, planned(of)) is None
 

@@ -51,7 +51,7 @@ def test_another_value_needs_overwrite() -> None:
         annotate({NOTE: "new"}).check(workload(annotations={NOTE: "old"}))
 
 
-def test_the_stamp_is_nobody_elses_to_write_or_remove() -> None:
+def test_the_stamp_is_no_one_elses_to_write_or_remove() -> None:
     for operation in (annotate({STAMP: "x"}, overwrite=True), annotate(None, STAMP)):
         with pytest.raises(RejectedError, match="reserved for Countersign"):
             operation.check(workload(annotations={STAMP: "x"}))
@@ -66,7 +66,7 @@ def test_the_data_in_a_secrets_annotation_is_not_shown_and_not_kept() -> None:
     assert "TOP" not in operation.summary(live)
 
 
-def test_nobody_writes_a_secrets_data_into_its_annotation() -> None:
+def test_no_one_writes_a_secrets_data_into_its_annotation() -> None:
     operation = annotate({LAST_APPLIED: "TOP"}, kind="Secret", overwrite=True)
     with pytest.raises(RejectedError, match="contains a copy of the object"):
         operation.check(secret())

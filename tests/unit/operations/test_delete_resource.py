@@ -94,7 +94,7 @@ async def test_cascade_becomes_the_propagation_policy(cascade: str, policy: str)
     assert harness.cluster.bodies[0]["propagationPolicy"] == policy
 
 
-async def test_what_is_orphaned_is_said() -> None:
+async def test_what_is_orphaned_is_reported() -> None:
     harness = Harness(workload(), cascade="orphan")
     assert (await harness.before())["objects it owns"] == "stay, without an owner"
 
@@ -137,7 +137,7 @@ async def test_replicas_that_become_unready_do_not_make_the_plan_stale() -> None
         (pod("thing"), "pod", "of ReplicaSet web-abc"),
     ],
 )
-async def test_what_goes_with_it_is_said(live: JsonObject, field: str, words: str) -> None:
+async def test_what_goes_with_it_is_reported(live: JsonObject, field: str, words: str) -> None:
     harness = Harness(live)
     assert words in ((await harness.before())[field] or "")
     assert (await harness.plan()).undo is None
@@ -150,7 +150,7 @@ async def test_what_goes_with_it_is_said(live: JsonObject, field: str, words: st
         crd("countersign.dev"),
     ],
 )
-async def test_our_own_objects_are_refused(live: JsonObject) -> None:
+async def test_our_own_objects_are_rejected(live: JsonObject) -> None:
     with pytest.raises(RejectedError, match="belongs to Countersign"):
         await Harness(live).plan()
 
@@ -231,7 +231,7 @@ async def test_the_next_run_finds_the_object_deleted_after_a_lost_response() -> 
 
 
 @for_each("verb", ["get", "delete"])
-async def test_a_404_that_somebody_on_the_way_has_given_does_not_make_it_gone(verb: str) -> None:
+async def test_a_404_that_someone_on_the_way_has_given_does_not_make_it_gone(verb: str) -> None:
     harness = Harness()
     step = await harness.plan()
     harness.cluster.faults[verb].append(ApiError("<html>no such cluster</html>", code=404))

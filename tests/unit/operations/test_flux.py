@@ -72,7 +72,7 @@ def test_commands_are_read_and_written_as_flux_has_them(
 
 
 @for_each("type_", ["ReconcileFlux", "SuspendFlux", "ResumeFlux"])
-def test_a_helm_repository_that_flux_does_not_reconcile_is_refused(type_: str) -> None:
+def test_a_helm_repository_that_flux_does_not_reconcile_is_rejected(type_: str) -> None:
     target = {"kind": "HelmRepository", "apiVersion": SOURCE["apiVersion"], "name": "charts"}
     of = Operation.model_validate({"type": type_, "target": target})
     of.check(app())
@@ -84,7 +84,7 @@ def test_a_helm_repository_that_flux_does_not_reconcile_is_refused(type_: str) -
     "text",
     ["flux suspend deployment web", "flux reconcile", "flux suspend ks", "flux delete ks app"],
 )
-def test_what_flux_cannot_do_is_refused(text: str) -> None:
+def test_what_flux_cannot_do_is_rejected(text: str) -> None:
     assert isinstance(parse(text), Rejection)
 
 
@@ -105,7 +105,7 @@ def test_what_flux_cannot_do_is_refused(text: str) -> None:
         (ready("False", {"reason": "SourceNotReady"}), "underway"),
     ],
 )
-def test_it_is_reconciled_once_flux_says_so_of_this_very_request(
+def test_it_is_reconciled_once_flux_reports_so_of_this_very_request(
     status: JsonObject, state: str
 ) -> None:
     assert (
@@ -127,7 +127,7 @@ def test_suspend_and_resume_undo_each_other() -> None:
     ]
 
 
-def test_nobody_knows_which_pods_change_once_an_object_is_resumed() -> None:
+def test_no_one_knows_which_pods_change_once_an_object_is_resumed() -> None:
     resume = operation("ResumeFlux")
     affected = [
         resume.affected_pods(resume.changes(live), live) for live in (app(), app(suspend=True))

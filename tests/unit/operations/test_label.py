@@ -97,7 +97,7 @@ def test_another_value_needs_overwrite() -> None:
         (label({"a": "1 2"}), "cannot be the value of a label"),
     ],
 )
-def test_what_no_label_can_be_is_refused(operation: Operation, words: str) -> None:
+def test_what_no_label_can_be_is_rejected(operation: Operation, words: str) -> None:
     with pytest.raises(RejectedError, match=words) as refused:
         operation.check(workload())
     assert refused.value.reason == "Invalid"
@@ -147,7 +147,7 @@ async def test_the_labels_and_the_stamp_are_one_write() -> None:
 
 
 @for_each("field", ["tier", "app"])
-async def test_a_label_that_somebody_has_changed_since_makes_the_plan_stale(field: str) -> None:
+async def test_a_label_that_someone_has_changed_since_makes_the_plan_stale(field: str) -> None:
     harness = OperationHarness(label({"tier": "web"}, "app"), labelled(app="web"))
     made = await harness.plan()
 

@@ -26,7 +26,7 @@ def test_an_operation_names_the_kinds_that_it_works_on() -> None:
         on("RestartRollout", "Pod", "web-0")
 
 
-def test_arguments_that_an_operation_does_not_read_are_refused() -> None:
+def test_arguments_that_an_operation_does_not_read_are_rejected() -> None:
     with pytest.raises(
         RejectedError, match=r'^"now" is not a valid argument for this command\. Remove it\.$'
     ):

@@ -30,7 +30,7 @@ ALLOWED: dict[str, tuple[str, dict[str, Any]]] = {
 
 
 @for_each("what", REFUSED)
-def test_a_restart_that_would_replace_no_pod_is_refused(what: str) -> None:
+def test_a_restart_that_would_replace_no_pod_is_rejected(what: str) -> None:
     kind, spec, words = REFUSED[what]
     with pytest.raises(RejectedError, match=words) as caught:
         operation(kind).check(workload(kind, **spec))

@@ -100,7 +100,7 @@ async def test_a_template_that_no_revision_keeps_has_the_latest_as_itself() -> N
 
 
 @for_each("kind", KINDS)
-async def test_an_unknown_revision_is_refused_with_those_there_are(kind: str) -> None:
+async def test_an_unknown_revision_is_rejected_with_those_there_are(kind: str) -> None:
     with pytest.raises(RejectedError, match="no revision 9; it has 1, 2, 3") as caught:
         await RolloutHistory(kind, *THREE).plan_to(9)
     assert caught.value.reason == "Invalid"
@@ -114,7 +114,7 @@ async def test_the_revisions_that_are_listed_are_bounded(count: int, listed: str
 
 
 @for_each("kind", KINDS)
-async def test_without_a_revision_before_it_is_refused(kind: str) -> None:
+async def test_without_a_revision_before_it_is_rejected(kind: str) -> None:
     with pytest.raises(RejectedError, match="no revision before the current"):
         await RolloutHistory(kind, template("web:1")).plan()
 
@@ -136,7 +136,7 @@ async def test_a_replica_set_without_a_proper_number_is_passed_over(number: str)
     assert "to revision 1" in (await history.plan()).summary
 
 
-async def test_a_paused_deployment_is_refused() -> None:
+async def test_a_paused_deployment_is_rejected() -> None:
     with pytest.raises(RejectedError, match="is paused; resume its rollout first"):
         await RolloutHistory("Deployment", *THREE, paused=True).plan()
 
@@ -150,7 +150,7 @@ async def test_revisions_that_are_not_counted_yet_are_waited_for(kind: str) -> N
     assert caught.value.conflict
 
 
-async def test_too_long_a_history_is_refused_rather_than_cut_off(
+async def test_too_long_a_history_is_rejected_rather_than_cut_off(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(revisions, "_MOST", 4)
@@ -160,7 +160,7 @@ async def test_too_long_a_history_is_refused_rather_than_cut_off(
         await history.plan()
 
 
-async def test_a_crafted_revision_with_directives_is_refused() -> None:
+async def test_a_crafted_revision_with_directives_is_rejected() -> None:
     crafted = template("web:1")
     crafted["spec"]["containers"].append({"name": "main", "$patch": "delete"})
     with pytest.raises(RejectedError, match="patch directives"):

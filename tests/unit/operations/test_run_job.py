@@ -256,7 +256,7 @@ async def test_a_cron_job_that_is_gone_or_another_is_stale() -> None:
     assert not harness.jobs
 
 
-async def test_somebody_elses_job_of_the_name_is_refused() -> None:
+async def test_someone_elses_job_of_the_name_is_rejected() -> None:
     harness = await Harness(name="by-hand").planned()
     job = {"kind": "Job", "metadata": {"name": "by-hand", "annotations": {}}, "spec": {}}
     harness.cluster.put(job)
@@ -346,7 +346,7 @@ async def test_a_complete_job_shows_the_end_of_its_log() -> None:
     assert progress == Progress("done", f"Job backup-{SHORT} is complete", "saved 3 tables")
 
 
-async def test_a_failed_job_says_why_and_shows_its_log() -> None:
+async def test_a_failed_job_reports_why_and_shows_its_log() -> None:
     harness = await Harness().planned()
     outcome = await harness.execute(harness.step)
     harness.writes("disk full\n")
@@ -413,7 +413,7 @@ async def test_a_round_that_cannot_look_is_made_again() -> None:
         await harness.round(outcome)
 
 
-async def test_what_it_waits_for_is_said() -> None:
+async def test_what_it_waits_for_is_reported() -> None:
     harness = await Harness(cron_job(job={"suspend": True})).planned()
     outcome = await harness.execute(harness.step)
     assert "suspended" in (await harness.round(outcome)).message

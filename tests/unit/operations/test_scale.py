@@ -37,12 +37,12 @@ def test_no_number_of_replicas_means_one() -> None:
     assert (change.before, change.after) == ("1", "0")
 
 
-def test_the_summary_says_from_and_to() -> None:
+def test_the_summary_reports_from_and_to() -> None:
     summary = operation(replicas=5).summary(workload(replicas=3))
     assert summary == "Scale Deployment shop/web from 3 to 5 replicas"
 
 
-def test_a_precondition_that_does_not_hold_is_refused() -> None:
+def test_a_precondition_that_does_not_hold_is_rejected() -> None:
     with pytest.raises(RejectedError, match="has 3 replicas, not 2"):
         operation(replicas=5, current=2).check(workload(replicas=3))
 
@@ -57,7 +57,7 @@ def test_a_precondition_of_zero_is_one() -> None:
         operation(replicas=5, current=0).check(workload(replicas=3))
 
 
-def test_a_replica_set_that_belongs_to_a_deployment_is_refused() -> None:
+def test_a_replica_set_that_belongs_to_a_deployment_is_rejected() -> None:
     live = workload("ReplicaSet")
     live["metadata"]["ownerReferences"] = [{"kind": "Team", "name": "shop"}, OWNER]
     with pytest.raises(RejectedError, match="belongs to Deployment web; change the owner instead"):
@@ -111,7 +111,7 @@ def test_scaling_is_done_when_that_many_are_available() -> None:
     )
 
 
-def test_scaling_is_over_when_somebody_scales_to_another_number() -> None:
+def test_scaling_is_over_when_someone_scales_to_another_number() -> None:
     progress = step_of(operation(replicas=5)).operation.progress(
         step_of(operation(replicas=5)).planned, workload(replicas=7)
     )

@@ -65,7 +65,7 @@ class Harness(OperationHarness):
         return int(self.cluster.objects[self.path]["spec"]["replicas"])
 
 
-async def test_the_plan_says_from_and_to_and_how_to_undo_it() -> None:
+async def test_the_plan_reports_from_and_to_and_how_to_undo_it() -> None:
     harness = Harness()
     step = await harness.plan(scale(3))
     assert step.summary == "Scale CronTab shop/x from 1 to 3 replicas"
@@ -155,12 +155,12 @@ async def test_nothing_is_written_where_the_number_is_right_already() -> None:
     assert harness.cluster.bodies == []
 
 
-async def test_a_precondition_that_does_not_hold_is_refused() -> None:
+async def test_a_precondition_that_does_not_hold_is_rejected() -> None:
     with pytest.raises(RejectedError, match="has 1 replicas, not 2"):
         await Harness().plan(scale(3, current=2))
 
 
-async def test_a_kind_that_cannot_be_scaled_is_refused() -> None:
+async def test_a_kind_that_cannot_be_scaled_is_rejected() -> None:
     fixed = Resource("CronTab", CRON_TAB.api_version, "crontabs")
     with pytest.raises(RejectedError, match="no scale subresource"):
         await Harness(fixed).plan(scale(3))

@@ -63,7 +63,7 @@ def test_an_autoscaler_may_go_down_to_zero_where_the_api_server_allows_it() -> N
     assert bounds(0, 10).risk(live())[0] is Risk.HIGH
 
 
-def test_a_minimum_above_the_maximum_is_refused() -> None:
+def test_a_minimum_above_the_maximum_is_rejected() -> None:
     bounds(2, 2).check(live())
     with pytest.raises(RejectedError, match=r"\(9\) is larger than the maximum \(2\)"):
         bounds(9, 2).check(live())

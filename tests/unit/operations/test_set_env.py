@@ -228,7 +228,7 @@ def test_the_summary_holds_no_values() -> None:
         (setting({"A": "x" * 4097}), "longer than 4096"),
     ],
 )
-def test_what_makes_no_sense_is_refused(of: Operation, words: str) -> None:
+def test_what_makes_no_sense_is_rejected(of: Operation, words: str) -> None:
     with pytest.raises(RejectedError, match=words) as caught:
         of.check(LIVE)
     assert caught.value.reason == "Invalid"

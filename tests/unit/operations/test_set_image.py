@@ -79,7 +79,7 @@ def test_images_that_are_there_already_are_no_change() -> None:
         (images(web="-" * 65), f'"{"-" * 63}…" is not a valid image reference'),
     ],
 )
-def test_what_kubectl_refuses_is_refused(of: Operation, words: str) -> None:
+def test_what_kubectl_rejects_is_rejected(of: Operation, words: str) -> None:
     with pytest.raises(RejectedError, match=words) as caught:
         of.check(LIVE)
     assert caught.value.reason == "Invalid"
@@ -105,7 +105,7 @@ def test_more_images_than_one_operation_can_name_cannot_be_taken_back() -> None:
     assert images(all_="2").undo(live) is None
 
 
-def test_the_summary_says_what_runs_where() -> None:
+def test_the_summary_reports_what_runs_where() -> None:
     of = images(web="web:2", prep="prep:2")
     summary = "Set images of Deployment shop/web: web to web:2, prep to prep:2"
     assert of.summary(LIVE) == summary

@@ -181,14 +181,14 @@ def test_each_resource_is_written_once_with_its_quantity(text: str, wrong: str) 
         (resources(requests={"x" * 400: "1"}), f'"{"x" * 63}…" is not a valid resource name'),
     ],
 )
-def test_what_makes_no_sense_is_refused(of: Operation, words: str) -> None:
+def test_what_makes_no_sense_is_rejected(of: Operation, words: str) -> None:
     with pytest.raises(RejectedError, match=words) as caught:
         of.check(templated(HAS))
     assert caught.value.reason == "Invalid"
     assert len(str(caught.value)) < 200
 
 
-def test_the_summary_says_what_is_set_where() -> None:
+def test_the_summary_reports_what_is_set_where() -> None:
     of = resources("web", limits={"memory": "2Gi", "cpu": "1"}, requests={"cpu": "1"})
     assert of.summary(templated(HAS)) == (
         "Set resources of container web of Deployment shop/web: "

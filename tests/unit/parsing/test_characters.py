@@ -20,7 +20,7 @@ HIDDEN = (
 @for_each(
     "text", ["kubectl rollout restart deploy/we{}b", "restart deployment web{}", "d{}o `kubectl x`"]
 )
-def test_an_invisible_character_is_refused_by_its_name(text, character):
+def test_an_invisible_character_is_rejected_by_its_name(text, character):
     outcome = parse(text.format(character))
     assert isinstance(outcome, Rejection)
     assert outcome.rejected is RejectionClass.MALFORMED
@@ -62,7 +62,7 @@ def test_tabs_in_quotes_are_kept(text, value):
         "ssh worker-1 'echo a{}b'",
     ],
 )
-def test_unusual_spaces_in_quotes_are_refused(text, space):
+def test_unusual_spaces_in_quotes_are_rejected(text, space):
     outcome = parse(text.format(space))
     assert isinstance(outcome, Rejection), outcome
     assert f"U+{ord(space):04X}" in outcome.message

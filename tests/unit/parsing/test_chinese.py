@@ -173,7 +173,7 @@ web 部署擴充到 5 個副本
 
 
 @for_each("text", REFUSED)
-def test_refusals_have_an_example_in_the_same_script(text: str) -> None:
+def test_rejections_have_an_example_in_the_same_script(text: str) -> None:
     outcome = parse(text)
     assert isinstance(outcome, Rejection), outcome
     [example] = re.findall('For example, use "(.+?)"', outcome.message)
@@ -215,7 +215,7 @@ def test_suggested_sentences_mean_the_same(text: str, suggested: str) -> None:
         ("驅逐節點 worker-1", "kubectl drain node/worker-1"),
     ],
 )
-def test_refusals_suggest_the_intended_command(text: str, command: str) -> None:
+def test_rejections_suggest_the_intended_command(text: str, command: str) -> None:
     outcome = parse(text)
     assert isinstance(outcome, Rejection)
     assert outcome.message.endswith(f"Did you mean {command}?")

@@ -139,7 +139,7 @@ REFUSED = [
 
 
 @for_each(("text", "rejected", "hint"), REFUSED)
-def test_refused_commands_have_a_hint(text, rejected, hint):
+def test_rejected_commands_have_a_hint(text, rejected, hint):
     outcome = parse(text)
     assert isinstance(outcome, Rejection)
     assert (outcome.rejected, hint in outcome.message) == (RejectionClass(rejected), True), outcome
@@ -176,7 +176,7 @@ def test_refused_commands_have_a_hint(text, rejected, hint):
         ("kubectl rollout restart deploy/web -n '$(id)'", "malformed"),
     ],
 )
-def test_shell_syntax_outside_of_quotes_is_refused(text, rejected):
+def test_shell_syntax_outside_of_quotes_is_rejected(text, rejected):
     outcome = parse(text)
     assert isinstance(outcome, Rejection)
     assert outcome.rejected is RejectionClass(rejected), outcome

@@ -78,7 +78,7 @@ REFUSED = [
 
 
 @for_each(("command", "rejected", "advice"), REFUSED)
-def test_refusals_say_what_to_write_instead(command: str, rejected: str, advice: str) -> None:
+def test_rejections_say_what_to_write_instead(command: str, rejected: str, advice: str) -> None:
     outcome = parse(f"kubectl {command}")
     assert isinstance(outcome, Rejection), outcome
     assert (outcome.rejected, advice in outcome.message) == (RejectionClass(rejected), True), (
@@ -94,7 +94,7 @@ def test_refusals_say_what_to_write_instead(command: str, rejected: str, advice:
         "annotate pod a {}=b", "label pod a b={}", "set env deploy/web {}=b",
     ],
 )  # fmt: skip
-def test_refusals_do_not_mention_fields_of_operations(command: str) -> None:
+def test_rejections_do_not_mention_fields_of_operations(command: str) -> None:
     for value in ("''", "'a b'", "-A-", "\u00fc", "a" * 600, "9" * 70):
         outcome = parse(f"kubectl {command.format(value)}")
         if isinstance(outcome, Rejection):

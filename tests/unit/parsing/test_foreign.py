@@ -70,7 +70,7 @@ def test_actions_for_other_programs_and_clusters_are_only_described(text, descri
         ("ssh db-1 grep -r 'to' /etc", "ssh db-1 grep -r 'to' /etc"),
     ],
 )  # fmt: skip
-def test_the_refusal_of_ssh_suggests_a_command_on_a_bastion(text, command):
+def test_the_rejection_of_ssh_suggests_a_command_on_a_bastion(text, command):
     outcome = parse(text)
     assert isinstance(outcome, Foreign)
     suggested = f"kubectl exec -n bastion bastion-0 -- {command}"

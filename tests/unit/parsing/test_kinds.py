@@ -41,7 +41,7 @@ def test_custom_kinds_are_kept_as_written(word, kind, api_version):
     "word",
     ["all", "web-0", "deployments.v2.apps", "de ploy", "ｐods", "pods.v2", "a.b_c", "x" * 64],
 )
-def test_invalid_names_of_kinds_are_refused(word):
+def test_invalid_names_of_kinds_are_rejected(word):
     assert isinstance(parse(f"kubectl delete '{word}' x"), Rejection)
 
 
@@ -55,7 +55,7 @@ def test_invalid_names_of_kinds_are_refused(word):
         "kubectl create job a --from=cronjobs.v1.example.com/tidy",
     ],
 )
-def test_operations_on_built_in_kinds_refuse_custom_ones(text):
+def test_operations_on_built_in_kinds_reject_custom_ones(text):
     assert isinstance(parse(text), Rejection)
 
 

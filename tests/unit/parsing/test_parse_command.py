@@ -28,7 +28,7 @@ def test_an_operation_is_printed_flat_and_in_camel_case(run):
     }
 
 
-def test_a_refusal_is_printed_and_the_exit_status_is_two(run):
+def test_a_rejection_is_printed_and_the_exit_status_is_two(run):
     result = run("不要重启 web 部署")
     assert result.exit_code == 2
     assert json.loads(result.stdout)["refused"] == "unsupported"

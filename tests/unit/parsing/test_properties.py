@@ -77,7 +77,7 @@ def test_additional_flags_are_never_dropped(data, flag):
     st.data(),
     st.sampled_from(["stray", "9", "web/stray", "stray=x", "stray-", "*", "-", "stray:x"]),
 )
-def test_additional_words_are_refused_or_part_of_the_operation(data, word):
+def test_additional_words_are_rejected_or_part_of_the_operation(data, word):
     operation = data.draw(operations())
     words, program = data.draw(words_of_commands(operation))
     words.insert(data.draw(st.integers(1, len(words))), word)
@@ -90,7 +90,7 @@ def test_additional_words_are_refused_or_part_of_the_operation(data, word):
 
 @examples(150)
 @given(st.data(), st.sampled_from(OPERATORS))
-def test_shell_syntax_is_refused_or_part_of_a_quoted_word(data, operator):
+def test_shell_syntax_is_rejected_or_part_of_a_quoted_word(data, operator):
     operation = data.draw(operations())
     text = render(operation)
     place = data.draw(st.integers(len("kubectl "), len(text)))
@@ -118,7 +118,7 @@ ADDED = st.text(min_size=1, max_size=12) | st.sampled_from(
     ADDED,
     st.data(),
 )
-def test_additions_to_a_sentence_are_refused_or_part_of_the_operation(sentence, added, data):
+def test_additions_to_a_sentence_are_rejected_or_part_of_the_operation(sentence, added, data):
     assume("#" not in added)  # That would begin a comment.
     place = data.draw(
         st.sampled_from([0, *(i for i, c in enumerate(sentence) if c == " "), len(sentence)])
@@ -130,7 +130,7 @@ def test_additions_to_a_sentence_are_refused_or_part_of_the_operation(sentence, 
 
 @examples(300)
 @given(st.data(), ADDED, ADDED)
-def test_words_around_a_command_are_refused_or_change_nothing(data, before, after):
+def test_words_around_a_command_are_rejected_or_change_nothing(data, before, after):
     command = render(data.draw(operations()))
     for text in (f"{before} {command}", f"{before} `{command}` {after}", f"`{command}` {after}"):
         outcome = parse(text)
@@ -144,7 +144,7 @@ def test_words_around_a_command_are_refused_or_change_nothing(data, before, afte
         ["Run `{}` because it leaks", "Run {} because it leaks.", "执行 {}，因为泄漏", "Then: {}"]
     ),
 )
-def test_refusals_suggest_the_command_among_other_words(data, words):
+def test_rejections_suggest_the_command_among_other_words(data, words):
     command = render(data.draw(operations()))
     outcome = parse(words.format(command))
     assert isinstance(outcome, Rejection)
@@ -169,7 +169,7 @@ NAMING = (
     st.sampled_from(["Run `{0}` {1}", "Then {1} run {0}", "{0} because it leaks {1}", "{0}, {1}"]),
     st.sampled_from(NAMING),
 )
-def test_refusals_never_suggest_a_command_without_relevant_words(data, words, naming):
+def test_rejections_never_suggest_a_command_without_relevant_words(data, words, naming):
     action = data.draw(operations().map(render) | st.sampled_from(sorted(SENTENCES)))
     outcome = parse(words.format(action, naming))
     if isinstance(outcome, Rejection):

@@ -248,7 +248,7 @@ MISSING = {
 
 
 @for_each("sentence", MISSING)
-def test_refused_sentences_have_a_reason(sentence: str) -> None:
+def test_rejected_sentences_have_a_reason(sentence: str) -> None:
     outcome = parse(sentence)
     assert isinstance(outcome, Rejection)
     assert MISSING[sentence] in outcome.message
@@ -379,7 +379,7 @@ make it work
 
 
 @for_each("text", [*REFUSED, "kubectl cordon wk-07\nkubectl drain wk-07"])
-def test_ambiguous_sentences_are_refused(text: str) -> None:
+def test_ambiguous_sentences_are_rejected(text: str) -> None:
     outcome = parse(text)
     assert isinstance(outcome, Rejection), outcome
     assert outcome.message

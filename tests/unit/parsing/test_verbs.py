@@ -379,13 +379,13 @@ REFUSED = [
 
 
 @for_each(("command", "rejected", "hint"), REFUSED)
-def test_missing_additional_and_unsupported_arguments_are_refused(command, rejected, hint):
+def test_missing_additional_and_unsupported_arguments_are_rejected(command, rejected, hint):
     outcome = parse(f"kubectl {command}")
     assert isinstance(outcome, Rejection), outcome
     assert (outcome.rejected, hint in outcome.message) == (RejectionClass(rejected), True), outcome
 
 
-def test_a_refused_patch_of_a_secret_does_not_reveal_it():
+def test_a_rejected_patch_of_a_secret_does_not_reveal_it():
     outcome = parse("kubectl patch secret db -p 'stringData: {pin: 0644}'")
     assert isinstance(outcome, Rejection)
     assert "0644" not in outcome.message

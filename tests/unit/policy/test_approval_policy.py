@@ -157,6 +157,6 @@ def test_a_window_that_ends_before_it_begins_ends_the_next_day(
         {"freezeWindows": [{"name": "w", "weekly": {"days": ["Caturday"]}}]},
     ],
 )
-def test_invalid_values_are_refused(require: dict[str, object]) -> None:
+def test_invalid_values_are_rejected(require: dict[str, object]) -> None:
     with pytest.raises(ValidationError):
         PolicyRequire.model_validate(require)

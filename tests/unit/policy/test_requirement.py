@@ -20,14 +20,14 @@ def test_every_requirement_is_part_of_policies() -> None:
     assert ours == set(PolicyRequire.__bases__)
 
 
-def test_a_requirement_that_checks_nothing_is_refused_at_import() -> None:
+def test_a_requirement_that_checks_nothing_is_rejected_at_import() -> None:
     with pytest.raises(TypeError, match="checks nothing"):
 
         class Idle(Requirement):
             idle: bool | None = Field(default=None, description="Does nothing.")
 
 
-def test_a_requirement_that_cannot_be_left_out_is_refused_at_import() -> None:
+def test_a_requirement_that_cannot_be_left_out_is_rejected_at_import() -> None:
     with pytest.raises(TypeError, match="needs a default"):
 
         class Everywhere(Requirement):
@@ -37,7 +37,7 @@ def test_a_requirement_that_cannot_be_left_out_is_refused_at_import() -> None:
                 return f"{signature.signer} is nobody"
 
 
-def test_a_requirement_that_lacks_signatures_asks_for_people() -> None:
+def test_a_requirement_that_lacks_signatures_asks_for_users() -> None:
     class Witness(Requirement):
         witness: str | None = Field(default=None, description="Who has to sign.")
 

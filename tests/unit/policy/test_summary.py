@@ -59,7 +59,7 @@ AUTOMATIC = {
 
 
 @for_each("what", AUTOMATIC)
-def test_a_policy_says_what_it_approves_automatically(what: str) -> None:
+def test_a_policy_reports_what_it_approves_automatically(what: str) -> None:
     of, said = AUTOMATIC[what]
     assert approved_automatically(of) == said
 
@@ -75,6 +75,6 @@ MATCHED = {
 
 
 @for_each("what", MATCHED)
-def test_a_policy_says_how_many_namespaces_it_matches(what: str) -> None:
+def test_a_policy_reports_how_many_namespaces_it_matches(what: str) -> None:
     match, said = MATCHED[what]
     assert matched_namespaces(policy(match=match, signatures=1), [PROD, PROD, {}]) == said

@@ -164,7 +164,7 @@ SOMEBODY_ELSES = "was not the sole approver of shop/scale-web"
         "another policy wants signatures",
     ],
 )
-def test_people_have_to_sign(change: Callable[[], str], why: str) -> None:
+def test_users_have_to_sign(change: Callable[[], str], why: str) -> None:
     assert why in change()
 
 
@@ -181,7 +181,7 @@ def test_what_is_no_undo_is_not_approved() -> None:
     assert "No policy approves this automatically" in objection(of)
 
 
-def test_an_unreadable_original_is_left_to_people() -> None:
+def test_an_unreadable_original_is_left_to_users() -> None:
     of = undo()
     assert of.status.plan is not None
     found = assess(of, of.status.plan, under(ALONE), NOW)

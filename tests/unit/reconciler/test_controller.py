@@ -109,7 +109,7 @@ async def test_a_request_that_waits_for_a_time_is_read_again_at_that_time() -> N
 
 @in_virtual_time
 @pytest.mark.parametrize("edited", [False, True])
-async def test_a_request_that_somebody_has_edited_is_read_before_a_message_is_recorded(
+async def test_a_request_that_someone_has_edited_is_read_before_a_message_is_recorded(
     edited: bool,
 ) -> None:
     harness = OperatorHarness()
@@ -319,7 +319,7 @@ async def test_an_outcome_is_written_once_the_api_server_is_back() -> None:
 
 
 @in_virtual_time
-async def test_an_outcome_that_is_refused_is_found_again_on_the_target() -> None:
+async def test_an_outcome_that_is_rejected_is_found_again_on_the_target() -> None:
     harness = OperatorHarness(**UNWATCHED)
     await harness.propose()
     harness.status_writer.save_error = TOO_LARGE
@@ -561,7 +561,7 @@ async def test_a_request_that_cannot_be_parsed_is_left_unchanged() -> None:
 
 
 @in_virtual_time
-async def test_a_finished_request_that_somebody_edits_becomes_complete_again() -> None:
+async def test_a_finished_request_that_someone_edits_becomes_complete_again() -> None:
     harness = OperatorHarness(**UNWATCHED)
     await harness.carried_out()
     done = harness.request.status

@@ -245,7 +245,7 @@ async def test_healthz_is_ok(probes: Probes) -> None:
     assert (await probes.get("/healthz"))[:2] == (200, "ok\n")
 
 
-async def test_readyz_says_what_is_missing(probes: Probes) -> None:
+async def test_readyz_reports_what_is_missing(probes: Probes) -> None:
     probes.missing = WAITS
     assert (await probes.get("/readyz"))[:2] == (503, f"{WAITS}\n")
     probes.missing = None

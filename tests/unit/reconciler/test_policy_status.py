@@ -42,7 +42,7 @@ def test_a_valid_policy_is_marked_as_accepted_once() -> None:
     assert new_status(with_status(body), NOT_READ, START) is None
 
 
-def test_an_invalid_policy_says_why_and_what_follows() -> None:
+def test_an_invalid_policy_reports_why_and_what_follows() -> None:
     status = new_status(policy_body(**BROKEN), ONE, START)
     assert status is not None
     [condition] = status.conditions
@@ -51,7 +51,7 @@ def test_an_invalid_policy_says_why_and_what_follows() -> None:
     assert "this policy matches cannot be approved" in condition.message
 
 
-def test_a_policy_that_matches_no_namespace_says_so_until_it_does() -> None:
+def test_a_policy_that_matches_no_namespace_reports_so_until_it_does() -> None:
     body = with_status(policy_body(match=SELECTS, signatures=1), NamespaceLabels(complete=True))
     assert body["status"]["namespaces"] == "none"
     said = "Matches no namespace: none has tier=prod"

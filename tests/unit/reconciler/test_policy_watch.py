@@ -249,7 +249,7 @@ async def test_a_changed_policy_requeues_only_the_requests_that_it_affects() -> 
 
 
 @in_virtual_time
-async def test_a_policy_says_how_many_namespaces_it_matches_now() -> None:
+async def test_a_policy_reports_how_many_namespaces_it_matches_now() -> None:
     """Many that are created at once are counted together."""
     body = policy_body(match=SELECTS, signatures=1)
     harness = Harness(PolicyServer(approvalpolicies=[body], namespaces=[]))

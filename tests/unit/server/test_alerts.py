@@ -120,7 +120,7 @@ def test_the_affected_service_is_not_the_exporter(labels: dict[str, str], servic
     assert report.new_incident(NAMES, ()).affected_services == (service,)
 
 
-def test_the_earliest_alert_says_what_an_incident_is_about() -> None:
+def test_the_earliest_alert_reports_what_an_incident_is_about() -> None:
     alerts = [
         ALERT | {"labels": {"category": name}, "annotations": {"summary": name}, "startsAt": start}
         for name, start in (("cpu", "2026-11-28T10:00:00Z"), ("memory", "2026-11-28T09:00:00Z"))

@@ -135,7 +135,7 @@ def changing(count: int, **change: str) -> dict[str, Any]:
         ({"riskLevel": "high"}, ["Read the change first"]),
     ],
 )
-async def test_people_pass_what_is_risky_or_long_before_they_decide(
+async def test_users_pass_what_is_risky_or_long_before_they_decide(
     status: dict[str, Any], first: list[str]
 ) -> None:
     page = await request_page.request(LoggedIn(api_with(status=status)).alice, "scale-web")
@@ -220,7 +220,7 @@ async def test_a_signature_can_be_withdrawn() -> None:
     assert api.calls[-1].body[-1] == {"op": "remove", "path": "/spec/signatures/0"}
 
 
-async def test_an_unknown_list_is_refused() -> None:
+async def test_an_unknown_list_is_rejected() -> None:
     async with TestClient(TestServer(create_app(LoggedIn(Server())))) as client:
         answer = await client.get("/?show=denied")
         assert answer.status == 400
@@ -242,7 +242,7 @@ async def test_a_page_has_the_language_of_the_browser() -> None:
         assert '<html lang="zh-TW">' in await answer.text()
 
 
-async def test_the_file_for_auditors_is_a_download_unless_it_is_refused() -> None:
+async def test_the_file_for_auditors_is_a_download_unless_it_is_rejected() -> None:
     async with TestClient(TestServer(create_app(LoggedIn(Server(*NOTHING))))) as client:
         for query, status, kind in (("", 200, "text/csv"), ("?outcome=waiting", 409, "text/html")):
             answer = await client.get(f"/requests.csv{query}")
@@ -250,7 +250,7 @@ async def test_the_file_for_auditors_is_a_download_unless_it_is_refused() -> Non
             assert ("Content-Disposition" in answer.headers) == (status == 200)
 
 
-async def test_unknown_actions_are_refused() -> None:
+async def test_unknown_actions_are_rejected() -> None:
     api = api_with()
     assert (await press(api, "delete"))[0] == 404
     assert api.calls == []
@@ -265,7 +265,9 @@ async def test_unknown_actions_are_refused() -> None:
         (ApiError("not allowed", code=403), 409),
     ],
 )
-async def test_an_open_page_can_tell_an_outage_from_a_refusal(error: ApiError, status: int) -> None:
+async def test_an_open_page_can_tell_an_outage_from_a_rejection(
+    error: ApiError, status: int
+) -> None:
     async with TestClient(TestServer(create_app(LoggedIn(Server(error))))) as client:
         assert (await client.get("/requests/shop/scale-web")).status == status
 

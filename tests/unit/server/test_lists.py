@@ -84,7 +84,7 @@ async def test_requests_can_be_chosen_by_person_time_outcome_and_words(site: Sit
 
 
 @for_each("query", [{"outcome": "lost"}, {"days": "-1"}, {"days": "٣"}, {"days": "1e9"}])
-async def test_unknown_values_of_a_filter_are_refused(query: dict[str, str]) -> None:
+async def test_unknown_values_of_a_filter_are_rejected(query: dict[str, str]) -> None:
     with pytest.raises(ClientError, match=r"Unknown outcome|must be a number"):
         Filter.read(query)
 
@@ -247,7 +247,7 @@ async def test_the_first_page_leads_to_more_only_if_there_are_more(
     assert [each.count('<a id="shop/') for each in (first, second)] == [50, count - 50]
 
 
-async def test_the_first_page_says_what_its_user_may_sign_in_their_namespace() -> None:
+async def test_the_first_page_reports_what_its_user_may_sign_in_their_namespace() -> None:
     rights = [permission_to_approve(risk, "shop") for risk in ("low", "medium")]
 
     def answer(call: Call) -> dict[str, Any]:
@@ -260,13 +260,13 @@ async def test_the_first_page_says_what_its_user_may_sign_in_their_namespace() -
     assert "You can approve these risk levels: low, medium." in page
 
 
-async def test_every_page_says_that_everything_is_stopped(site: Site) -> None:
+async def test_every_page_reports_that_everything_is_stopped(site: Site) -> None:
     site.put_policy(policy_body("stop", suspend=True, suspendMessage="<i>Wait</i> for Ann."))
     for page in (inbox(site.alice), history(site.alice, Filter()), rules(site.alice)):
         assert "<b>Suspended</b>: &lt;i&gt;Wait&lt;/i&gt; for Ann." in await page
 
 
-async def test_a_request_that_is_frozen_says_for_how_long(site: Site) -> None:
+async def test_a_request_that_is_frozen_reports_for_how_long(site: Site) -> None:
     now = datetime.now(UTC)
     times = {"from": format_time(now), "to": format_time(now + timedelta(hours=50))}
     window = {"name": "sale", "absolute": times}

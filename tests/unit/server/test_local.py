@@ -51,7 +51,7 @@ async def test_the_page_ends_with_its_command(browser: ClientSession) -> None:
         await status(browser, link)
 
 
-async def test_another_name_for_this_address_is_refused(link: str, browser: ClientSession) -> None:
+async def test_another_name_for_this_address_is_rejected(link: str, browser: ClientSession) -> None:
     page = link.partition("/login")[0]
     port = page.rpartition(":")[2]
     assert await status(browser, link, host="evil.example") == 403

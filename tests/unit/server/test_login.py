@@ -208,7 +208,7 @@ async def test_the_reason_of_the_provider_is_on_the_page_and_in_the_log(address:
     ]
 
 
-async def test_scopes_are_left_out_if_the_provider_refuses_them_and_does_not_list_them() -> None:
+async def test_scopes_are_left_out_if_the_provider_rejects_them_and_does_not_list_them() -> None:
     provider = Provider()
     provider.scopes = "openid email"
     async with serving(provider, Server()) as address, browser(address) as visitor:
@@ -308,7 +308,7 @@ async def test_users_need_the_name_that_they_have_in_kubectl(
         (ApiError("no answer"), "The API server is not responding"),
     ],
 )
-async def test_users_whom_the_server_cannot_impersonate_are_refused(
+async def test_users_whom_the_server_cannot_impersonate_are_rejected(
     answer: ApiError, said: str
 ) -> None:
     _, page = await log_in(Provider(sub="alice"), Server(UNKNOWN, answer), **MAPPED)

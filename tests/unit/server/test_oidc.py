@@ -131,7 +131,7 @@ async def test_the_id_token_identifies_the_user() -> None:
         ({"answer": []}, r"rejected the login \(HTTP 200\)"),
     ],
 )
-async def test_any_other_answer_is_refused(differs: dict[str, Any], said: str) -> None:
+async def test_any_other_answer_is_rejected(differs: dict[str, Any], said: str) -> None:
     endpoints = Endpoints()
     vars(endpoints).update(differs)
     with pytest.raises(LoginError, match=said):
@@ -139,7 +139,7 @@ async def test_any_other_answer_is_refused(differs: dict[str, Any], said: str) -
 
 
 @for_each(("seconds", "said"), [(600, "is not valid"), (1, "Check this server's clock")])
-async def test_an_expired_token_is_refused(seconds: int, said: str) -> None:
+async def test_an_expired_token_is_rejected(seconds: int, said: str) -> None:
     endpoints = Endpoints()
     endpoints.claims = {"exp": int(time.time()) - seconds}
     with pytest.raises(LoginError, match=said):
@@ -187,7 +187,7 @@ async def test_the_secret_is_sent_as_the_client_is_registered(
             assert len(endpoints.forms) == count
 
 
-async def test_a_wrong_secret_is_refused_with_the_providers_first_reason() -> None:
+async def test_a_wrong_secret_is_rejected_with_the_providers_first_reason() -> None:
     endpoints = Endpoints()
     endpoints.registered = BASIC
     with (
@@ -204,7 +204,7 @@ async def test_the_login_page_keeps_the_query_that_it_has() -> None:
     assert (url.query["p"], url.query["state"], url.query["scope"]) == ("b2c", "s", "openid email")
 
 
-async def test_people_can_log_out_of_a_provider_that_has_a_page_for_it() -> None:
+async def test_users_can_log_out_of_a_provider_that_has_a_page_for_it() -> None:
     endpoints = Endpoints()
     async with provider(endpoints) as known:
         assert await known.logout_url() is None

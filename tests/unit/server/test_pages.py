@@ -81,7 +81,7 @@ async def test_a_request_that_could_not_be_planned_is_listed_with_its_action(
     assert "<b>kubectl scale deployment/web --replicas=5</b>" in page
 
 
-async def test_a_page_offers_only_what_its_user_can_do_and_says_why_not_to_approve(
+async def test_a_page_offers_only_what_its_user_can_do_and_reports_why_not_to_approve(
     browser: Browser,
 ) -> None:
     missing = [{"count": 1, "what": "any approver"}]

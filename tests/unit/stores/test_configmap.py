@@ -273,7 +273,7 @@ async def test_the_size_limit_applies_to_the_json_of_an_entry() -> None:
     assert len(text.encode()) <= ENTRY_BYTES
 
 
-async def test_an_entry_is_kept_as_text_that_people_can_read() -> None:
+async def test_an_entry_is_kept_as_text_that_users_can_read() -> None:
     harness = Harness()
     await harness.store.save(entry(1, content="重啟"))
     assert "重啟" in harness.data()[entry(1).id]

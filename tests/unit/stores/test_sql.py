@@ -107,7 +107,7 @@ WRONG = {
 
 
 @for_each("what", WRONG)
-def test_an_invalid_database_url_is_refused_without_repeating_it(what: str) -> None:
+def test_an_invalid_database_url_is_rejected_without_repeating_it(what: str) -> None:
     with pytest.raises(StoreError, match="COUNTERSIGN_STORE_URL must be") as caught:
         database(WRONG[what])
     assert_says_nothing_of("s3cret", caught.value)

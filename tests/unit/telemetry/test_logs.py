@@ -70,7 +70,7 @@ def test_the_level_holds_for_all_and_kopf_is_quiet(capsys: pytest.CaptureFixture
     assert [line["event"] for line in lines(capsys)] == ["but this"]
 
 
-def test_on_a_console_lines_are_for_people(capsys: pytest.CaptureFixture[str]) -> None:
+def test_on_a_console_lines_are_for_users(capsys: pytest.CaptureFixture[str]) -> None:
     set_up_logs("console", "info")
     structlog.get_logger().info("lease acquired")
     shown = capsys.readouterr().err
@@ -97,7 +97,7 @@ def test_a_traceback_on_a_console_shows_no_variables(capsys: pytest.CaptureFixtu
     ("log_format", "on_terminal", "is_json"),
     [("auto", False, True), ("auto", True, False), ("json", True, True)],
 )
-def test_only_on_a_terminal_lines_are_for_people_by_default(
+def test_only_on_a_terminal_lines_are_for_users_by_default(
     log_format: Any, on_terminal: bool, is_json: bool, capsys: pytest.CaptureFixture[str]
 ) -> None:
     with pytest.MonkeyPatch.context() as patch:

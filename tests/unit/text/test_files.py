@@ -91,7 +91,7 @@ def nested(value: bytes) -> bytes:
         (b'a: "\\UFFFFFFFF"', "not YAML that can be read"),
     ],
 )
-def test_a_file_that_cannot_be_read_is_refused_with_the_cause(
+def test_a_file_that_cannot_be_read_is_rejected_with_the_cause(
     saved: bytes, says: str, tmp_path: Path
 ) -> None:
     file = tmp_path / "request.yaml"
@@ -106,7 +106,7 @@ def test_a_file_can_have_up_to_1_mib(tmp_path: Path) -> None:
     assert len(read_text(file)) == 1 << 20
 
 
-def test_what_is_no_ordinary_file_is_refused_at_once(tmp_path: Path) -> None:
+def test_what_is_no_ordinary_file_is_rejected_at_once(tmp_path: Path) -> None:
     with pytest.raises(ConfigError, match="No such file"):
         read_text(tmp_path / "none")
     with pytest.raises(ConfigError, match="Is a directory"):

@@ -40,14 +40,14 @@ async def test_no_more_go_on_than_may_in_all_and_of_each() -> None:
 
 
 @in_virtual_time
-async def test_a_hundred_of_one_key_keep_nobody_else_waiting() -> None:
+async def test_a_hundred_of_one_key_keep_no_one_else_waiting() -> None:
     crowd = Crowd(KeyedLimiter(in_all=8, of_each=3))
     await asyncio.gather(*(crowd.one("loud") for _ in range(100)), crowd.one("quiet"))
     assert (1, "quiet") in crowd.done
 
 
 @in_virtual_time
-async def test_nothing_is_kept_of_keys_that_nobody_uses() -> None:
+async def test_nothing_is_kept_of_keys_that_no_one_uses() -> None:
     turns = KeyedLimiter(in_all=2, of_each=1)
     crowd = Crowd(turns)
     going = [asyncio.create_task(crowd.one(f"ns-{number}")) for number in range(50)]

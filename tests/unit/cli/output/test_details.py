@@ -75,7 +75,7 @@ def test_proposers_are_told_who_can_approve_their_request() -> None:
     assert "Approvers: group sre.\nYou cannot approve it: you proposed it.\n" in shown
 
 
-def test_a_refusal_is_shown_at_the_top_and_in_the_timeline() -> None:
+def test_a_rejection_is_shown_at_the_top_and_in_the_timeline() -> None:
     why = "Deployment shop/web was not found."
     [planned, _] = item()["status"]["conditions"]
     event = {"type": "plan", "status": "error", "title": "Cannot be planned", "description": why}
@@ -245,7 +245,7 @@ def test_expected_and_measured_impact_are_shown_separately() -> None:
     assert "Dry run       planned only" in shown
 
 
-def test_a_stale_plan_says_so() -> None:
+def test_a_stale_plan_reports_so() -> None:
     planned = item()["status"]["conditions"][0] | {"status": "False", "reason": "Stale"}
     assert "a new one is being made" in plain(
         details(pending(status={"conditions": [planned]}), NOW)
@@ -268,7 +268,7 @@ def test_requests_that_need_no_signature_do_not_ask_for_one() -> None:
     assert "kubectl countersign" not in over
 
 
-def test_the_command_to_stop_a_request_is_shown_until_it_is_cancelled() -> None:
+def test_the_command_to_stop_a_request_is_shown_until_it_is_canceled() -> None:
     stop = "To stop it: kubectl countersign cancel scale-web -n shop"
     running = pending(phase="Executing")
     assert stop in plain(details(running, NOW))

@@ -208,7 +208,7 @@ async def test_a_wait_that_is_over_is_not_shown(monkeypatch: pytest.MonkeyPatch)
 
 
 @for_each(("keyboard", "shown"), itertools.product([io.StringIO, Terminal], repeat=2))
-def test_only_people_who_read_and_type_at_a_terminal_can_be_asked(
+def test_only_users_who_read_and_type_at_a_terminal_can_be_asked(
     keyboard: type[io.StringIO], shown: type[io.StringIO], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("sys.stdin", keyboard())

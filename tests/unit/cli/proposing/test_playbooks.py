@@ -124,7 +124,7 @@ def test_a_dry_run_can_use_a_resolved_incident(
     assert said in capsys.readouterr().err
 
 
-def test_the_description_says_that_a_playbook_is_a_draft(api: StoringApi) -> None:
+def test_the_description_reports_that_a_playbook_is_a_draft(api: StoringApi) -> None:
     api.put("playbooks", playbook(state="Draft"))
     assert invoke([*USED]) == Exit.DONE
     assert "Playbook raise-memory (Draft): More memory" in api.created[0]["spec"]["description"]
@@ -222,7 +222,7 @@ REFUSED: dict[str, tuple[list[str], dict[str, Any], dict[str, Any], int, str]] =
 
 
 @for_each("what", REFUSED)
-def test_an_unsuitable_playbook_is_refused_before_anything_is_created(
+def test_an_unsuitable_playbook_is_rejected_before_anything_is_created(
     what: str, api: StoringApi, capsys: pytest.CaptureFixture[str]
 ) -> None:
     arguments, its_playbook, its_incident, status, says = REFUSED[what]
@@ -255,7 +255,7 @@ def test_the_description_has_no_repetitions(api: StoringApi) -> None:
     )
 
 
-def test_a_playbook_that_does_not_match_can_be_forced_and_the_description_says_so(
+def test_a_playbook_that_does_not_match_can_be_forced_and_the_description_reports_so(
     api: StoringApi,
 ) -> None:
     api.put("incidents", incident(labels={"alertname": "Other", "namespace": "shop"}))
@@ -379,7 +379,7 @@ def test_show_includes_the_incident_the_playbook_and_its_trust(
     ("state", "effect", "is_named"),
     [("Draft", "Done", True), ("Approved", "Done", False), ("Draft", "Skipped", False)],
 )
-def test_a_repair_that_has_become_a_draft_says_how_to_approve_that(
+def test_a_repair_that_has_become_a_draft_reports_how_to_approve_that(
     state: str, effect: str, is_named: bool, api: StoringApi, capsys: pytest.CaptureFixture[str]
 ) -> None:
     api.put("playbooks", playbook(state=state, sourceIncidents=["inc-42"]))
@@ -422,7 +422,7 @@ def test_show_reads_only_what_it_needs(api: StoringApi, capsys: pytest.CaptureFi
     assert len(api.agents) == 1  # Nobody can sign it any more.
 
 
-def test_explain_says_why_trust_is_not_enough(
+def test_explain_reports_why_trust_is_not_enough(
     api: StoringApi, capsys: pytest.CaptureFixture[str]
 ) -> None:
     made = item(spec={"playbook": "raise-memory", "confidence": 0.9, "incident": "inc-42"})

@@ -42,7 +42,7 @@ async def test_groups_in_policies_are_approvers_if_they_have_the_right() -> None
     assert of.access.asked == ["sre", "owners", "zoe"], "each is asked about once"
 
 
-async def test_people_whose_signature_does_not_count_are_no_approvers() -> None:
+async def test_users_whose_signature_does_not_count_are_no_approvers() -> None:
     of = harness(BOTH, able=("sre", "owners"))
     await of.reconcile()
     made = of.request.status.plan
@@ -183,7 +183,7 @@ async def test_slow_access_reviews_delay_the_plan_by_a_second_at_most() -> None:
 
 
 @in_virtual_time
-async def test_approvers_are_looked_up_again_while_nobody_has_the_right() -> None:
+async def test_approvers_are_looked_up_again_while_no_one_has_the_right() -> None:
     of = OperatorHarness()
     of.access.able = set()
     await of.propose()

@@ -152,7 +152,7 @@ async def test_a_retired_playbook_is_not_trusted_without_its_name_either() -> No
     assert harness.phase is Phase.APPROVED
 
 
-async def test_insufficient_trust_requires_signatures_and_says_why() -> None:
+async def test_insufficient_trust_requires_signatures_and_reports_why() -> None:
     harness = await planned(TRUSTING, executions=FakeExecutions(*RECORD[:1]))
     await harness.reconcile()
     assert harness.condition("Approved") == "False/SignaturesMissing"
@@ -260,7 +260,7 @@ async def test_trust_that_cannot_be_read_is_unknown_and_read_again(
 
 
 @in_virtual_time
-async def test_people_can_sign_while_the_store_hangs() -> None:
+async def test_users_can_sign_while_the_store_hangs() -> None:
     class Hanging(FakeExecutions):
         async def executions(self, choice: Any) -> Any:
             await asyncio.Event().wait()

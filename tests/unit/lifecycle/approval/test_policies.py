@@ -100,7 +100,7 @@ async def test_a_copied_request_is_not_approved_automatically(
     assert copy.condition("Approved") == "False/SignaturesMissing"
 
 
-async def test_a_request_that_people_sign_is_not_marked_as_original() -> None:
+async def test_a_request_that_users_sign_is_not_marked_as_original() -> None:
     harness = await approved()
     assert harness.request.metadata.original is None
 
@@ -132,7 +132,7 @@ RELEASED = {
 
 
 @for_each("what", RELEASED)
-async def test_a_request_that_other_policies_release_says_so(what: str) -> None:
+async def test_a_request_that_other_policies_release_reports_so(what: str) -> None:
     before, after, said = RELEASED[what]
     harness = await planned(*before)
     if AUTO not in after:
@@ -179,7 +179,7 @@ async def test_break_glass_has_a_warning_event_with_its_reason() -> None:
     assert "break-glass: Site is down." in found.content
 
 
-async def test_the_entry_of_an_automatic_approval_says_so() -> None:
+async def test_the_entry_of_an_automatic_approval_reports_so() -> None:
     harness = await planned(AUTO)
     await harness.reconcile()
     await harness.reconcile()

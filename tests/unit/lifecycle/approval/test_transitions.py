@@ -97,7 +97,7 @@ def verifying() -> ApprovalRequest:
 # --- Step by step ---------------------------------------------------------------------------------
 
 
-def test_a_planned_request_has_everything_that_people_need_to_sign() -> None:
+def test_a_planned_request_has_everything_that_users_need_to_sign() -> None:
     of = request(expires_after="1h")
     undo = operation(replicas=3)
     made = plan(undo=undo)
@@ -128,7 +128,7 @@ def test_the_timeline_begins_with_the_proposal() -> None:
     assert [each.type for each in again.timeline] == ["propose", "plan", "plan"]
 
 
-def test_a_plan_that_changes_nothing_says_so() -> None:
+def test_a_plan_that_changes_nothing_reports_so() -> None:
     status = transitions.planned(request(), plan(changes=()), Risk.LOW, ALONE, START)
     assert conditions(status)["Planned"] == "True/NoChange"
     assert status.phase is Phase.PENDING
@@ -270,7 +270,7 @@ ENDS: dict[str, tuple[Deny | Expire | Cancel | FinishDryRun, Phase, str, str]] =
 
 
 @for_each("what", ENDS)
-def test_an_end_without_an_execution_says_why(what: str) -> None:
+def test_an_end_without_an_execution_reports_why(what: str) -> None:
     decision, phase, reason, words = ENDS[what]
     status = transitions.ended_unapproved(planned(made=PLAN), decision, after(5))
     assert status.phase is phase
@@ -295,7 +295,7 @@ def cancelled_by(who: str | None) -> ApprovalRequest:
         (cancelled_by(None), Cancel(), ("countersign", "executor")),
     ],
 )
-def test_the_actor_of_an_end_is_whoever_has_decided_it(
+def test_the_actor_of_an_end_is_anyone_who_has_decided_it(
     of: ApprovalRequest, decision: Deny | Cancel, actor: tuple[str, str]
 ) -> None:
     assert last_event(transitions.ended_unapproved(of, decision, START))[2:] == actor
@@ -323,7 +323,7 @@ def test_after_three_stale_plans_the_next_ones_are_delayed_up_to_an_hour(
     assert ("It will be created at" in (status.message or "")) == bool(seconds)
 
 
-def test_a_retry_says_its_number_time_and_reason() -> None:
+def test_a_retry_reports_its_number_time_and_reason() -> None:
     of = executing()
     assert of.phase is Phase.EXECUTING
     assert conditions(of.status)["Executed"] == "Unknown/Retrying"
@@ -342,7 +342,7 @@ def test_a_verification_is_announced_as_executing() -> None:
 
 
 @for_each(("names", "applied"), [("a", True), ("ab", False)])
-def test_the_status_says_of_a_single_step_alone_that_it_was_applied(
+def test_the_status_reports_of_a_single_step_alone_that_it_was_applied(
     names: str, applied: bool
 ) -> None:
     of = approved(made=plan_of(*(step(operation(name=name, replicas=5)) for name in names)))

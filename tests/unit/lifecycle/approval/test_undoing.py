@@ -55,7 +55,7 @@ def undoing(*others: ApprovalRequest, **spec: Any) -> ReconcilerHarness:
 
 
 @pytest.mark.parametrize("able", ["alice", "sre"])
-async def test_whoever_may_still_approve_a_request_undoes_it_alone(able: str) -> None:
+async def test_anyone_who_may_still_approve_a_request_undoes_it_alone(able: str) -> None:
     harness = undoing(scaled())
     harness.access.able = {able}
     for _ in range(4):
@@ -135,7 +135,7 @@ async def test_nothing_is_read_for_a_request_that_undoes_no_other() -> None:
     assert harness.incident_repository.server.calls == []
 
 
-async def test_people_sign_an_undo_while_it_is_unknown_who_may_approve() -> None:
+async def test_users_sign_an_undo_while_it_is_unknown_who_may_approve() -> None:
     harness = undoing(scaled())
     harness.access.error = ApiError("connection refused")
     with capture_logs() as logs:

@@ -38,7 +38,7 @@ async def cancel(harness: OperatorHarness) -> None:
     ],
 )
 @in_virtual_time
-async def test_cancelling_ends_the_verification_but_not_the_rollout(action: str, back: str) -> None:
+async def test_canceling_ends_the_verification_but_not_the_rollout(action: str, back: str) -> None:
     harness = OperatorHarness(action=action)
     await harness.carried_out()
     await harness.pass_time(10)
@@ -55,7 +55,7 @@ async def test_cancelling_ends_the_verification_but_not_the_rollout(action: str,
 
 
 @in_virtual_time
-async def test_cancelling_prevents_a_retry() -> None:
+async def test_canceling_prevents_a_retry() -> None:
     harness = OperatorHarness(action=SCALE)
     harness.cluster.faults["patch"].append(unavailable())
     await harness.carried_out()
@@ -67,7 +67,7 @@ async def test_cancelling_prevents_a_retry() -> None:
 
 
 @in_virtual_time
-async def test_a_new_process_does_not_continue_a_cancelled_execution() -> None:
+async def test_a_new_process_does_not_continue_a_canceled_execution() -> None:
     harness = OperatorHarness(action=SCALE)
     await harness.carried_out()
     await harness.pass_time(10)
@@ -82,7 +82,7 @@ async def test_a_new_process_does_not_continue_a_cancelled_execution() -> None:
 
 
 @in_virtual_time
-async def test_the_outcome_of_a_cancelled_command_is_unknown() -> None:
+async def test_the_outcome_of_a_canceled_command_is_unknown() -> None:
     harness = await approved_steps("Exec")
     harness.executor.hangs = True
     stop = Stop()

@@ -150,7 +150,7 @@ async def test_the_number_of_parallel_changes_is_limited() -> None:
     assert most == 2
 
 
-async def test_a_phase_that_somebody_sets_approves_nothing() -> None:
+async def test_a_phase_that_someone_sets_approves_nothing() -> None:
     harness = ReconcilerHarness(**UNWATCHED)
     await harness.reconcile()
     status = harness.request.status.model_copy(update={"phase": Phase.APPROVED})
@@ -260,7 +260,7 @@ async def test_a_stale_plan_needs_new_signatures() -> None:
 
 
 @in_virtual_time
-async def test_a_rollback_is_refused_once_it_would_go_back_to_another_revision() -> None:
+async def test_a_rollback_is_rejected_once_it_would_go_back_to_another_revision() -> None:
     harness = ReconcilerHarness(action="kubectl rollout undo deployment/web")
     selector = {"matchLabels": LABELS}
     harness.cluster.put(workload(selector=selector, template=template("web:2")))
@@ -329,7 +329,7 @@ async def test_an_approved_request_without_plan_or_time_is_not_executed(missing:
 
 
 @in_virtual_time
-async def test_an_internal_error_says_that_the_change_may_have_been_applied() -> None:
+async def test_an_internal_error_reports_that_the_change_may_have_been_applied() -> None:
     harness = await approved_harness(**UNWATCHED)
     harness.cluster.faults["patch"].append(KeyError("spec"))
     await harness.reconcile()

@@ -244,7 +244,7 @@ async def test_a_plan_without_changes_is_verified_again_after_a_restart() -> Non
 
 
 @in_virtual_time
-async def test_a_failure_after_a_lost_response_says_that_the_change_was_applied() -> None:
+async def test_a_failure_after_a_lost_response_reports_that_the_change_was_applied() -> None:
     harness = await approved(action=SCALE, retry={"limit": 0})
     harness.cluster.faults["patch"].append(LostResponse())
     await harness.reconcile()
@@ -267,7 +267,7 @@ async def test_a_long_error_does_not_hide_that_the_change_was_applied() -> None:
 
 
 @in_virtual_time
-async def test_a_refused_drain_says_that_the_node_is_cordoned() -> None:
+async def test_a_rejected_drain_reports_that_the_node_is_cordoned() -> None:
     harness = await approved(node(), pod(), action="kubectl drain node-1")
     harness.cluster.faults["evict"].append(forbidden())
     await harness.reconcile()
@@ -316,7 +316,7 @@ async def test_changes_after_a_stale_object_are_reported() -> None:
 
 
 @in_virtual_time
-async def test_a_failure_says_if_the_target_cannot_be_read() -> None:
+async def test_a_failure_reports_if_the_target_cannot_be_read() -> None:
     harness = await approved(action=SCALE, retry={"limit": 0})
     harness.cluster.faults["patch"].append(LostResponse())
     harness.cluster.faults["get"].append(unavailable())
@@ -348,7 +348,7 @@ async def test_a_right_that_is_lost_after_a_lost_response_leaves_the_change_unkn
     ids=["the API server's", "somebody's on the way"],
 )
 @in_virtual_time
-async def test_a_command_refused_with_404_says_by_whom(
+async def test_a_command_rejected_with_404_reports_by_whom(
     answer: ApiError, reason: str, words: str
 ) -> None:
     harness = await approved(pod(), action="kubectl exec web-abc-1 -- date")
@@ -361,7 +361,7 @@ async def test_a_command_refused_with_404_says_by_whom(
 
 
 @in_virtual_time
-async def test_a_refused_change_is_not_reported_as_applied() -> None:
+async def test_a_rejected_change_is_not_reported_as_applied() -> None:
     harness = await approved(action=SCALE)
     harness.cluster.faults["patch"].append(forbidden())
     await harness.reconcile()

@@ -115,7 +115,7 @@ def meant(harness: Steps, *targets: Target, **parameters: Any) -> None:
     ("count", "planned"), [(MAX_STEPS, "True/Planned"), (MAX_STEPS + 1, "False/Invalid")]
 )
 @in_virtual_time
-async def test_too_many_objects_are_refused(count: int, planned: str) -> None:
+async def test_too_many_objects_are_rejected(count: int, planned: str) -> None:
     harness = Steps()
     for number in range(count):
         labels = {"app": "web"}
@@ -128,7 +128,7 @@ async def test_too_many_objects_are_refused(count: int, planned: str) -> None:
 
 
 @in_virtual_time
-async def test_a_plan_that_is_too_large_is_refused() -> None:
+async def test_a_plan_that_is_too_large_is_rejected() -> None:
     harness = Steps()
     harness.executor.changes = tuple(
         Change(field=f"data.{number}", before="x" * 1000, after="y" * 1000) for number in range(64)
@@ -140,7 +140,7 @@ async def test_a_plan_that_is_too_large_is_refused() -> None:
 
 
 @in_virtual_time
-async def test_a_selector_that_finds_nothing_is_refused() -> None:
+async def test_a_selector_that_finds_nothing_is_rejected() -> None:
     harness = Steps()
     meant(harness, Target(kind="Pod", selector="app=web"))
     await harness.reconcile()

@@ -211,7 +211,7 @@ async def test_without_a_channel_for_it_a_message_is_not_listed_and_costs_no_req
 
 
 @in_virtual_time
-async def test_a_cancelled_request_is_complete_once_its_message_is_delivered() -> None:
+async def test_a_canceled_request_is_complete_once_its_message_is_delivered() -> None:
     operator = NotifyingOperator(cancelled=True)
     await operator.propose()
     assert (operator.phase, operator.states) == (Phase.CANCELLED, {"decided": "Pending"})
@@ -234,7 +234,7 @@ async def test_approvers_are_not_notified_of_what_a_policy_approves() -> None:
     assert [message.step for message in notifier.messages] == ["decided", "executed"]
 
 
-async def test_people_are_asked_to_sign_once_a_policy_no_longer_approves_it() -> None:
+async def test_users_are_asked_to_sign_once_a_policy_no_longer_approves_it() -> None:
     notifier = FakeNotifier()
     harness = ReconcilerHarness(notifier=notifier, **UNWATCHED)
     off = policy("off", suspend=True)
@@ -352,7 +352,7 @@ async def test_a_process_ends_within_seconds_although_results_cannot_be_written(
 
 
 @in_virtual_time
-async def test_a_result_is_written_although_somebody_else_changes_the_request() -> None:
+async def test_a_result_is_written_although_someone_else_changes_the_request() -> None:
     operator = NotifyingOperator()
     await operator.propose()
     watchers, operator.status_writer.watchers = operator.status_writer.watchers, []

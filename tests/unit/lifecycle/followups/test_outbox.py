@@ -518,7 +518,7 @@ async def test_events_that_leave_the_timeline_are_kept_in_the_store() -> None:
 
 
 @in_virtual_time
-async def test_the_request_continues_if_the_store_refuses_its_timeline() -> None:
+async def test_the_request_continues_if_the_store_rejects_its_timeline() -> None:
     harness = await approved(incident=None)
     events = harness.request.status.timeline
     many = tuple(events[-1].model_copy(update={"title": f"{n}"}) for n in range(20))

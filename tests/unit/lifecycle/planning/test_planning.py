@@ -48,7 +48,7 @@ SCALE = "kubectl scale deployment/web --replicas=5"
 # --- Planning -------------------------------------------------------------------------------------
 
 
-async def test_a_new_request_gets_a_plan_that_people_can_sign() -> None:
+async def test_a_new_request_gets_a_plan_that_users_can_sign() -> None:
     harness = ReconcilerHarness(action=SCALE)
     step = await harness.reconcile()
     plan = harness.request.status.plan
@@ -269,7 +269,7 @@ async def test_other_admission_policies_and_crds_can_be_changed(kind: str, name:
     assert harness.condition("Planned") == "True/Planned", harness.message
 
 
-async def test_letters_that_look_like_others_are_refused() -> None:
+async def test_letters_that_look_like_others_are_rejected() -> None:
     note = {"type": "Annotate", "annotate": {"put": {"owner": "p\u0430yments"}}}
     target = Target(kind="Deployment", name="web")
     harness = ReconcilerHarness(operation={"target": target, **note})
@@ -298,7 +298,7 @@ async def test_our_admission_policies_cannot_be_selected_by_label() -> None:
 
 
 @for_each("action", ["please do something", "", "kubectl get pods", "rm -rf /"])
-async def test_an_unparseable_action_is_refused_without_api_requests(action: str) -> None:
+async def test_an_unparseable_action_is_rejected_without_api_requests(action: str) -> None:
     harness = ReconcilerHarness(action=action)
     message = await refused(harness, "Unparseable")
     assert message
@@ -315,7 +315,7 @@ async def test_a_missing_target_is_named() -> None:
     assert "wbe" in harness.request.status.target
 
 
-async def test_a_missing_permission_says_what_role_to_give() -> None:
+async def test_a_missing_permission_reports_what_role_to_give() -> None:
     harness = ReconcilerHarness(action=SCALE)
     harness.cluster.faults["dry-run"].append(forbidden())
     message = await refused(harness, "Forbidden")
@@ -394,7 +394,7 @@ BLOCKED = {
 
 
 @for_each("what", BLOCKED)
-async def test_a_refused_dry_run_fails_before_anybody_signs(what: str) -> None:
+async def test_a_rejected_dry_run_fails_before_anybody_signs(what: str) -> None:
     harness = ReconcilerHarness(action=SCALE)
     harness.cluster.faults["dry-run"].append(BLOCKED[what])
     message = await refused(harness, "DryRunBlocked")
@@ -438,7 +438,7 @@ async def test_other_errors_are_quoted() -> None:
     assert "no such method" in await refused(harness, "Invalid")
 
 
-async def test_a_refusal_of_the_operation_is_reported() -> None:
+async def test_a_rejection_of_the_operation_is_reported() -> None:
     harness = ReconcilerHarness()
     harness.cluster.change(harness.path, lambda live: live["spec"].update(paused=True))
     assert "resume its rollout first" in await refused(harness, "Invalid")

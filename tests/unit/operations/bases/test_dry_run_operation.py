@@ -60,7 +60,7 @@ async def test_a_second_run_finds_the_first_ones_effect() -> None:
     assert harness.cluster.journal == ["effect"]
 
 
-async def test_a_change_that_somebody_has_reverted_is_not_made_again() -> None:
+async def test_a_change_that_someone_has_reverted_is_not_made_again() -> None:
     harness = PatchHarness()
     step = await harness.plan()
     with pytest.raises(StaleError, match="was changed as approved, and has since been reverted"):

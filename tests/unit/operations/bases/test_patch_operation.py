@@ -80,7 +80,7 @@ async def test_the_draft_names_the_very_object_that_was_read() -> None:
     assert draft.undo == operation(replicas=3)
 
 
-async def test_planning_fails_if_the_operation_refuses_the_target() -> None:
+async def test_planning_fails_if_the_operation_rejects_the_target() -> None:
     harness = Harness(operation(replicas=5, current=9))
     with pytest.raises(RejectedError):
         await harness.of.plan(harness.api)
@@ -110,7 +110,7 @@ async def test_the_dry_run_is_the_very_patch_but_for_stamp_and_time(of: Operatio
     assert rehearsed == done
 
 
-async def test_a_refusal_of_the_dry_run_is_passed_on() -> None:
+async def test_a_rejection_of_the_dry_run_is_passed_on() -> None:
     harness = Harness()
     harness.cluster.faults["dry-run"].append(forbidden())
     with pytest.raises(ApiError) as caught:
@@ -164,7 +164,7 @@ async def test_a_second_run_finds_the_stamp_and_changes_nothing() -> None:
     assert harness.cluster.journal == ["effect"]
 
 
-async def test_a_second_run_keeps_later_changes_by_people() -> None:
+async def test_a_second_run_keeps_later_changes_by_users() -> None:
     harness = Harness()
     plan = await harness.plan()
     await harness.execute(plan)
@@ -286,7 +286,7 @@ async def test_a_deleted_target_is_not_found() -> None:
 
 
 @for_each("of", [SCALE, RESTART])
-async def test_a_change_that_somebody_has_reverted_is_not_made_again(of: Operation) -> None:
+async def test_a_change_that_someone_has_reverted_is_not_made_again(of: Operation) -> None:
     harness = Harness(of)
     plan = await harness.plan()
     harness.cluster.change(harness.path, update_status)
@@ -321,7 +321,7 @@ async def test_the_list_of_stamps_is_bounded_and_keeps_the_latest() -> None:
     assert harness.stamps() == list(reversed(OTHERS))[:8]
 
 
-async def test_a_stamp_that_somebody_else_put_there_meanwhile_is_kept() -> None:
+async def test_a_stamp_that_someone_else_put_there_meanwhile_is_kept() -> None:
     harness = Harness(RESTART)
     plan = await harness.plan()
     harness.cluster.change(

@@ -68,7 +68,7 @@ def test_a_name_means_one_container_and_a_star_all(name: str | None, names: list
     assert [each.name for each in find_containers(PAUSE, live, name)] == names
 
 
-def test_an_unknown_container_is_refused_with_the_names_there_are() -> None:
+def test_an_unknown_container_is_rejected_with_the_names_there_are() -> None:
     with pytest.raises(RejectedError, match="no container db; it has web, prep") as caught:
         find_containers(PAUSE, templated(WEB, init=(PREP,)), "db")
     assert caught.value.reason == "Invalid"

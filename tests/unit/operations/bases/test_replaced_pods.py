@@ -33,7 +33,7 @@ TEMPLATE = {"template": {"spec": {"hostNetwork": True}}}
         ("ReplicaSet", {}, TEMPLATE, "no pods; a ReplicaSet keeps its pods"),
     ],
 )
-async def test_a_plan_says_how_many_pods_a_rollout_replaces(
+async def test_a_plan_reports_how_many_pods_a_rollout_replaces(
     kind: str, spec: JsonObject, change: JsonObject, pods: str | None
 ) -> None:
     harness = PatchHarness(workload(kind, **spec))
@@ -43,7 +43,7 @@ async def test_a_plan_says_how_many_pods_a_rollout_replaces(
     assert (said and said[1]) == pods
 
 
-async def test_a_plan_says_how_many_pods_wait_for_a_paused_rollout() -> None:
+async def test_a_plan_reports_how_many_pods_wait_for_a_paused_rollout() -> None:
     live = workload(paused=True)
     live["status"]["updatedReplicas"] = 1
     harness = OperationHarness(on("ResumeRollout", "Deployment", "web"))

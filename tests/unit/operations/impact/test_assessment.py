@@ -609,7 +609,7 @@ REASONS: dict[str, tuple[Operation, tuple[str, ...]]] = {
 
 
 @for_each("what", REASONS)
-def test_a_risk_says_why_it_is_not_lower(what: str) -> None:
+def test_a_risk_reports_why_it_is_not_lower(what: str) -> None:
     of, reasons = REASONS[what]
     assert assess(of)[1] == reasons
 

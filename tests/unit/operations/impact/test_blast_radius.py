@@ -285,7 +285,7 @@ async def test_a_service_of_one_of_the_pods_is_enough() -> None:
     assert radius.services == ("shop/db", "shop/web")
 
 
-async def test_a_pod_that_nobody_owns_is_all_there_is_of_it() -> None:
+async def test_a_pod_that_no_one_owns_is_all_there_is_of_it() -> None:
     gone = pod("x", owner=None)
     cluster = Lists(gone)
     radius = await measured(cluster, draft("DeletePod", gone))
@@ -464,7 +464,7 @@ async def test_names_are_bounded_and_the_rest_is_counted() -> None:
     assert (await measured(exactly, draft("RestartRollout", deployment()))).unknown is None
 
 
-async def test_a_list_that_may_have_been_cut_off_is_said_to_be() -> None:
+async def test_a_list_that_may_have_been_cut_off_is_reported_to_be() -> None:
     cluster = Lists(*(service(f"s{number}", app="db") for number in range(LISTED + 1)))
     radius = await measured(cluster, draft("RestartRollout", deployment()))
     assert radius.unknown == f"Services in shop: only the first {LISTED} were checked"

@@ -81,7 +81,7 @@ async def test_an_autoscaler_changes_the_number_of_replicas_again() -> None:
     assert "Change ScaledObject queue instead." in of_keda
 
 
-async def test_autoscalers_that_cannot_be_listed_are_said_to_be_unknown() -> None:
+async def test_autoscalers_that_cannot_be_listed_are_reported_to_be_unknown() -> None:
     harness = ReconcilerHarness(action=SCALE)
     harness.cluster.faults["select"].append(unavailable())
     assert await warnings(harness=harness) == [

@@ -61,7 +61,7 @@ class Harness(OperationHarness):
 # --- A new object ---------------------------------------------------------------------------------
 
 
-async def test_a_new_object_is_made_as_its_manifest_says() -> None:
+async def test_a_new_object_is_made_as_its_manifest_reports() -> None:
     harness = Harness()
     step = await harness.plan(apply(config({"x": "v"}, labels={"l": "w"})))
     assert changes_of(step) == [
@@ -94,7 +94,7 @@ async def test_a_second_run_finds_the_object_that_the_first_has_made() -> None:
     assert harness.cluster.objects[PATH]["data"] == {"x": "person"}
 
 
-async def test_an_object_that_somebody_else_makes_first_makes_the_plan_stale() -> None:
+async def test_an_object_that_someone_else_makes_first_makes_the_plan_stale() -> None:
     harness = Harness()
     step = await harness.plan(apply(config({"x": "v"})))
     harness.cluster.put(config({"x": "theirs"}))
@@ -164,7 +164,7 @@ async def test_an_object_in_the_desired_state_is_not_written() -> None:
     assert harness.cluster.count("patch") == 0
 
 
-async def test_fields_that_others_manage_are_refused_and_their_owner_named() -> None:
+async def test_fields_that_others_manage_are_rejected_and_their_owner_named() -> None:
     harness = Harness(config({"x": "v"}))
     with pytest.raises(
         RejectedError, match="owned by other field managers: conflict with"
@@ -176,7 +176,7 @@ async def test_fields_that_others_manage_are_refused_and_their_owner_named() -> 
     assert harness.cluster.count("dry-run") == 1
 
 
-async def test_force_takes_them_over_and_says_so() -> None:
+async def test_force_takes_them_over_and_reports_so() -> None:
     harness = Harness(config({"x": "v"}))
     step = await harness.plan(apply(config({"x": "w"}), force=True))
     assert changes_of(step) == [("data.x", "(hidden) version 8", "w")]
@@ -211,7 +211,7 @@ async def test_a_conflict_with_ourselves_is_none() -> None:
         (conflict(), False),
     ],
 )
-def test_only_conflicts_with_nobody_else_are_forced_by_themselves(
+def test_only_conflicts_with_no_one_else_are_forced_by_themselves(
     error: ApiError, may: bool
 ) -> None:
     assert Apply.may_force(error) == may
@@ -225,7 +225,7 @@ def test_a_path_that_hides_the_next_managers_name_is_not_forced() -> None:
     assert not Apply.may_force(ApiError(text, code=409))
 
 
-async def test_a_field_that_somebody_takes_over_meanwhile_makes_the_plan_stale() -> None:
+async def test_a_field_that_someone_takes_over_meanwhile_makes_the_plan_stale() -> None:
     harness = Harness(config({"x": "v"}))
     step = await harness.plan(apply(config({"y": "w"})))
     harness.cluster.change(PATH, lambda live: live["data"].update(y="theirs"))
@@ -284,7 +284,7 @@ def test_a_manifest_that_is_another_objects_is_not_sent() -> None:
         operation.body(None, "s")
 
 
-def test_a_manifest_that_does_not_fit_its_kind_is_refused_and_not_tried_again() -> None:
+def test_a_manifest_that_does_not_fit_its_kind_is_rejected_and_not_tried_again() -> None:
     text = (
         "failed to create typed patch object (shop/a; /v1, str=ConfigMap): .bogus: field not "
         "declared in schema"

@@ -32,7 +32,7 @@ def test_other_operations_are_left_as_they_are() -> None:
     assert operation().split("shop") == (operation(),)
 
 
-def test_one_document_stays_as_people_wrote_it() -> None:
+def test_one_document_stays_as_users_wrote_it() -> None:
     text = f"# why\n{CONFIG}"
     [part] = apply(text, force=True).split("shop")
     assert part.one == Target(kind="ConfigMap", name="a", namespace="shop")
@@ -167,7 +167,7 @@ def test_what_the_server_has_written_is_dropped() -> None:
         ),
     ],
 )
-def test_what_no_plan_could_stand_for_is_refused(text: str, words: str) -> None:
+def test_what_no_plan_could_stand_for_is_rejected(text: str, words: str) -> None:
     with pytest.raises(RejectedError, match=words) as refused:
         apply(text).split("shop")
     assert refused.value.reason == "Invalid"

@@ -139,14 +139,14 @@ async def test_keys_of_a_secret_can_be_removed_unseen(operation: Operation) -> N
     assert "VE9Q" not in json.dumps(step.to_json())
 
 
-def test_a_strategic_patch_of_a_custom_kind_is_refused_with_the_reason() -> None:
+def test_a_strategic_patch_of_a_custom_kind_is_rejected_with_the_reason() -> None:
     error = ApiError("the body of the request was in an unknown format", code=415)
     explained = REPLICAS.explain(error)
     assert isinstance(explained, RejectedError)
     assert "Write --type=merge" in str(explained)
 
 
-def test_a_refusal_without_a_cause_gets_one_and_others_pass() -> None:
+def test_a_rejection_without_a_cause_gets_one_and_others_pass() -> None:
     error = ApiError("the server rejected our request due to an error in our request", code=422)
     explained = REPLICAS.explain(error)
     assert isinstance(explained, ApiError)

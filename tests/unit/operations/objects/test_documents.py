@@ -99,7 +99,7 @@ def test_plain_documents_are_read_as_kubectl_reads_them(text: str, value: Any) -
         "<<",
     ],
 )
-def test_a_scalar_that_is_not_read_alike_by_everybody_must_be_quoted(scalar: str) -> None:
+def test_a_scalar_that_is_not_read_alike_by_everyone_must_be_quoted(scalar: str) -> None:
     for text in (f"a: {scalar}", f"- {scalar}"):
         with pytest.raises(DocumentError, match="put it in quotes"):
             document(text)
@@ -157,7 +157,7 @@ def test_a_scalar_that_is_not_read_alike_by_everybody_must_be_quoted(scalar: str
         ("--- {a: b}\n" * (MAX_DOCUMENTS + 1), "more than 32 documents"),
     ],
 )
-def test_what_has_no_single_meaning_or_no_bound_is_refused(text: str, words: str) -> None:
+def test_what_has_no_single_meaning_or_no_bound_is_rejected(text: str, words: str) -> None:
     with pytest.raises(DocumentError, match=words) as refused:
         documents(text)
     assert len(str(refused.value)) < 300
@@ -203,7 +203,7 @@ def test_json_is_read_as_it_was_written(value: Any) -> None:
 
 
 @given(VALUES)
-def test_yaml_is_read_as_it_was_written_or_refused(value: Any) -> None:
+def test_yaml_is_read_as_it_was_written_or_rejected(value: Any) -> None:
     text = yaml.safe_dump([value], allow_unicode=True)
     try:
         read = document(text)
@@ -213,6 +213,6 @@ def test_yaml_is_read_as_it_was_written_or_refused(value: Any) -> None:
 
 
 @given(st.text(max_size=60))
-def test_any_text_is_read_or_refused(text: str) -> None:
+def test_any_text_is_read_or_rejected(text: str) -> None:
     with suppress(DocumentError):
         assert documents(text)

@@ -60,7 +60,7 @@ async def test_planning_reads_the_pod_and_tries_its_deletion() -> None:
         (pod(owner={"kind": "Thing", "name": "x"}), "no controller"),
     ],
 )
-async def test_the_plan_says_what_becomes_of_the_pod(live: JsonObject, words: str) -> None:
+async def test_the_plan_reports_what_becomes_of_the_pod(live: JsonObject, words: str) -> None:
     draft = await Harness().of.plan(Harness(live).api)
     assert words in (draft.changes[0].before or "")
 
@@ -97,7 +97,7 @@ async def test_the_grace_period_is_kubectls(
     assert harness.cluster.bodies[0].get("gracePeriodSeconds") == seconds
 
 
-async def test_a_refusal_of_the_dry_run_is_passed_on() -> None:
+async def test_a_rejection_of_the_dry_run_is_passed_on() -> None:
     harness = Harness()
     harness.cluster.faults["dry-run"].append(forbidden())
     with pytest.raises(ApiError):

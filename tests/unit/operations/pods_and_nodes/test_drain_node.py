@@ -97,7 +97,7 @@ async def test_planning_tries_the_cordon_and_one_eviction_a_namespace() -> None:
         (pod("alone", owner=None), "force", "Set --force"),
     ],
 )
-async def test_what_kubectl_would_stop_at_is_refused_by_name(
+async def test_what_kubectl_would_stop_at_is_rejected_by_name(
     live: JsonObject, flag: str, words: str
 ) -> None:
     with pytest.raises(RejectedError, match=words) as caught:
@@ -165,7 +165,7 @@ async def test_a_selector_is_the_servers_business() -> None:
     assert [path.name for path in harness.pods if path in harness.cluster.objects] == ["b"]
 
 
-async def test_a_node_with_more_pods_than_can_be_listed_is_refused(
+async def test_a_node_with_more_pods_than_can_be_listed_is_rejected(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(drain_node, "_MOST_PODS", 3)
@@ -332,7 +332,7 @@ async def test_another_class_of_pods_is_signed_again(
     assert harness.effects() == 0
 
 
-async def test_a_node_that_somebody_cordons_meanwhile_is_signed_again() -> None:
+async def test_a_node_that_someone_cordons_meanwhile_is_signed_again() -> None:
     harness = await Harness(pod("a")).planned()
     harness.cluster.change(harness.path, lambda live: live["spec"].update(unschedulable=True))
     with pytest.raises(StaleError):

@@ -39,7 +39,7 @@ async def test_planning_tries_the_eviction() -> None:
     assert harness.path in harness.cluster.objects
 
 
-async def test_a_static_pod_is_refused() -> None:
+async def test_a_static_pod_is_rejected() -> None:
     harness = Harness(pod(annotations={"kubernetes.io/config.mirror": "x"}))
     with pytest.raises(RejectedError, match=r"static pod"):
         await harness.plan()
@@ -58,7 +58,7 @@ async def test_an_eviction_is_one_request_and_is_watched() -> None:
     assert not (await harness.execute(step)).changed
 
 
-async def test_a_budget_that_says_no_is_named() -> None:
+async def test_a_budget_that_reports_no_is_named() -> None:
     harness = Harness()
     step = await harness.plan()
     harness.cluster.put(budget())
@@ -74,7 +74,7 @@ async def test_a_budget_that_says_no_is_named() -> None:
     assert harness.effects() == 0
 
 
-async def test_a_budget_that_says_no_now_is_no_obstacle_to_a_plan() -> None:
+async def test_a_budget_that_reports_no_now_is_no_obstacle_to_a_plan() -> None:
     harness = Harness()
     harness.cluster.put(budget())
     step = await harness.plan()

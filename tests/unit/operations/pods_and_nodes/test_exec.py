@@ -62,7 +62,7 @@ def two_containers(**metadata: Any) -> JsonObject:
         ("bash check.sh", False),
     ],
 )
-def test_only_a_shell_without_a_command_is_refused(text: str, is_shell: bool) -> None:
+def test_only_a_shell_without_a_command_is_rejected(text: str, is_shell: bool) -> None:
     words = text.split()
     with pytest.raises(RejectedError, match="interactive shell") if is_shell else nullcontext():
         assert Exec.read_arguments(words) == {"command": words}
@@ -155,7 +155,7 @@ async def test_a_sidecar_and_a_debugging_container_will_do() -> None:
         (pod(phase="Failed"), None, "is not running .it is terminated"),
     ],
 )
-async def test_a_container_that_does_not_run_is_refused(
+async def test_a_container_that_does_not_run_is_rejected(
     live: JsonObject, container: str | None, words: str
 ) -> None:
     with pytest.raises(RejectedError, match=words) as caught:
@@ -306,7 +306,7 @@ async def test_errors_of_the_server_are_passed_on_as_they_are(fault: ApiError) -
     assert caught.value is fault
 
 
-async def test_of_a_pod_that_has_just_gone_is_said_what_to_do() -> None:
+async def test_of_a_pod_that_has_just_gone_is_reported_what_to_do() -> None:
     harness = await Harness().planned()
     harness.cluster.endings.append(not_found('pods "web-abc-1"'))
     with pytest.raises(RejectedError, match="the command did not run") as caught:
@@ -316,7 +316,7 @@ async def test_of_a_pod_that_has_just_gone_is_said_what_to_do() -> None:
     assert 'Pod shop/web-abc-1 no longer exists (pods "web-abc-1" not found)' in str(caught.value)
 
 
-async def test_a_404_of_somebody_on_the_way_does_not_mean_that_the_pod_is_gone() -> None:
+async def test_a_404_of_someone_on_the_way_does_not_mean_that_the_pod_is_gone() -> None:
     harness = await Harness().planned()
     fault = ApiError("404 page not found", code=404)
     harness.cluster.endings.append(fault)

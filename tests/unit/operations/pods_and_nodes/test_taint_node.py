@@ -91,7 +91,7 @@ def test_the_list_is_what_kubectl_would_leave(
         (taint(), [DB], "No taint is given"),
     ],
 )
-def test_what_kubectl_would_refuse_is_refused(
+def test_what_kubectl_would_reject_is_rejected(
     operation: Operation, before: list[JsonObject], words: str
 ) -> None:
     with pytest.raises(RejectedError, match=words) as refused:
@@ -147,7 +147,7 @@ async def test_a_taint_that_comes_meanwhile_is_kept() -> None:
     assert harness.live["spec"]["taints"] == [OLD, OTHER, DB]
 
 
-async def test_a_taint_that_somebody_else_removes_first_makes_the_plan_stale() -> None:
+async def test_a_taint_that_someone_else_removes_first_makes_the_plan_stale() -> None:
     harness = OperationHarness(taint((), ("old",)), node(OLD))
     made = await harness.plan()
     cluster, path = harness.cluster, harness.path
