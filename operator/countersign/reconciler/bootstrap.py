@@ -65,10 +65,8 @@ async def assemble(settings: Settings) -> Parts:
     or the notifications' file is not valid.
     """
     clock, meter = ServerClock(), PrometheusMeter()
-    language, path = Language(settings.locale, settings.time_zone), settings.notifications
-    notifier = None
-    if path is not None:
-        notifier = notifier_from(path, clock, meter, language, cluster=settings.cluster_name)
+    language = Language(settings.locale, settings.time_zone)
+    notifier = _notifier(settings, clock, meter, language)
     configuration, timeout = await load_configuration(), settings.request_timeout
     connection = HttpsConnection(configuration, timeout=timeout)
     # The Lease has its own connection, so that other requests cannot delay its renewal. Its
@@ -77,20 +75,8 @@ async def assemble(settings: Settings) -> Parts:
     store, repository = knowledge_store(settings, connection), IncidentRepository(connection)
     backends = Backends(KubernetesCluster(connection), store, repository, clock, language)
     status_writer = KubernetesStatusWriter(connection, clock, instance=settings.identity)
-    delay = timedelta(seconds=settings.revert_check_seconds)
-    outbox = Outbox(
-        backends,
-        status_writer,
-        meter,
-        notifier=notifier,
-        revert_check_delay=delay,
-        check_helped=settings.check_helped,
-    )
+    outbox = _outbox(settings, backends, status_writer, meter, notifier)
     policy_cache, sweep = _policy_cache(clock, meter), settings.sweep_seconds
-    approvers = ApproverFinder(connection, policy_cache, settings.approver_groups)
-    undone = UndoneRequests(repository, connection)
-    relayed = RelayedEntries(connection)
-    decider = Decider(policy_cache, clock, TrustProvider(backends), approvers, undone, relayed)
     protection = ProtectionWatch(
         connection,
         clock,
@@ -104,7 +90,7 @@ async def assemble(settings: Settings) -> Parts:
         status_writer,
         outbox,
         meter,
-        decider,
+        _decider(settings, connection, backends, policy_cache),
         parallel=settings.parallel,
         is_writer=protection.is_writer,
         revert_watch=settings.revert_watch_seconds,
@@ -135,9 +121,59 @@ async def assemble(settings: Settings) -> Parts:
         store=store,
         outbox=outbox,
         notifier=notifier,
-        follower=Follower(notifier.config, settings, connection, clock, meter)
-        if notifier is not None and notifier.config.bots
-        else None,
+        follower=_follower(settings, notifier, connection, clock, meter),
+    )
+
+
+def _notifier(
+    settings: Settings, clock: Clock, meter: PrometheusMeter, language: Language
+) -> Notifier | None:
+    if settings.notifications is None:
+        return None
+    return notifier_from(
+        settings.notifications, clock, meter, language, cluster=settings.cluster_name
+    )
+
+
+def _follower(
+    settings: Settings,
+    notifier: Notifier | None,
+    connection: Connection,
+    clock: Clock,
+    meter: PrometheusMeter,
+) -> Follower | None:
+    if notifier is None or not notifier.config.bots:
+        return None
+    return Follower(notifier.config, settings, connection, clock, meter)
+
+
+def _outbox(
+    settings: Settings,
+    backends: Backends,
+    status_writer: KubernetesStatusWriter,
+    meter: PrometheusMeter,
+    notifier: Notifier | None,
+) -> Outbox:
+    return Outbox(
+        backends,
+        status_writer,
+        meter,
+        notifier=notifier,
+        revert_check_delay=timedelta(seconds=settings.revert_check_seconds),
+        check_helped=settings.check_helped,
+    )
+
+
+def _decider(
+    settings: Settings, connection: Connection, backends: Backends, policies: PolicyCache
+) -> Decider:
+    return Decider(
+        policies,
+        backends.clock,
+        TrustProvider(backends),
+        ApproverFinder(connection, policies, settings.approver_groups),
+        UndoneRequests(backends.repository, connection),
+        RelayedEntries(connection),
     )
 
 

@@ -46,7 +46,7 @@ COMMANDS = {
     "withdraw": "sign:withdraw",
     "cancel": "sign:cancel",
     "wait": "wait:wait",
-    "undo": "propose:undo",
+    "undo": "undo:undo",
     "holds": "holds:holds",
     "release": "holds:release",
     "history": "history:history",

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from countersign.cli.plugin.app import invoke
-from countersign.cli.plugin.commands import propose
+from countersign.cli.plugin.commands import proposed
 from countersign.cli.plugin.exits import Exit
 from countersign.cli.plugin.inputs.action_source import ActionSource
 from countersign.cli.plugin.inputs.request_options import point_in_time, positive_duration
@@ -98,7 +98,7 @@ def test_propose_wait_shows_the_whole_plan(
     assert "group sre.\nYou cannot approve it: you proposed it.\n" in said.out
     assert said.err == ""
 
-    monkeypatch.setattr(propose, "_PLANNING_SECONDS", 1e-6)
+    monkeypatch.setattr(proposed, "_PLANNING_SECONDS", 1e-6)
     api.objects.clear()
     assert invoke([*SCALE]) == Exit.DONE
     said = capsys.readouterr()

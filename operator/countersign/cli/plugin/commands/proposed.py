@@ -1,0 +1,73 @@
+"""What ``propose`` and ``undo`` print about a request that they have created."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from countersign.cli.plugin import formats
+from countersign.cli.plugin.commands.wait import wait_for
+from countersign.cli.plugin.options import OutputOptions
+from countersign.cli.plugin.output.screen import Screen
+from countersign.client.errors import WaitTimeoutError
+from countersign.client.goal import Goal
+from countersign.cluster.interface import JsonObject
+
+if TYPE_CHECKING:
+    from countersign.api.approval_request import ApprovalRequest
+    from countersign.client.api import Client
+    from countersign.client.proposals import Proposal
+
+_PLANNING_SECONDS = 5.0
+"""How long to wait for the plan without --wait."""
+
+
+def show_proposed(
+    screen: Screen, item: JsonObject, output: OutputOptions, *, created: bool = True
+) -> None:
+    from countersign.client import api
+
+    if output.for_programs:
+        formats.write(screen, output.output, [item])
+    else:
+        screen.print(
+            (api.read(item).key, "bold"), " proposed." if created else " already proposes this."
+        )
+
+
+async def show_plan(
+    client: Client, item: JsonObject, screen: Screen, output: OutputOptions
+) -> ApprovalRequest | None:
+    """Wait some seconds for the plan, and print it in a sentence. Returns the planned request.
+
+    Raises ``UnsuccessfulError`` if the operator rejects the action.
+    """
+    try:
+        request = await wait_for(client, item, Goal.PLANNED, _PLANNING_SECONDS, screen, output)
+    except WaitTimeoutError as late:
+        screen.info(str(late))
+        return None
+    screen.print(request.status.message or "")
+    _suggest_show(screen, request)
+    return request
+
+
+def _suggest_show(screen: Screen, request: ApprovalRequest) -> None:
+    from countersign.client.api import command_name
+
+    look = f"kubectl countersign show {command_name(request)}"
+    screen.info("To view it: ", (look, "cyan"))
+
+
+def warn_of_others(screen: Screen, proposal: Proposal) -> None:
+    """Name other requests that propose the same, or have done so and were denied."""
+    from countersign.client.api import command_name, read
+
+    other, denied = proposal.other, proposal.denied
+    cancel = f"kubectl countersign cancel {command_name(read(proposal.item))}"
+    if other is not None:
+        said = f" {other.key}, which is {other.phase}, proposes the same. If one is enough: "
+    elif denied is not None:
+        said = f" {denied.key} proposed the same. {denied.status.message} To cancel yours: "
+    else:
+        return
+    screen.info(("warning:", "bold yellow"), said, (cancel, "cyan"))
