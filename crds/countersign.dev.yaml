@@ -3906,7 +3906,12 @@ spec:
                           description: Whether the step changed anything. Absent if that is unknown.
                         verified:
                           type: boolean
-                          description: True if the operator saw the change take effect.
+                          description: True if the operator saw the change take effect, and false if the
+                            verification failed.
+                        overwritten:
+                          type: boolean
+                          description: True if another writer has since replaced the target or a planned
+                            value.
                         message:
                           type: string
                           description: The result.
@@ -4102,7 +4107,12 @@ spec:
                           description: Whether the step changed anything. Absent if that is unknown.
                         verified:
                           type: boolean
-                          description: True if the operator saw the change take effect.
+                          description: True if the operator saw the change take effect, and false if the
+                            verification failed.
+                        overwritten:
+                          type: boolean
+                          description: True if another writer has since replaced the target or a planned
+                            value.
                         message:
                           type: string
                           description: The result.
@@ -4193,6 +4203,13 @@ spec:
                     maxLength: 8192
                 required:
                 - writer
+              appliedSteps:
+                type: array
+                description: 'For an action on several objects: the indexes of the steps that are known
+                  to have changed their objects. They are not applied again.'
+                maxItems: 32
+                items:
+                  type: integer
               result:
                 type: object
                 description: Result of the execution.
@@ -4208,6 +4225,9 @@ spec:
                   changed:
                     type: boolean
                     description: Whether the cluster was changed.
+                  overwritten:
+                    type: boolean
+                    description: True if other writers had overwritten all changes when the request ended.
                   output:
                     type: string
                     description: The last part of the output of a command or Job.
@@ -4239,6 +4259,13 @@ spec:
                           type: boolean
                           description: Whether the object was changed.
                           default: false
+                        unknown:
+                          type: boolean
+                          description: True if it is unknown whether the object was changed.
+                        overwritten:
+                          type: boolean
+                          description: True if another writer has since replaced the object or a planned
+                            value.
                       required:
                       - target
                       - outcome
@@ -5792,7 +5819,8 @@ spec:
                     maxLength: 512
                   suspend:
                     type: boolean
-                    description: Kill switch. While true, no request that the policy matches starts.
+                    description: Kill switch. While true, no request that the policy matches starts, and
+                      those that have begun wait before their next step.
                   breakGlass:
                     type: object
                     description: Allows one approval with a reason, from a member of these groups, to

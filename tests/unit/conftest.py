@@ -36,3 +36,10 @@ def own_operations() -> Iterator[None]:
     """A test can register other operations, for itself alone."""
     with patch.dict(OPERATIONS):
         yield
+
+
+@pytest.fixture(params=["action", "steps"])
+def form(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> str:
+    """Run a test with the action of its harness in ``spec.action``, and in ``spec.steps``."""
+    monkeypatch.setattr("tests.support.harnesses.reconciler.ReconcilerHarness.form", request.param)
+    return request.param

@@ -774,7 +774,8 @@ spec:
                     type: integer
                   suspend:
                     description: Kill switch. While true, no request that the policy
-                      matches starts.
+                      matches starts, and those that have begun wait before their
+                      next step.
                     type: boolean
                   suspendMessage:
                     description: Reason for the suspension, shown in the status of
@@ -3263,6 +3264,14 @@ spec:
           status:
             description: The state of a request, written by the operator.
             properties:
+              appliedSteps:
+                description: 'For an action on several objects: the indexes of the
+                  steps that are known to have changed their objects. They are not
+                  applied again.'
+                items:
+                  type: integer
+                maxItems: 32
+                type: array
               approval:
                 description: How the request was approved, and by whom.
                 properties:
@@ -5336,6 +5345,10 @@ spec:
                           description: The result.
                           maxLength: 1024
                           type: string
+                        overwritten:
+                          description: True if another writer has since replaced the
+                            target or a planned value.
+                          type: boolean
                         retries:
                           description: How often the step was retried after a transient
                             error.
@@ -5436,7 +5449,8 @@ spec:
                           minimum: 0
                           type: integer
                         verified:
-                          description: True if the operator saw the change take effect.
+                          description: True if the operator saw the change take effect,
+                            and false if the verification failed.
                           type: boolean
                       required:
                       - step
@@ -5458,6 +5472,10 @@ spec:
                           description: The result.
                           maxLength: 1024
                           type: string
+                        overwritten:
+                          description: True if another writer has since replaced the
+                            target or a planned value.
+                          type: boolean
                         retries:
                           description: How often the step was retried after a transient
                             error.
@@ -5558,7 +5576,8 @@ spec:
                           minimum: 0
                           type: integer
                         verified:
-                          description: True if the operator saw the change take effect.
+                          description: True if the operator saw the change take effect,
+                            and false if the verification failed.
                           type: boolean
                       required:
                       - step
@@ -5598,6 +5617,10 @@ spec:
                     description: The last part of the output of a command or Job.
                     maxLength: 8192
                     type: string
+                  overwritten:
+                    description: True if other writers had overwritten all changes
+                      when the request ended.
+                    type: boolean
                   steps:
                     description: The result of each step, if the plan has several.
                     items:
@@ -5618,10 +5641,18 @@ spec:
                           - Failed
                           - NotRun
                           type: string
+                        overwritten:
+                          description: True if another writer has since replaced the
+                            object or a planned value.
+                          type: boolean
                         target:
                           description: The object, as Kind/name.
                           maxLength: 512
                           type: string
+                        unknown:
+                          description: True if it is unknown whether the object was
+                            changed.
+                          type: boolean
                       required:
                       - target
                       - outcome
@@ -10116,7 +10147,7 @@ spec:
     name: after
   - expression: '[''plan'', ''operation'', ''target'', ''riskLevel'', ''undo'', ''undoneOperation'',
       ''policies'', ''requiredSignatures'', ''signed'', ''approval'', ''approvedAt'',
-      ''expiresAt'', ''attempts'', ''progress'', ''result'', ''message''].filter(f,
+      ''expiresAt'', ''attempts'', ''progress'', ''appliedSteps'', ''result'', ''message''].filter(f,
       f in variables.before ? !(f in variables.after) || variables.after[f] != variables.before[f]
       : f in variables.after)'
     name: changed

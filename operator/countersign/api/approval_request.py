@@ -12,7 +12,8 @@ from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.conditions import DRY_RUN, ConditionType
 from countersign.api.metadata import Metadata
 from countersign.api.phase import OPEN, Phase
-from countersign.api.rollback_outcome import rollback_outcome
+from countersign.api.progress import ExecutionProgress, RollbackOutcome
+from countersign.api.step_states import Step, progress_of, steps_of, suspension_of
 from countersign.api.tasks import REVERT_CHECK, pending
 from countersign.cluster.interface import ServiceAccount
 from countersign.errors import OUTCOME_UNKNOWN
@@ -77,25 +78,55 @@ class ApprovalRequest(Model):
         )
 
     def account_for(self, step: PlanStep, *, is_rollback: bool = False) -> ServiceAccount:
-        """The service account, with the operation of a step of format 3 or of its rollback."""
-        operation, undone = step.operation.type, step.undone_operation
+        """The service account, with the operation of a step or of its rollback."""
+        operation = step.operation.type
+        undone = step.undone_operation or self.status.undone_operation
         if is_rollback and step.undo is not None:
             operation, undone = step.undo.type, operation
         return replace(self.service_account, operation=operation, undone_operation=undone)
 
     @property
-    def changed_steps(self) -> tuple[PlanStep, ...]:
-        """The steps of the plan that have changed something; none before it has ended."""
-        result, plan = self.status.result, self.status.plan
-        if result is None or plan is None or not result.changed or not self.phase.terminal:
+    def is_single_action(self) -> bool:
+        """Whether it has neither ``spec.steps`` nor safeguards. It can have several objects."""
+        return self.status.plan is None or not self.status.plan.is_sequence
+
+    @property
+    def progress(self) -> ExecutionProgress | None:
+        """The record of its execution; None until that has started."""
+        return progress_of(self.status)
+
+    @property
+    def steps(self) -> tuple[Step, ...]:
+        """Each step of the plan with its state; empty without a plan."""
+        return steps_of(self.status)
+
+    @property
+    def suspension(self) -> str | None:
+        """The policy for which it waits between two steps, in a sentence; None if it does not."""
+        return suspension_of(self.status)
+
+    @property
+    def rollback_outcome(self) -> RollbackOutcome | None:
+        """How its rollback has ended; None if there was none."""
+        return self.status.progress.rollback_outcome if self.status.progress else None
+
+    @property
+    def changed_steps(self) -> tuple[Step, ...]:
+        """The steps whose changes it has left behind; none before it has ended."""
+        if not self.phase.terminal or (progress := self.progress) is None:
             return ()
-        if self.status.progress is not None:
-            return tuple(plan.steps[each] for each in self.status.progress.in_effect)
-        if not result.steps:
-            return plan.steps
-        return tuple(
-            step for step, each in zip(plan.steps, result.steps, strict=False) if each.changed
-        )
+        in_effect = progress.in_effect
+        return tuple(step for step in self.steps if step.index in in_effect)
+
+    @property
+    def undoable_steps(self) -> tuple[Step, ...]:
+        """The changed steps that have an undo, even if it has run; last step first."""
+        return tuple(step for step in reversed(self.changed_steps) if step.planned.undo)
+
+    @property
+    def left_to_undo(self) -> tuple[Step, ...]:
+        """Those of them that no request has undone."""
+        return tuple(step for step in self.undoable_steps if step.state != "Undone")
 
     @property
     def undone_by(self) -> tuple[str, ...]:
@@ -123,7 +154,7 @@ class ApprovalRequest(Model):
     @property
     def is_inconclusive(self) -> bool:
         """Whether it counts neither as a success nor as a failure, at least so far."""
-        if self.status.progress is not None and self.status.progress.rollback:
+        if self.rollback_outcome is not None:
             return False  # A request that was rolled back has failed, whatever the cause.
         if self.status.helped is not None:
             return self.status.helped.answer == "Unknown"
@@ -146,7 +177,7 @@ class ApprovalRequest(Model):
             return "partly undone" if self.status.undone_by is None else "undone"
         if self.status.condition(ConditionType.REVERTED) is not None:
             return "reverted"
-        if self.phase is Phase.FAILED and (rollback := rollback_outcome(self.status.progress)):
+        if self.phase is Phase.FAILED and (rollback := self.rollback_outcome):
             return rollback
         if self.status.hold is not None and self.successful:
             state = self.status.hold.state.lower()

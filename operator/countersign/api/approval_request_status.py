@@ -129,6 +129,12 @@ class ApprovalRequestStatus(Model):
         description="For a request with steps or safeguards: the state of each step, of the "
         "observation and of the rollback.",
     )
+    applied_steps: tuple[int, ...] = Field(
+        default=(),
+        description="For an action on several objects: the indexes of the steps that are known to "
+        "have changed their objects. They are not applied again.",
+        max_length=MAX_STEPS,
+    )
     result: Result | None = Field(default=None, description="Result of the execution.")
     helped: Helped | None = Field(
         default=None,

@@ -90,6 +90,8 @@ def condition(conditions: Sequence[Condition], kind: ConditionType) -> Condition
 
 
 STALE = "Stale"
+SUSPENDED = "Suspended"
+"""Reason of Approved, or of Executed for a request that has begun, while a policy suspends it."""
 DRY_RUN = "DryRun"
 NO_CHANGE = "NoChange"
 _PHASE_BY_REASON = {

@@ -1,4 +1,4 @@
-"""``status.progress``: how far a plan with steps, a rollback or checks has come."""
+"""The record of an execution. Requests with steps or safeguards have it in ``status.progress``."""
 
 from __future__ import annotations
 
@@ -15,7 +15,9 @@ from countersign.operations.model.plan import MAX_STEPS, VALUE_LIMIT
 from countersign.operations.model.target import ObjectReference
 from countersign.schema.models import Model, Time
 
-StepState = Literal["Started", "Applied", "Succeeded", "Failed"]
+RollbackOutcome = Literal["rolled back", "partly rolled back", "rollback failed"]
+_OF_VERIFICATION = ("Degraded", "Superseded", "Timeout")
+"""By these reasons alone, records of 0.3.0 show that a step failed its verification."""
 
 
 class Reversal(Model):
@@ -37,7 +39,7 @@ class StepProgress(Model):
     """The state of a step, or of its rollback."""
 
     step: int = Field(description="The index in plan.steps, from 0.", ge=0, le=MAX_STEPS - 1)
-    state: StepState = Field(
+    state: Literal["Started", "Applied", "Succeeded", "Failed"] = Field(
         description="Started, Applied (while it is verified), Succeeded or Failed."
     )
     started_at: Time = Field(description="When the step started.")
@@ -45,7 +47,13 @@ class StepProgress(Model):
         default=None, description="Whether the step changed anything. Absent if that is unknown."
     )
     verified: bool | None = Field(
-        default=None, description="True if the operator saw the change take effect."
+        default=None,
+        description="True if the operator saw the change take effect, and false if the "
+        "verification failed.",
+    )
+    overwritten: bool | None = Field(
+        default=None,
+        description="True if another writer has since replaced the target or a planned value.",
     )
     message: str | None = Field(default=None, description="The result.", max_length=VALUE_LIMIT)
     retries: int | None = Field(
@@ -56,6 +64,11 @@ class StepProgress(Model):
     @property
     def has_ended(self) -> bool:
         return self.state in ("Succeeded", "Failed")
+
+    @property
+    def has_done_nothing(self) -> bool:
+        """Whether it is known to have got no further than its start."""
+        return self.state == "Started" and self.changed is False
 
     @property
     def may_have_changed(self) -> bool:
@@ -126,3 +139,41 @@ class ExecutionProgress(Model):
         """The steps that made a change and were not rolled back."""
         changed = (each.step for each in self.steps if each.changed)
         return tuple(each for each in changed if each not in self.rolled_back)
+
+    @property
+    def overwritten(self) -> tuple[int, ...]:
+        return tuple(entry.step for entry in self.steps if entry.overwritten)
+
+    def not_restored(self, after: int) -> list[int]:
+        """The later steps that made a change, and whose rollback has not written anything."""
+        restored = {entry.step for entry in self.rollback if entry.changed}
+        changed = (entry.step for entry in self.steps if entry.changed)
+        return [index for index in changed if index > after and index not in restored]
+
+    @property
+    def failed_verification(self) -> bool:
+        """Whether the failure is in verifying or observing a change, and not in making it."""
+        if self.failure is None:
+            return False
+        if self.failure.step is None or self.failure.reason in _OF_VERIFICATION:
+            return True
+        entry = self.of_step(self.failure.step)
+        return entry is not None and entry.verified is False
+
+    def has_applied(self, count: int) -> bool:
+        """Whether each of the ``count`` steps of the plan has run without an error."""
+        applied = [entry for entry in self.steps if entry.state != "Started"]
+        return len(applied) == count and (self.failure is None or self.failed_verification)
+
+    @property
+    def rollback_outcome(self) -> RollbackOutcome | None:
+        """For a request that has ended; None if no rollback was started.
+
+        It is "rolled back" only if no step is still applied, or may be, and no rollback failed.
+        """
+        if not self.rollback:
+            return None
+        if any(entry.state != "Succeeded" for entry in self.rollback):
+            return "rollback failed"
+        changed = {entry.step for entry in self.steps if entry.may_have_changed}
+        return "rolled back" if changed <= set(self.rolled_back) else "partly rolled back"

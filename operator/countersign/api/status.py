@@ -167,6 +167,13 @@ class StepResult(Model):
         default="", description="Human-readable result of the step.", max_length=VALUE_LIMIT
     )
     changed: bool = Field(default=False, description="Whether the object was changed.")
+    unknown: bool | None = Field(
+        default=None, description="True if it is unknown whether the object was changed."
+    )
+    overwritten: bool | None = Field(
+        default=None,
+        description="True if another writer has since replaced the object or a planned value.",
+    )
 
 
 class Result(Model):
@@ -177,6 +184,10 @@ class Result(Model):
     )
     message: str = Field(description="Human-readable result.", max_length=VALUE_LIMIT)
     changed: bool = Field(description="Whether the cluster was changed.")
+    overwritten: bool | None = Field(
+        default=None,
+        description="True if other writers had overwritten all changes when the request ended.",
+    )
     output: str | None = Field(
         default=None,
         description="The last part of the output of a command or Job.",

@@ -22,7 +22,7 @@ from countersign.api.phase import OPEN, Phase
 from countersign.client.admission_phrases import MISSING_USER_FIELDS
 from countersign.client.api import Client, in_phases, read_or_none
 from countersign.client.errors import ClientError
-from countersign.client.proposing.undo_operations import left_out, undo_operations
+from countersign.client.proposing.undo_operations import caveats, undo_operations
 from countersign.client.transport.listing import newest
 from countersign.cluster.interface import JsonObject, PatchType
 from countersign.errors import ApiError
@@ -248,7 +248,7 @@ async def undo_once(
     steps, several requests are created, which are called NAME-1, NAME-2 and so on.
     """
     operations = undo_operations(request)
-    sentences = (reason or f"Undoes {request.key}.", clip(left_out(request)))
+    sentences = (reason or f"Undoes {request.key}.", clip(caveats(request)))
     spec = {
         "description": " ".join(filter(None, sentences)),
         "serviceAccountName": request.spec.service_account_name,

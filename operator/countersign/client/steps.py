@@ -77,7 +77,7 @@ def in_step(number: int, count: int) -> Iterator[None]:
     except ClientError as error:
         if count == 1:
             raise
-        raise ClientError(f"Step {number}: {error}") from error
+        raise ClientError(f"Action {number}: {error}") from error
 
 
 def steps_body(

@@ -7,20 +7,22 @@ an autoscaler, it is ``superseded``, which says nothing about whether it was a g
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
-from countersign.cluster.interface import FIELD_MANAGER, JsonObject
-from countersign.cluster.objects import listed, number, part
+from countersign.cluster.interface import FIELD_MANAGER, Api, JsonObject
+from countersign.cluster.objects import number, part
+from countersign.errors import RejectedError
 from countersign.evidence.drift import Drift, drift
-from countersign.operations.impact.overwriting import manages
+from countersign.evidence.health import read_if_exists
+from countersign.evidence.reverts import is_autoscaler, writers_of
+from countersign.operations.bases.stamp import path_of
+from countersign.operations.delete_resource import DeleteResource
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.objects.rollout_status import rollout_progress
 from countersign.text.untrusted import clip
 
 _REPLICAS = "spec.replicas"
-_AUTOSCALER = "kube-controller-manager"
-"""The field manager of HorizontalPodAutoscalers."""
 _NAME_LIMIT = 200
 
 
@@ -44,15 +46,47 @@ class Expectation:
             or self.step.operation.progress(self.step.planned, live)
         )
 
+    def afterward(self, live: JsonObject | None, *, is_watch: bool) -> Progress | None:
+        """What has become of a change that was verified; None if it is still in effect.
+
+        ``live`` is None if there is no target. During the watch for reverts, a target without the
+        planned values fails the request. Later, a third value only ends the evidence.
+        """
+        if isinstance(self.step.operation, DeleteResource):
+            if live is None or live["metadata"]["uid"] == self.step.target.uid:
+                return None
+            again = Progress("reverted", "the target was created again", overwritten=True)
+            return again if self.plan.may_be_overwritten else replace(again, state="unverified")
+        if live is None:
+            return self.step.operation.gone(self.step.planned)
+        if (found := self._first_drift(live)) is None:
+            return self._scaled_further(live)
+        failure = _overwritten(found, live)
+        if found.how != "changed":
+            return failure
+        return (
+            replace(failure, rolls_back=False) if is_watch else replace(failure, state="unverified")
+        )
+
+    def with_advice(self, failure: Progress) -> Progress:
+        """A failure because of another writer, with the next step."""
+        advice = "Check the target before you propose the change again"
+        if self.plan.may_be_overwritten:
+            advice = "See the warnings of the plan before you propose the change again"
+        return replace(failure, message=f"{failure.message}. {advice}")
+
     def overwritten(self, live: JsonObject) -> Progress | None:
         """The failure if the target does not have the planned UID and values; otherwise None."""
-        found = drift(self.step, live, self.written)
-        others = [each for each in found if each.field != _REPLICAS]
-        if others:
+        found = self._first_drift(live)
+        return None if found is None else _overwritten(found, live)
+
+    def _first_drift(self, live: JsonObject) -> Drift | None:
+        """The difference that explains best what has happened to the change."""
+        drifts = drift(self.step, live, self.written)
+        if others := [found for found in drifts if found.field != _REPLICAS]:
             # A later release can also happen to restore some of the old values.
-            first = next((each for each in others if each.how != "reverted"), others[0])
-            return _overwritten(first, live)
-        return _overwritten(found[0], live) if found and not self._may_scale(live) else None
+            return next((found for found in others if found.how != "reverted"), others[0])
+        return drifts[0] if drifts and not self._may_scale(live) else None
 
     def _may_scale(self, live: JsonObject) -> bool:
         """Whether the change still makes sense with a number of replicas that was not planned."""
@@ -106,15 +140,29 @@ class Expectation:
         return any(each.pods for each in radius.affected if each.name == target.described)
 
 
+async def look_again(api: Api, expectation: Expectation, *, is_watch: bool) -> Progress | None:
+    """Read the target of a verified step, and judge it. See ``afterward``. Raises ``ApiError``."""
+    try:
+        live = await read_if_exists(api, await path_of(api, expectation.step.target))
+    except RejectedError:  # Its kind no longer exists.
+        live = None
+    progress = expectation.afterward(live, is_watch=is_watch)
+    if progress is None or progress.state == "unverified":
+        return progress
+    return expectation.with_advice(progress)
+
+
 def _overwritten(found: Drift, live: JsonObject) -> Progress:
     if found.how == "replaced":
-        return Progress("superseded", "the target was deleted and created again")
+        return Progress("superseded", "the target was deleted and created again", overwritten=True)
     field, manager = clip(found.field, _NAME_LIMIT), _manager(live, found.field)
     by = f" by {clip(manager, _NAME_LIMIT)}" if manager else ""
     if found.how == "changed":
-        return Progress("superseded", f"{field} was changed again{by}")
-    is_autoscaled = found.field == _REPLICAS and _is_autoscaled(live)
-    return Progress("superseded" if is_autoscaled else "reverted", f"{field} was changed back{by}")
+        return Progress("superseded", f"{field} was changed again{by}", overwritten=True)
+    reverted = Progress("reverted", f"{field} was changed back{by}", overwritten=True)
+    if found.field == _REPLICAS and _is_autoscaled(live):
+        return replace(reverted, state="superseded", rolls_back=False)
+    return reverted
 
 
 def _replicas(live: JsonObject) -> int:
@@ -122,13 +170,11 @@ def _replicas(live: JsonObject) -> int:
 
 
 def _is_autoscaled(live: JsonObject) -> bool:
-    return _manager(live, _REPLICAS) == _AUTOSCALER
+    writers = writers_of(live, _REPLICAS)
+    return bool(_manager(live, _REPLICAS)) and is_autoscaler(writers[-1])
 
 
 def _manager(live: JsonObject, field: str) -> str:
     """The other field manager that has set the present value of a field; empty if unknown."""
-    entries = listed(part(live, "metadata"), "managedFields")
-    owners = {
-        str(each.get("manager")) for each in entries if manages(part(each, "fieldsV1"), field)
-    }
+    owners = {str(writer.get("manager")) for writer in writers_of(live, field)}
     return owners.pop() if len(owners) == 1 and FIELD_MANAGER not in owners else ""

@@ -3,11 +3,16 @@
 from __future__ import annotations
 
 from datetime import datetime, timedelta
+from http import HTTPStatus
 
 from countersign.cluster import pods
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import listed, number, part, selector_query
-from countersign.evidence.finding import CHANGED_LATER, Finding
+from countersign.errors import ApiError
+from countersign.evidence.changed_workloads import writes
+from countersign.evidence.finding import CHANGED_LATER, Finding, deleted
+from countersign.operations.bases.pod_template import WORKLOADS
+from countersign.operations.model.plan import Plan
 from countersign.operations.objects.rollout_status import rollout_progress
 
 _MAX_PODS = 500
@@ -15,6 +20,24 @@ _CLOCK_TOLERANCE = timedelta(seconds=1)
 _REPLACED = timedelta(seconds=10)
 """Pods that are created later are not the replacement of a deleted pod."""
 _STUCK = ("CrashLoopBackOff", "ImagePullBackOff", "ErrImagePull", "CreateContainerConfigError")
+
+
+async def workload_health(
+    api: Api, plan: Plan, workload: pods.Workload, since: datetime
+) -> Finding:
+    """Judge a workload whose pods a plan has changed. Raises ``ApiError``."""
+    path = ObjectPath("apps/v1", f"{workload.kind.lower()}s", workload.namespace, workload.name)
+    try:
+        live = await read_if_exists(api, path)
+    except ApiError as error:
+        if error.code != HTTPStatus.FORBIDDEN or any(
+            writes(step) and step.target.kind in WORKLOADS for step in plan.steps
+        ):
+            raise
+        return await health_of_pods(api, workload, since)
+    if live is None:
+        return deleted(f"{workload.kind} {workload.namespace}/{workload.name}")
+    return await health(api, workload, live, since)
 
 
 async def health(api: Api, workload: pods.Workload, live: JsonObject, since: datetime) -> Finding:
@@ -106,3 +129,12 @@ def _harm(pod: JsonObject, since: datetime) -> str | None:
 
 def _is_after(time: object, moment: datetime) -> bool:
     return isinstance(time, str) and datetime.fromisoformat(time) > moment
+
+
+async def read_if_exists(api: Api, path: ObjectPath) -> JsonObject | None:
+    try:
+        return await api.get(path)
+    except ApiError as error:
+        if error.not_found:
+            return None
+        raise

@@ -13,6 +13,9 @@ from countersign.operations.model.change import Change
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.secrets import HIDDEN
 
+_HORIZONTAL_POD_AUTOSCALER = "kube-controller-manager"
+"""Its field manager."""
+
 
 def value_findings(
     step: PlanStep, live: JsonObject, *, is_managed: bool, hold: str | None = None
@@ -29,7 +32,7 @@ def value_findings(
         yield Finding("Unknown", CHANGED_LATER, f"{step.described} was created again.")
         return
     for change in step.in_full:
-        writers = _writers(live, change.field)
+        writers = writers_of(live, change.field)
         is_ours = any(each.get("manager") == FIELD_MANAGER for each in writers)
         is_hidden = any((each or "").startswith(HIDDEN) for each in (change.before, change.after))
         is_taken = is_hidden and bool(writers) and not is_ours and hold not in ("Held", "Persisted")
@@ -38,7 +41,8 @@ def value_findings(
         is_old = drifts.get(change.field) == "reverted" or (is_taken and is_managed)
         is_old = is_old and hold not in ("Superseded", "Ended")
         # A later request or an autoscaler can choose the old value for reasons of its own.
-        is_revert = is_old and not is_ours and not any(map(_is_autoscaler, writers[-1:]))
+        is_autoscaled = change.field == "spec.replicas" and any(map(is_autoscaler, writers[-1:]))
+        is_revert = is_old and not is_ours and not is_autoscaled
         message = _described(step, change, writers)
         yield (
             Finding("No", "Reverted", message)
@@ -56,13 +60,14 @@ def _described(step: PlanStep, change: Change, writers: list[JsonObject]) -> str
     return f"{step.described} was changed after this request."
 
 
-def _is_autoscaler(writer: JsonObject) -> bool:
+def is_autoscaler(writer: JsonObject) -> bool:
     """Autoscalers write the scale subresource, and so does ``kubectl scale``."""
     manager = str(writer.get("manager"))
-    return writer.get("subresource") == "scale" and not manager.startswith("kubectl")
+    is_scale = writer.get("subresource") == "scale" and not manager.startswith("kubectl")
+    return is_scale or manager == _HORIZONTAL_POD_AUTOSCALER
 
 
-def _writers(live: JsonObject, field: str) -> list[JsonObject]:
+def writers_of(live: JsonObject, field: str) -> list[JsonObject]:
     """The entries of ``managedFields`` that own the present value of a field, latest last."""
     entries = listed(part(live, "metadata"), "managedFields")
     owning = (each for each in entries if manages(part(each, "fieldsV1"), field))

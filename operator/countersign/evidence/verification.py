@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import math
-from contextlib import suppress
 from dataclasses import dataclass, replace
 
 import structlog
@@ -20,7 +18,6 @@ from countersign.evidence.symptoms import cannot_start
 from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.bases.pod_template import WORKLOADS
-from countersign.operations.bases.stamp import path_of
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.outcome import Outcome, Progress, StepContext
 from countersign.operations.model.plan import Plan, PlanStep
@@ -69,48 +66,12 @@ class Verifier:
         if progress.state in ("done", "unverified"):
             return progress
         if progress.state in ("reverted", "superseded"):
-            return self._with_advice(progress)
+            return self._expectation(outcome).with_advice(progress)
         continues = self._continues() if progress.state == "underway" or progress.continues else ""
         return replace(progress, message=await self.explained(progress.message, outcome, continues))
 
-    async def watch_for_revert(
-        self, outcome: Outcome, seconds: float, stop: Stop
-    ) -> Progress | None:
-        """The failure if the change is overwritten within ``seconds``; otherwise None."""
-        is_deletion = self.step.operation.type == "DeleteResource"
-        if not outcome.changed or not (is_deletion or self._watches_target(outcome)):
-            return None
-        with suppress(StoppedError):
-            for _ in range(math.ceil(seconds / _RECHECK_SECONDS)):
-                await unless_stopped(asyncio.sleep(min(seconds, _RECHECK_SECONDS)), stop)
-                if failure := await self._overwritten(outcome, is_deletion=is_deletion):
-                    return self._with_advice(failure)
-        return None
-
-    async def _overwritten(self, outcome: Outcome, *, is_deletion: bool) -> Progress | None:
-        try:
-            live = await self.api.get(await path_of(self.api, self.step.target))
-        except RejectedError:  # The kind does not exist anymore.
-            return None
-        except ApiError as error:
-            is_gone = error.not_found and not is_deletion
-            return self.step.operation.gone(self.step.planned) if is_gone else None
-        if not is_deletion:
-            return self._expectation(outcome).overwritten(live)
-        is_back = live["metadata"]["uid"] != self.step.target.uid
-        return Progress("reverted", "the target was created again") if is_back else None
-
-    def _watches_target(self, outcome: Outcome) -> bool:
-        return outcome.watched is not None and not isinstance(self.step.operation, Polled)
-
     def _expectation(self, outcome: Outcome) -> Expectation:
-        return Expectation(self.plan, self.step, None if outcome.earlier else outcome.live)
-
-    def _with_advice(self, failure: Progress) -> Progress:
-        advice = "Check the target before you propose the change again"
-        if self.plan.may_be_overwritten:
-            advice = "See the warnings of the plan before you propose the change again"
-        return replace(failure, message=f"{failure.message}. {advice}")
+        return Expectation(self.plan, self.step, outcome.written)
 
     async def explained(self, state: str, outcome: Outcome, continues: str = "") -> str:
         """The state of the target, the cause and the next step, without the last full stop.
@@ -161,19 +122,19 @@ class Verifier:
 
     def _continues(self) -> str:
         """Report that an applied change, such as a rollout, continues, and how to undo it."""
-        if self.plan.is_sequence:
+        if self.plan.safeguards.rollback:
             return ""  # The outcome of the request reports what stays applied.
         # The undo itself is not quoted: more users can read this message than the request.
         undo = f"kubectl countersign undo {self.request.name} -n {self.request.namespace}"
+        # With several steps, the outcome of the request names the undo.
+        back = undo if self.step.undo and len(self.plan.steps) == 1 else ""
         if isinstance(self.step.operation, Polled):
-            leaves = self.step.operation.leaves
-            back = f" ({undo} undoes it)" if self.step.undo else ""
+            leaves, back = self.step.operation.leaves, back and f" ({back} undoes it)"
             return f"{leaves}{back}" if leaves else ""
         if self.step.operation.type == "RollbackRollout":
             # Its undo would restore the broken revision.
             return "Kubernetes continues to apply the change"
-        back = undo if self.step.undo else ""
-        if not back and (rollback := rollback_of(self.step)):
+        if not self.step.undo and (rollback := rollback_of(self.step)):
             back = render(rollback)
         how = f" ({back} undoes it)" if back else ""
         return f"Kubernetes continues to apply the change{how}"

@@ -18,7 +18,7 @@ from countersign.incidents.status import disposition_of, is_automatic
 from countersign.stores.records import NOT_EXECUTED, Execution, KnowledgeEntry
 from countersign.text.untrusted import clip, one_line, visible
 from countersign.view.sections import sections_of
-from countersign.view.steps import ordered_steps, step_line
+from countersign.view.steps import reported_steps, step_line
 
 _TITLE_LIMIT = 50
 _COMMAND_LIMIT = 200
@@ -77,8 +77,8 @@ def knowledge_entry(
 
 
 def _steps(request: ApprovalRequest, language: Language) -> Iterator[str]:
-    """The Markdown blocks about the steps and the safeguards of a plan of format 3."""
-    if not (steps := ordered_steps(request, language)):
+    """The Markdown blocks about the steps and the safeguards; none for a single action."""
+    if not (steps := reported_steps(request, language)):
         return
     sections = [(language.word(Phrase("Steps")), tuple(step_line(s, language) for s in steps))]
     sections += ((each.title, each.lines) for each in sections_of(request, language))

@@ -92,7 +92,9 @@ def playbook_by_hand(incident: Incident, now: datetime) -> tuple[str, PlaybookSp
 
 def _summary(plan: Plan) -> str:
     """What a plan does, without its safeguards, which a playbook does not have."""
-    return "; ".join(step.summary for step in plan.steps) if plan.is_sequence else plan.summary
+    if len(plan.steps) > 1 and not plan.is_ordered:
+        return plan.summary
+    return "; ".join(step.summary for step in plan.steps)
 
 
 def _drawn_from(

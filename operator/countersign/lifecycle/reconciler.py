@@ -1,9 +1,9 @@
 """Takes a request from one phase to the next.
 
-A request is planned, signed, approved, executed and verified; then its follow-up tasks are done.
-Each call of ``reconcile`` takes one step and writes the status, until there is nothing to do. Only
-``execute`` runs the action. ``policy/decide.py`` decides what the next step is, and
-``transitions.py`` what it writes.
+A request is planned, approved, executed and verified; then its follow-up tasks are done. Each call
+of ``reconcile`` makes one transition and writes the status, until there is nothing to do. Only
+``execute`` runs the action. ``policy/decide.py`` chooses the transition, and
+``approval/transitions.py`` computes its status.
 """
 
 from __future__ import annotations
@@ -26,7 +26,8 @@ from countersign.lifecycle.approval.decider import Decider
 from countersign.lifecycle.approval.stage import RETRY_AFTER, ApprovalStage
 from countersign.lifecycle.approval.transitions import Transition, event_draft
 from countersign.lifecycle.execution import status as execution_status
-from countersign.lifecycle.execution.stage import ExecutionStage, interruption
+from countersign.lifecycle.execution.engine import Engine, interruption
+from countersign.lifecycle.execution.journal import awaits_first_record
 from countersign.lifecycle.followups.outbox import Outbox
 from countersign.lifecycle.planning.planner import IsWriter, Planner
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
@@ -91,7 +92,7 @@ class Reconciler:
         self._decider = decider
         planner = Planner(cluster, is_writer)
         self._approval = ApprovalStage(planner, decider, outbox.messages, meter, clock)
-        self._execution = ExecutionStage(
+        self._engine = Engine(
             cluster,
             clock,
             status_writer,
@@ -136,7 +137,7 @@ class Reconciler:
                 # Before it can run, so that every copy has the mark and needs manual approval.
                 request = await self._status_writer.mark_original(request)
             saved = await self._status_writer.save_if_unchanged(request, status)
-        elif _awaits_first_step(request):
+        elif awaits_first_record(request):
             try:
                 saved = await self._status_writer.save_if_unchanged(request, status)
             except ApiError as error:
@@ -177,7 +178,7 @@ class Reconciler:
         if request.phase in MOVING:  # Deciding could wait for policies that are not known yet.
             if (stop := interruption(request) or stop) is None:
                 return Transition()
-            return await self._execution.attempt(request, stop)
+            return await self._engine.attempt(request, stop)
         match await self._decider.decide(request):
             case Record():
                 return await self._follow_up(request)
@@ -197,7 +198,7 @@ class Reconciler:
     async def _after_internal_error(self, request: ApprovalRequest, error: Exception) -> Transition:
         now = self._clock.now()
         if request.phase in MOVING:  # It is unknown what was executed.
-            return await self._execution.finish(request, execution_status.broken(error, now))
+            return await self._engine.finish(request, execution_status.broken(error, now))
         if request.phase is Phase.PENDING and request.status.plan is None:
             message = f"{type(error).__name__}: {error}"
             status = transitions.planning_later(
@@ -229,15 +230,6 @@ class Reconciler:
             request, execution_status.outcome_unknown(summary, why, now), now
         )
         return request.with_status(status)
-
-
-def _awaits_first_step(request: ApprovalRequest) -> bool:
-    """Whether a plan of format 3 seems not to have started.
-
-    Another operator may have started it since. Its changes must not be taken for a stale plan.
-    """
-    plan = request.status.plan
-    return plan is not None and plan.is_sequence and request.status.progress is None
 
 
 def _logging_about(request: ApprovalRequest) -> AbstractContextManager[None]:

@@ -2573,7 +2573,7 @@ spec:
     name: after
   - expression: '[''plan'', ''operation'', ''target'', ''riskLevel'', ''undo'', ''undoneOperation'',
       ''policies'', ''requiredSignatures'', ''signed'', ''approval'', ''approvedAt'',
-      ''expiresAt'', ''attempts'', ''progress'', ''result'', ''message''].filter(f,
+      ''expiresAt'', ''attempts'', ''progress'', ''appliedSteps'', ''result'', ''message''].filter(f,
       f in variables.before ? !(f in variables.after) || variables.after[f] != variables.before[f]
       : f in variables.after)'
     name: changed

@@ -11,6 +11,7 @@ from countersign.api.check_progress import CheckReport
 from countersign.api.incident import Incident
 from countersign.api.phase import Phase
 from countersign.api.playbook import Playbook, PlaybookState
+from countersign.api.step_states import StepState
 from countersign.client.proposals import Proposal
 from countersign.client.waiting import message_of
 from countersign.operations.model.change import Change
@@ -21,7 +22,7 @@ from countersign.policy.explain import Explanation
 from countersign.schema.models import LeanModel, Time
 from countersign.stores.records import KnowledgeEntry
 from countersign.text.untrusted import clip, visible
-from countersign.view.model import OrderedStep, RequestView, StepState
+from countersign.view.model import RequestView, StepView
 from countersign.view.origin import Origin
 from countersign.view.request import view_of
 
@@ -230,13 +231,13 @@ def _plan(plan: Plan, view: RequestView) -> PlanAnswer:
         marks=view.marks,
         unknown=view.unknown,
         risk_reasons=view.risk_reasons,
-        steps=tuple(_step(each, plan.steps[each.number - 1]) for each in view.order),
+        steps=tuple(_step(each, plan.steps[each.number - 1]) for each in view.reported_steps),
         checks=view.checks,
         sections={each.title: each.lines for each in view.sections},
     )
 
 
-def _step(step: OrderedStep, planned: PlanStep) -> StepAnswer:
+def _step(step: StepView, planned: PlanStep) -> StepAnswer:
     status, changes = step.status, planned.in_full
     return StepAnswer(
         number=step.number,

@@ -117,7 +117,9 @@ class Notification(Model):
     def summary(self, language: Language) -> RequestSummary:
         view = view_of(self.approval_request, language)
         if self.action == HIDDEN:
-            view = replace(view, title=HIDDEN, steps=(), order=(), sections=(), checks=())
+            view = replace(
+                view, title=HIDDEN, steps=(), overview=(), reported_steps=(), sections=(), checks=()
+            )
         return RequestSummary.of(view)
 
     @property
@@ -290,8 +292,8 @@ def _outcome(request: ApprovalRequest, step: NotificationStep) -> NotificationSt
         return NotificationStatus.SUCCESS
     if request.phase is not Phase.FAILED:
         return None
-    if request.status.progress is not None:  # Steps have run, whatever the error is.
-        return NotificationStatus.FAILED
+    if not request.is_single_action and request.progress is not None:
+        return NotificationStatus.FAILED  # Steps have run, whatever the error is.
     blocked = _failed_plan_reason(request) in _BLOCKED or "not found" in _error(request).lower()
     return NotificationStatus.DRY_RUN_BLOCKED if blocked else NotificationStatus.FAILED
 

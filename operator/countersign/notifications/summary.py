@@ -8,9 +8,10 @@ from itertools import islice
 from pydantic import Field
 
 from countersign.api.check_progress import CheckReport
+from countersign.api.step_states import StepState
 from countersign.schema.models import Model
 from countersign.text.untrusted import escape, one_line
-from countersign.view.model import OrderedStep, RequestView, StepState
+from countersign.view.model import RequestView, StepView
 
 _DIFF_LINES, _DIFF_WIDTH = 20, 160
 
@@ -42,7 +43,7 @@ class SummaryStep(Model):
     errors: tuple[str, ...] = Field(description="Why the step or its rollback failed.")
 
     @classmethod
-    def of(cls, step: OrderedStep) -> SummaryStep:
+    def of(cls, step: StepView) -> SummaryStep:
         status = step.status
         return cls(
             number=step.number,
@@ -105,7 +106,7 @@ class RequestSummary(Model):
             missing=_lines(view.missing),
             diff=diff,
             diff_lines_omitted=sum(1 for _ in lines),
-            steps=tuple(map(SummaryStep.of, view.order)),
+            steps=tuple(map(SummaryStep.of, view.reported_steps)),
             checks=view.checks,
             sections=tuple(
                 SummarySection(title=one_line(each.title), lines=_lines(each.lines))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.conditions import ConditionType
+from countersign.api.conditions import SUSPENDED, ConditionType
 from countersign.api.phase import Phase
 from countersign.api.status import Approval, ApprovalMode
 from countersign.policy.approval_policy import earliest
@@ -28,6 +28,7 @@ from countersign.policy.requirement import Denial
 from countersign.policy.requirements.exemptions import Repetition
 from countersign.schema.models import format_seconds
 from countersign.schema.resources import SIGNATURES_MISSING
+from countersign.text.untrusted import clip
 
 _CRD_OUTDATED = (
     "The API server dropped the plan from the status: the installed CRD is older than the "
@@ -63,6 +64,18 @@ def reconsider(
         )
     decision = _decide_planned(found, None)
     return None if isinstance(decision, Approve) else decision
+
+
+def suspension(request: ApprovalRequest, context: PolicyContext, now: datetime) -> str | None:
+    """Which policy keeps the next step of a request from starting; None if none does.
+
+    Nothing else that policies require interrupts a request that has begun.
+    """
+    plan = request.status.plan
+    blockers = assess(request, plan, context, now).blockers if plan is not None else ()
+    return next(
+        (clip(blocker.message) for blocker in blockers if blocker.reason == SUSPENDED), None
+    )
 
 
 def _decide_pending(

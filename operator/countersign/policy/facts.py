@@ -88,8 +88,8 @@ def _namespaces(targets: Iterable[TargetRef]) -> frozenset[str]:
 def facts_of(request: ApprovalRequest, plan: Plan, risk: Risk | None = None) -> RequestFacts:
     """The facts about a request and its plan. An unknown risk counts as critical."""
     facts = _facts(request, plan.steps, risk or request.status.risk_level or Risk.CRITICAL)
-    if not plan.is_sequence:
-        return facts
+    if all(step.risk is None for step in plan.steps):
+        return facts  # The objects of a single action are assessed together.
     parts = tuple(_facts(request, (step,), step.risk or facts.risk) for step in plan.steps)
     rollbacks = tuple(
         replace(each, operations=(step.undo.type,))

@@ -21,7 +21,7 @@ from countersign.api.metadata import Metadata
 from countersign.api.phase import MOVING, Phase
 from countersign.errors import ApiError, is_transient
 from countersign.lifecycle.approval.policy_cache import PolicyCache
-from countersign.lifecycle.execution.stage import interruption
+from countersign.lifecycle.execution.engine import interruption
 from countersign.lifecycle.followups.outbox import Outbox
 from countersign.lifecycle.reconciler import Reconciler
 from countersign.lifecycle.status_writer import KubernetesStatusWriter

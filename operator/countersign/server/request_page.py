@@ -144,7 +144,7 @@ def _needs_reading(view: RequestView) -> bool:
     """Whether users have to scroll past the changes and the impact before they can decide."""
     is_risky = view.risk in (Risk.HIGH, Risk.CRITICAL)
     is_wide = len(view.impact) > 1 or any(each.is_severe for each in view.impact)
-    has_steps = len(view.order) > 1
+    has_steps = len(view.reported_steps) > 1
     return is_risky or is_wide or has_steps or bool(view.marks) or _length(view) > _MANY
 
 

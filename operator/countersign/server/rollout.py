@@ -37,11 +37,9 @@ class Rollout:
 
 async def rollout(client: Client, request: ApprovalRequest) -> tuple[Rollout, ...]:
     """The workloads that a running request changes. What the user may not read is left out."""
-    plan = request.status.plan
-    if request.phase is not Phase.EXECUTING or plan is None:
+    if request.phase is not Phase.EXECUTING:
         return ()
-    progress = request.status.progress
-    started = plan.steps if progress is None else plan.steps[: len(progress.steps)]
+    started = (step.planned for step in request.steps if step.state not in ("Waiting", "NotRun"))
     targets = {
         each.described: each.target for each in started if each.target.kind in _KINDS_WITH_REPLICAS
     }

@@ -17,7 +17,7 @@ from countersign.view.model import Section
 
 def check_reports(request: ApprovalRequest) -> tuple[CheckReport, ...]:
     """Each check of the plan, with its measurements."""
-    plan, progress = request.status.plan, request.status.progress
+    plan, progress = request.status.plan, request.progress
     measured = dict(enumerate(progress.checks if progress else ()))
     checks = enumerate(plan.safeguards.checks if plan else ())
     return tuple(CheckReport(**dict(each), progress=measured.get(at)) for at, each in checks)
@@ -27,7 +27,7 @@ def checks_section(request: ApprovalRequest, language: Language) -> Section | No
     """The result of each check, and then the queries, which matter less if space is short."""
     if not (checks := check_reports(request)):
         return None
-    progress = request.status.progress
+    progress = request.progress
     has_ended = request.phase.terminal or bool(progress and progress.failure)
     # Chat messages can omit later lines, so checks that did not pass come first.
     ordered = sorted(checks, key=_urgency)

@@ -26,11 +26,11 @@ def title(request: ApprovalRequest, language: Language = ENGLISH) -> str:
     names = list(dict.fromkeys(each.target.name for each in steps))
     if not others:
         return language.word(first.of(name=names[0]))
-    is_repeated = plan.is_sequence and len(names) < len(steps)
+    is_repeated = plan.is_ordered and len(names) < len(steps)
     if len(names) > 1 and not is_repeated and all(each == first for each in others):
         return language.word(first.of(name=_names(names, language)))
-    if plan.is_sequence:
-        return language.word(_sequence_title(plan, names, language))
+    if plan.is_ordered:
+        return language.word(_ordered_title(plan, names, language))
     more = Phrase("{title}, and {count} more")
     return language.word(more.of(title=first.of(name=names[0]), count=len(others)))
 
@@ -40,7 +40,7 @@ def step_title(step: PlanStep, language: Language) -> str:
     return language.word(step.operation.title(step.planned).of(name=step.target.name))
 
 
-def _sequence_title(plan: Plan, names: list[str], language: Language) -> Phrase:
+def _ordered_title(plan: Plan, names: list[str], language: Language) -> Phrase:
     """The first step is not typical of the others, so the title has all steps or none."""
     first, second, *others = (step_title(each, language) for each in plan.steps)
     if not others:
@@ -72,8 +72,8 @@ def _effects(plan: Plan) -> Iterator[Phrase]:
     if any(each.deletes for each in plan.steps):
         yield Phrase("Can destroy data.")
     pods = radius.pods if radius else 0
-    if plan.is_sequence and len(steps) > 1:
-        said = _sequence_effects(steps, pods)
+    if plan.is_ordered and len(steps) > 1:
+        said = _ordered_effects(steps, pods)
     else:  # All steps have the same operation.
         said = steps[0].operation.effect([each.planned for each in steps], pods)
     yield from said
@@ -82,13 +82,13 @@ def _effects(plan: Plan) -> Iterator[Phrase]:
     if radius is not None and radius.all_replicas:
         yield _without_pods(radius)
     if radius is None or radius.unknown:
-        is_partial = pods or (plan.is_sequence and said)
+        is_partial = pods or (plan.is_ordered and said)
         yield Phrase("Part of the impact is unknown.") if is_partial else Phrase("Impact unknown.")
     elif not said:
         yield Phrase("Restarts no pods.")
 
 
-def _sequence_effects(steps: list[PlanStep], total: int) -> tuple[Phrase, ...]:
+def _ordered_effects(steps: list[PlanStep], total: int) -> tuple[Phrase, ...]:
     """The effects of the steps in their order, with equal ones added up.
 
     The plan has only a total for the pods that a drain evicts, or that use a changed object.

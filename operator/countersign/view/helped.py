@@ -20,19 +20,14 @@ def no_help(request: ApprovalRequest, language: Language = ENGLISH) -> tuple[str
 
 def undo_offer(request: ApprovalRequest, language: Language) -> str:
     """The command that undoes the request; empty if there is nothing left to undo."""
-    status, about = request.status, request.metadata
-    is_gone = status.undone_by or status.condition(ConditionType.REVERTED)
-    has_undo = any(step.undo for step in request.changed_steps)
-    if is_gone or not (offers_undo(request) if status.progress else has_undo):
+    if not offers_undo(request):
         return ""
+    about = request.metadata
     command = f"kubectl countersign undo {about.name} -n {about.namespace}"
     return language.word(Phrase("To undo it, run: {command}").of(command=command))
 
 
 def offers_undo(request: ApprovalRequest) -> bool:
-    """Whether the request has ended with a change that is still applied and can be undone."""
-    status, applied = request.status, request.changed_steps
-    if status.progress is None:
-        return request.phase.terminal and status.undo is not None
-    is_gone = request.undone_by or status.condition(ConditionType.REVERTED)
-    return not is_gone and any(each.undo for each in applied)
+    """Whether something is left to undo that no other writer is known to have changed since."""
+    is_reverted = request.status.condition(ConditionType.REVERTED) is not None
+    return not is_reverted and any(step.applied for step in request.left_to_undo)

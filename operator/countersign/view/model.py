@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from typing import Literal
 
 from countersign.api.check_progress import CheckReport
+from countersign.api.step_states import StepState
 from countersign.operations.model.risk import Risk
 
 
@@ -73,46 +74,6 @@ class Row:
 
 
 @dataclass(frozen=True)
-class StepView:
-    """The changes of one object: marked ones first, then removals.
-
-    ``target`` is like ``Deployment shop/web``, and ``summary`` is the step in one sentence.
-    ``path`` is the pod template or container that all fields belong to, or empty. ``compares`` is
-    False if the rows have no earlier values by nature, as for a command or a new object. ``state``
-    describes the target when the plan was made. ``label`` is like ``Step 2`` if the plan has
-    several steps whose order matters, and otherwise empty.
-    """
-
-    target: str
-    summary: str
-    path: str
-    rows: tuple[Row, ...]
-    compares: bool = True
-    state: str | None = None
-    label: str = ""
-
-    @property
-    def heading(self) -> str:
-        """What tells it from the other steps: ``Step 2: Deployment shop/web``."""
-        return f"{self.label}: {self.target}" if self.label else self.target
-
-
-StepState = Literal[
-    "Waiting",
-    "NotRun",
-    "Running",
-    "Verifying",
-    "Unverified",
-    "Succeeded",
-    "Failed",
-    "RollingBack",
-    "RolledBack",
-    "RollbackFailed",
-    "Undone",
-]
-
-
-@dataclass(frozen=True)
 class StepStatus:
     """How far a step has come.
 
@@ -139,16 +100,33 @@ class StepStatus:
 
 
 @dataclass(frozen=True)
-class OrderedStep:
-    """A step of a plan of format 3. ``number`` starts at 1, and ``label`` is like ``Step 1``."""
+class StepView:
+    """The changes of one object: marked ones first, then removals.
 
-    number: int
-    label: str
-    title: str
+    ``target`` is like ``Deployment shop/web``, and ``summary`` is the step in one sentence.
+    ``path`` is the pod template or container that all fields belong to, or empty. ``compares`` is
+    False if the rows have no earlier values by nature, as for a command or a new object. ``state``
+    describes the target when the plan was made. ``label`` is like ``Step 2`` if the plan has
+    several steps, and otherwise empty. ``title`` is like ``Restart web``.
+    """
+
     target: str
-    has_rollback: bool
-    status: StepStatus | None
+    summary: str
+    path: str
+    rows: tuple[Row, ...]
+    compares: bool = True
+    state: str | None = None
+    number: int = 1
+    label: str = ""
+    title: str = ""
+    has_rollback: bool = False
+    status: StepStatus | None = None
     """None until the execution has started."""
+
+    @property
+    def heading(self) -> str:
+        """What tells it from the other steps: ``Step 2: Deployment shop/web``."""
+        return f"{self.label}: {self.target}" if self.label else self.target
 
 
 @dataclass(frozen=True)
@@ -227,13 +205,10 @@ class RequestView:
     checks: tuple[CheckReport, ...] = ()
     """For programs. ``sections`` has the same in words."""
     sections: tuple[Section, ...] = ()
-    order: tuple[OrderedStep, ...] = ()
-    """For a plan of format 3: one entry for each of ``steps``."""
-
-    @property
-    def overview(self) -> tuple[OrderedStep, ...]:
-        """The steps to list: none if the title already describes the only one."""
-        return self.order if len(self.order) > 1 or any(s.status for s in self.order) else ()
+    overview: tuple[StepView, ...] = ()
+    """The steps to list with their states: none if the title and the message say as much."""
+    reported_steps: tuple[StepView, ...] = ()
+    """The steps in webhooks and MCP answers, which have none for a single action."""
 
     @property
     def target(self) -> str | None:

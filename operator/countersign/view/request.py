@@ -16,7 +16,7 @@ from countersign.view.helped import no_help
 from countersign.view.model import ImpactRow, RequestView
 from countersign.view.origin import Origin, origin_sections
 from countersign.view.sections import sections_of
-from countersign.view.steps import OldValues, ordered_steps, step_views
+from countersign.view.steps import OldValues, overview, step_views
 
 __all__ = ["OldValues", "view_of"]
 
@@ -44,14 +44,15 @@ def view_of(
     if plan is None:
         return view
     can_undo, undo = _undo(request, plan)
-    order = ordered_steps(request, language)
+    steps = tuple(step_views(request, language, old_values))
     radius = plan.blast_radius or MeasuredRadius()
     return replace(
         view,
         risk_reasons=tuple(map(language.translate, plan.risk_reasons)),
         effect=effect(plan, language),
-        steps=tuple(step_views(plan, order, language, old_values or {})),
-        order=order,
+        steps=steps,
+        overview=overview(request, steps),
+        reported_steps=() if request.is_single_action else steps,
         warnings=(
             *no_help(request, language),
             *map(language.word, _warnings(plan, radius, language)),
@@ -113,8 +114,8 @@ def _impact(radius: MeasuredRadius, language: Language) -> Iterator[ImpactRow]:
 
 def _undo(request: ApprovalRequest, plan: Plan) -> tuple[bool | None, Phrase | None]:
     steps = [each for each in plan.steps if each.changes]
-    if request.status.progress is not None and request.phase.terminal:
-        steps = [] if request.undone_by else list(request.changed_steps)
+    if request.phase.terminal and request.progress is not None:
+        steps = [step.planned for step in request.changed_steps if step.state != "Undone"]
     if not any(each.operation.leaves_a_change for each in steps):
         return None, None
     if not any(each.undo for each in steps):

@@ -7,8 +7,7 @@ from datetime import timedelta
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.duration import format_duration
-from countersign.api.progress import ExecutionProgress, Failure
-from countersign.api.rollback_outcome import RollbackOutcome, rollback_outcome
+from countersign.api.progress import ExecutionProgress, Failure, RollbackOutcome
 from countersign.evidence.changed_workloads import workloads_of
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
@@ -25,14 +24,14 @@ _OUTCOMES: dict[RollbackOutcome, Phrase] = {
 
 def rollback_section(request: ApprovalRequest, language: Language) -> Section | None:
     plan = request.status.plan
-    if plan is None or not plan.is_sequence or not plan.changes_anything:
+    if plan is None or request.is_single_action or not plan.changes_anything:
         return None
     lines = tuple(map(language.word, _lines(request, plan, language)))
     return Section(language.word(Phrase("Rollback")), lines)
 
 
 def _lines(request: ApprovalRequest, plan: Plan, language: Language) -> Iterator[Phrase]:
-    progress, has_ended = request.status.progress, request.phase.terminal
+    progress, has_ended = request.progress, request.phase.terminal
     if not plan.safeguards.rollback:
         if len(plan.steps) > 1 and not has_ended:
             yield Phrase("None. If a step fails, the rest do not run and all changes stay applied.")
@@ -96,11 +95,13 @@ def _changed(progress: ExecutionProgress) -> set[int]:
 def _after(
     failure: Failure, progress: ExecutionProgress, language: Language, *, has_ended: bool
 ) -> Phrase:
+    if not failure.roll_back and failure.reason == "Superseded":
+        return Phrase("Not run: an autoscaler or a later change has superseded the request.")
     if not failure.roll_back:
         return Phrase("Not run: a canceled request or an unknown outcome is not rolled back.")
     if not has_ended:
         return Phrase("In progress. Error: {cause}").of(cause=language.translate(failure.message))
-    if outcome := rollback_outcome(progress):
+    if outcome := progress.rollback_outcome:
         return _OUTCOMES[outcome]
     if _changed(progress):
         return Phrase("Nothing was rolled back.")

@@ -39,6 +39,7 @@ FINAL: dict[str, tuple[Any, Any]] = {
     "approvedAt": (THEN, LATER),
     "expiresAt": (LATER, THEN),
     "attempts": ([{"startedAt": THEN}], [{"startedAt": LATER}]),
+    "appliedSteps": ([0], [0, 1]),
     "progress": ({"writer": "a"}, {"writer": "b"}),
     "result": (
         {"durationMilliseconds": 5, "message": "Done.", "changed": True},

@@ -175,7 +175,7 @@ def test_steps_that_cannot_be_planned_are_rejected(web: Team) -> None:
     for name in rejected:
         status = web.ended(name)
         assert condition(status, "Planned")["reason"] == "Unsupported"
-        assert status["message"].startswith("Step 2: ")
+        assert status["message"].startswith("Action 2: ")
         assert f"an earlier step {name}" in status["message"]
 
 

@@ -13,13 +13,12 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.phase import Phase
 from countersign.api.tasks import TaskState, TaskStatus
-from countersign.lifecycle.execution import status as execution_status
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.notifications.events import EventDraft
 from tests.support.cluster.caller import request_object
 from tests.support.fakes.api_server.clients import FakeStatusWriter
 from tests.support.harnesses.contract import OpenNamespace, RealNamespace, said
-from tests.support.objects.builders import after, approved, plan, planned
+from tests.support.objects.builders import after, approved, being_verified, plan, planned
 from tests.support.objects.builders import request as request_of
 from tests.support.virtual_time import START, FakeClock
 
@@ -274,9 +273,7 @@ async def test_the_phases_of_a_request_that_is_executed_follow_each_other(
     of = requests.made()
     of = await requests.status_writer.save_if_unchanged(of, planned(of, plan()).status)
     of = await requests.status_writer.save_if_unchanged(of, approved(of, plan()).status)
-    of = await requests.status_writer.save_if_unchanged(
-        of, execution_status.beginning(of, after(1))
-    )
+    of = await requests.status_writer.save_if_unchanged(of, being_verified(of, after(1)))
     assert of.phase is Phase.EXECUTING
     code, _reason, _words = await said(
         requests.status_writer.save_status(of, with_(of.status, phase=Phase.PENDING))

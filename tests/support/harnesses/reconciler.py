@@ -3,15 +3,19 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import AsyncIterator, Callable
+from contextlib import asynccontextmanager
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Any
+from typing import Any, ClassVar, Literal
+
+import pytest
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase
-from countersign.cluster.interface import ObjectPath, ServiceAccount
+from countersign.cluster.interface import JsonObject, ObjectPath, ServiceAccount
 from countersign.i18n.language import ENGLISH, Language
 from countersign.incidents.backends import Backends
 from countersign.lifecycle.approval.approvers import ApproverFinder
@@ -42,6 +46,17 @@ from tests.support.virtual_time import FakeClock, LoopClock, settle
 SCALE = "kubectl scale deployment/web --replicas=5"
 SWEEP = 60.0
 UNWATCHED: dict[str, Any] = {"action": SCALE, "verify": {"enabled": False}}
+Form = Literal["action", "steps"]
+single_action = pytest.mark.parametrize("form", ["action"], indirect=True)
+"""For a test of what only a single action does, because its status has no record of the steps."""
+
+
+def in_form(of: ApprovalRequest, form: Form) -> ApprovalRequest:
+    """A request with its action or operation in ``spec.steps``, if that is the form."""
+    if form == "action" or of.spec.steps is not None:
+        return of
+    moved = {"action": None, "operation": None, "steps": tuple(of.spec.all_steps)}
+    return of.model_copy(update={"spec": of.spec.model_copy(update=moved)})
 
 
 @dataclass(frozen=True)
@@ -56,6 +71,9 @@ class Step:
 class ReconcilerHarness:
     """One Deployment ``web`` of 3 replicas, and one request about it."""
 
+    form: ClassVar[Form] = "action"
+    """Where the request has its action. The fixture ``form`` runs a test with each."""
+
     def __init__(
         self,
         of: ApprovalRequest | None = None,
@@ -68,7 +86,7 @@ class ReconcilerHarness:
         journal: list[str] | None = None,
         **spec: Any,
     ) -> None:
-        self._request = of or request(**spec)
+        self._request = of or in_form(request(**spec), self.form)
         self.journal: list[str] = journal if journal is not None else []
         self.cluster = FakeApiServer(self.journal)
         self.path = self.cluster.put(workload())
@@ -162,6 +180,39 @@ class ReconcilerHarness:
         self.journal.clear()
         self.cluster.calls.clear()
         self.status_writer.saved.clear()
+
+    async def crash_after(self, seconds: float) -> None:
+        """Start an attempt, and replace the process after some seconds."""
+        attempt = asyncio.create_task(self.reconcile())
+        await asyncio.sleep(seconds)
+        attempt.cancel()
+        await asyncio.gather(attempt, return_exceptions=True)
+        self.reconciler = self.started()
+
+    async def crash_before_the_outcome(self) -> None:
+        """Make an attempt, of which only the writes before the last change are kept."""
+        before, saved = self.request, len(self.status_writer.saved)
+        await self.reconcile()
+        statuses = self.status_writer.saved[saved:]
+        records = (s for s in statuses if s.progress and s.progress.steps and not s.next_attempt_at)
+        started = [s for s in records if s.progress.steps[-1].state == "Started"]
+        self.request = before.with_status(started[-1]) if started else before
+
+    @asynccontextmanager
+    async def slots_taken(self) -> AsyncIterator[None]:
+        """Other requests use all slots during the block."""
+        slots = self.reconciler._engine._slots
+        for _ in range(self._parallel):
+            await slots.acquire()
+        yield
+        for _ in range(self._parallel):
+            slots.release()
+
+    def later(
+        self, seconds: float, edit: Callable[[JsonObject], None], path: ObjectPath | None = None
+    ) -> None:
+        """Another writer changes the Deployment, or another object, after some seconds."""
+        asyncio.get_running_loop().call_later(seconds, self.cluster.change, path or self.path, edit)
 
     # --- What can be seen afterwards --------------------------------------------------------------
 
@@ -336,9 +387,8 @@ class Steps(ReconcilerHarness):
         super().__init__(clock=LoopClock(), action=None, operation=self.type(**given), **spec)
 
     @property
-    def outcomes(self) -> list[tuple[str, str]]:
-        assert self.request.status.result is not None
-        return [(each.target, each.outcome) for each in self.request.status.result.steps]
+    def outcomes(self) -> list[tuple[str, str | None]]:
+        return [(step.planned.operation.one.short, step.state) for step in self.request.steps]
 
 
 async def approved_steps(type_: str = "DeletePod", **spec: Any) -> Steps:

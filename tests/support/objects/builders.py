@@ -6,8 +6,10 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.incident import Incident
 from countersign.api.playbook import Playbook
+from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.api.signature import Signature
 from countersign.api.status import Approval, ApprovalMode, Attempt
 from countersign.lifecycle.approval import transitions
@@ -395,11 +397,12 @@ def item(*, name: str = "scale-web", phase: str = "Pending", **parts: Any) -> Js
 
     A part that is None is left out.
     """
+    undo = parts.get("status", {}).get("undo")  # The operator copies it from the only step.
     plan = {
         "digest": DIGEST,
         "revision": 1,
         "summary": "Scale Deployment shop/web from 3 to 5 replicas",
-        "steps": [plan_step()],
+        "steps": [plan_step() | _without_none({"undo": undo})],
         "blastRadius": {"pods": 2, "services": ["shop/web"]},
         "plannedAt": "2026-11-27T11:57:00Z",
     }
@@ -467,3 +470,16 @@ def signed_by(
 
 def _without_none(part: JsonObject) -> JsonObject:
     return {key: value for key, value in part.items() if value is not None}
+
+
+def being_verified(of: ApprovalRequest, now: datetime) -> ApprovalRequestStatus:
+    """The status of an approved request whose steps are applied."""
+    assert of.status.plan is not None
+    steps = (
+        StepProgress(step=index, state="Applied", started_at=now, changed=bool(planned.changes))
+        for index, planned in enumerate(of.status.plan.steps)
+    )
+    progress = ExecutionProgress(writer="", steps=tuple(steps))
+    return execution_status.running(
+        of, of.status.plan, progress, "Applied; verifying the result.", now
+    )

@@ -138,7 +138,7 @@ def test_the_changed_steps_are_known_at_the_end(
 ) -> None:
     plan = item()["status"]["plan"] | {"steps": [plan_step("web"), plan_step("cart")]}
     made = pending(phase=phase, status={"plan": plan, "result": result})
-    assert [each.target.name for each in made.changed_steps] == changed
+    assert [step.planned.target.name for step in made.changed_steps] == changed
 
 
 INVALID: dict[str, dict[str, Any]] = {

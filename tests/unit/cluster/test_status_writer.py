@@ -8,11 +8,17 @@ from kmock import RawHandler
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError
 from countersign.lifecycle.approval import transitions
-from countersign.lifecycle.execution import status as execution_status
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.notifications.events import EventDraft
 from countersign.policy.decision import Cancel
-from tests.support.objects.builders import UID, after, approved, request, with_status
+from tests.support.objects.builders import (
+    UID,
+    after,
+    approved,
+    being_verified,
+    request,
+    with_status,
+)
 
 REQUESTS = "/apis/countersign.dev/v1alpha1/namespaces/shop/approvalrequests"
 EVENTS = "/apis/events.k8s.io/v1/namespaces/shop/events"
@@ -53,7 +59,7 @@ async def test_a_status_is_merged_into_the_subresource_and_only_what_has_changed
     kmock: RawHandler, status_writer: KubernetesStatusWriter
 ) -> None:
     of = approved()
-    new = execution_status.verifying(of, "", after(2))
+    new = being_verified(of, after(2))
     kmock[f"patch {REQUESTS}/restart-web/status"] << with_status(of, new).to_json()
     saved = await status_writer.save_status(of, new)
     assert saved.status == new
@@ -68,10 +74,7 @@ async def test_a_claim_bears_the_very_object_as_its_precondition(
 ) -> None:
     of = approved()
     kmock[f"patch {REQUESTS}/restart-web/status"] << of.to_json()
-    assert (
-        await status_writer.save_if_unchanged(of, execution_status.verifying(of, "", after(2)))
-        == of
-    )
+    assert await status_writer.save_if_unchanged(of, being_verified(of, after(2))) == of
     [sent] = list(kmock)
     assert sent.data["metadata"] == {"uid": UID, "resourceVersion": "100"}
 
@@ -107,6 +110,4 @@ async def test_an_answer_that_is_no_request_is_an_error(
 ) -> None:
     kmock[f"patch {REQUESTS}/restart-web/status"] << {"kind": "Status"}
     with pytest.raises(ApiError, match="is not a valid request"):
-        await status_writer.save_status(
-            approved(), execution_status.verifying(approved(), "", after(2))
-        )
+        await status_writer.save_status(approved(), being_verified(approved(), after(2)))

@@ -15,8 +15,9 @@ from tests.support.harnesses.operation import pod
 from tests.support.harnesses.reconciler import SCALE, ReconcilerHarness
 from tests.support.objects.builders import UID, after, roll_out, workload
 from tests.support.virtual_time import LoopClock, in_virtual_time
-from tests.unit.evidence.test_verification import BACK, in_time
 
+pytestmark = pytest.mark.usefixtures("form")
+BACK = "kubectl countersign undo restart-web -n shop undoes it"
 IMAGE = "kubectl set image deployment/web main=web:2"
 RESTART = "kubectl rollout restart deployment/web"
 PATCH = """kubectl patch deployment/web -p '{"spec": {"replicas": 5}}'"""
@@ -54,7 +55,7 @@ def sets(manager: str = "", **spec: object) -> Edit:
 @in_virtual_time
 async def test_a_change_that_is_reverted_while_it_is_verified_is_a_failure(action: str) -> None:
     harness = await approved(action)
-    in_time(harness, 5, sets(**deepcopy(harness.cluster.objects[harness.path]["spec"])))
+    harness.later(5, sets(**deepcopy(harness.cluster.objects[harness.path]["spec"])))
     await harness.reconcile()
     assert (harness.phase, harness.condition("Verified")) == (Phase.FAILED, "False/Degraded")
     assert "was changed back. Check the target" in harness.message
@@ -65,8 +66,9 @@ async def test_a_change_that_is_reverted_while_it_is_verified_is_a_failure(actio
 async def test_a_stamp_without_the_planned_values_is_no_success(action: str) -> None:
     """An earlier process made the change and it was reverted, or a user wrote the stamp."""
     harness = await approved(action)
+    stamp = UID if harness.form == "action" else f"{UID}.0"
     harness.cluster.change(
-        harness.path, lambda live: live["metadata"].update(annotations={STAMP: UID})
+        harness.path, lambda live: live["metadata"].update(annotations={STAMP: stamp})
     )
     await harness.reconcile()
     assert harness.condition("Verified") == "False/Degraded"
@@ -103,7 +105,7 @@ async def test_a_change_that_something_else_overtakes_is_superseded(
     action: str, edit: Edit
 ) -> None:
     harness = await approved(action)
-    in_time(harness, 5, edit)
+    harness.later(5, edit)
     await harness.reconcile()
     assert (harness.phase, harness.condition("Verified")) == (Phase.FAILED, "False/Superseded")
 
@@ -120,7 +122,7 @@ async def test_an_autoscaler_does_not_fail_a_good_change(
     action: str, replicas: int, verified: str | None
 ) -> None:
     harness = await approved(action)
-    in_time(harness, 5, sets("kube-controller-manager", replicas=replicas))
+    harness.later(5, sets("kube-controller-manager", replicas=replicas))
     await harness.reconcile()
     assert (harness.phase, harness.condition("Verified")) == (Phase.SUCCEEDED, verified)
 
@@ -143,8 +145,8 @@ async def test_a_change_that_a_controller_may_revert_is_watched_for_some_seconds
     seconds: int, verified: str, end: int
 ) -> None:
     harness = await approved(SCALE, manager="argocd-controller")
-    in_time(harness, 1, roll_out)
-    in_time(harness, seconds, sets("argocd-controller", replicas=3))
+    harness.later(1, roll_out)
+    harness.later(seconds, sets("argocd-controller", replicas=3))
     await harness.reconcile()
     assert (harness.condition("Verified"), harness.clock.now()) == (verified, after(end))
     assert harness.status_writer.saved[0].phase is Phase.EXECUTING
@@ -159,7 +161,7 @@ async def test_an_object_that_a_controller_creates_again_was_not_deleted_for_goo
     def create_again(_: JsonObject) -> None:
         harness.cluster.put(workload(uid="another"))
 
-    in_time(harness, 10, create_again, other)
+    harness.later(10, create_again, other)
     await harness.reconcile()
     assert harness.condition("Verified") == "False/Degraded"
     assert harness.message.startswith("Applied, but the target was created again.")
@@ -204,7 +206,7 @@ async def test_other_crashes_do_not_end_the_verification(
     action: str, image: str, restarts: int, created: int
 ) -> None:
     harness = await approved(action, replica("web-0", image, restarts, created=created))
-    in_time(harness, 60, roll_out)
+    harness.later(60, roll_out)
     await harness.reconcile()
     assert harness.condition("Verified") == "True/Done"
 

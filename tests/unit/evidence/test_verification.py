@@ -11,7 +11,7 @@ import pytest
 from structlog.testing import capture_logs
 
 from countersign.api.phase import Phase
-from countersign.cluster.interface import JsonObject, ObjectPath
+from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError
 from countersign.timing.stopping import Stop
 from tests.support.fakes.api_server import unavailable
@@ -21,21 +21,6 @@ from tests.support.harnesses.reconciler import SCALE, ReconcilerHarness, approve
 from tests.support.objects.builders import after, roll_out, with_status, workload
 from tests.support.virtual_time import LoopClock, in_virtual_time, settle
 from tests.unit.evidence.test_forced_rollback import replica
-
-
-def in_time(
-    harness: ReconcilerHarness,
-    seconds: float,
-    how: Callable[[JsonObject], None],
-    path: ObjectPath | None = None,
-) -> None:
-    """Change the target, or another object, after some seconds."""
-
-    async def later() -> None:
-        await asyncio.sleep(seconds)
-        harness.cluster.change(path or harness.path, how)
-
-    harness.tasks = [*getattr(harness, "tasks", []), asyncio.create_task(later())]  # type: ignore[attr-defined]
 
 
 def degrade(live: JsonObject) -> None:
@@ -48,8 +33,8 @@ def degrade(live: JsonObject) -> None:
 @in_virtual_time
 async def test_a_rollout_is_watched_until_it_is_complete() -> None:
     harness = await approved_harness()
-    in_time(harness, 1, lambda live: live["status"].update(observedGeneration=2))
-    in_time(harness, 1.5, roll_out)
+    harness.later(1, lambda live: live["status"].update(observedGeneration=2))
+    harness.later(1.5, roll_out)
     await harness.reconcile()
     assert (harness.phase, harness.condition("Verified")) == (Phase.SUCCEEDED, "True/Done")
     assert "5 of 5 replicas are available" in harness.message
@@ -73,7 +58,7 @@ async def test_a_complete_rollout_needs_no_watch() -> None:
 async def test_a_long_verification_writes_the_phase_executing_once(replicas: int) -> None:
     harness = await approved_harness(action=f"kubectl scale deployment/web --replicas={replicas}")
     harness.cluster.change(harness.path, lambda live: live["status"].update(availableReplicas=1))
-    in_time(harness, 60, roll_out)
+    harness.later(60, roll_out)
     await harness.reconcile()
     assert harness.phase is Phase.SUCCEEDED
     announced, _ = harness.status_writer.saved
@@ -97,8 +82,8 @@ async def test_the_status_reports_why_there_is_no_progress() -> None:
             "message": "exceeded quota",
         }
     )
-    in_time(harness, 20, lambda live: live["status"].update(observedGeneration=2))
-    in_time(harness, 70, roll_out)
+    harness.later(20, lambda live: live["status"].update(observedGeneration=2))
+    harness.later(70, roll_out)
     await harness.reconcile()
     messages = [status.message for status in harness.status_writer.saved]
     waiting = "Applied; 3 of 5 replicas are updated"
@@ -115,7 +100,7 @@ async def test_progress_that_cannot_be_written_does_not_affect_the_verification(
         harness.status_writer.save_error = None
         roll_out(live)
 
-    in_time(harness, 60, back_again)
+    harness.later(60, back_again)
     with capture_logs() as logs:
         await harness.reconcile()
     assert "failed to write the progress" in [line["event"] for line in logs]
@@ -183,7 +168,7 @@ async def test_a_statefulset_that_waits_for_broken_pods_reports_which_to_delete(
     harness.cluster.put(replica(2, "bad"))
     await harness.approve()
     seen = {"observedGeneration": 9, "updateRevision": "good"}
-    in_time(harness, 1, lambda live: live["status"].update(seen), path)
+    harness.later(1, lambda live: live["status"].update(seen), path)
     await harness.reconcile()
     assert harness.condition("Verified") == "False/Timeout"
     assert "delete them: kubectl delete pod/db-2 --namespace=shop" in harness.message
@@ -192,7 +177,7 @@ async def test_a_statefulset_that_waits_for_broken_pods_reports_which_to_delete(
 @in_virtual_time
 async def test_a_degraded_rollout_is_a_failure() -> None:
     harness = await approved_harness()
-    in_time(harness, 10, degrade)
+    harness.later(10, degrade)
     await harness.reconcile()
     assert (harness.phase, harness.condition("Verified")) == (Phase.FAILED, "False/Degraded")
     assert harness.message.endswith(
@@ -221,7 +206,7 @@ async def test_a_rollout_counts_only_if_it_has_what_was_approved(
         live["spec"]["template"]["spec"]["containers"][0] |= changed
         roll_out(live)
 
-    in_time(harness, 10, replace)
+    harness.later(10, replace)
     await harness.reconcile()
     assert harness.condition("Verified") == ended
 
@@ -232,7 +217,7 @@ async def test_a_failure_from_before_the_change_is_ignored() -> None:
     harness.cluster.change(
         harness.path, degrade
     )  # Left from before; its controller is about to look.
-    in_time(harness, 1, roll_out)
+    harness.later(1, roll_out)
     await harness.reconcile()
     assert (harness.phase, harness.condition("Verified")) == (Phase.SUCCEEDED, "True/Done")
 
@@ -291,7 +276,7 @@ async def test_a_watch_that_fails_is_retried_until_the_timeout() -> None:
     harness = await approved_harness(verify={"timeout": "1m"})
     harness.cluster.faults["watch"].extend([unavailable()] * 1000)
     harness.cluster.faults["get"].extend([unavailable()] * 5)
-    in_time(harness, 30, roll_out)
+    harness.later(30, roll_out)
     with capture_logs() as logs:
         await harness.reconcile()
     events = {line["event"] for line in logs}
@@ -320,7 +305,7 @@ def break_silently(harness: ReconcilerHarness) -> None:
 async def test_a_silent_watch_is_replaced_by_a_read() -> None:
     harness = await approved_harness()
     break_silently(harness)
-    in_time(harness, 20, roll_out)
+    harness.later(20, roll_out)
     await harness.reconcile()
     assert harness.condition("Verified") == "True/Done"
     assert harness.clock.now() <= after(60)
@@ -346,7 +331,7 @@ async def test_the_target_is_read_once_more_after_the_timeout(
 ) -> None:
     harness = await approved_harness(verify={"timeout": "10s"})
     break_silently(harness)
-    in_time(harness, 9, how)
+    harness.later(9, how)
     await harness.reconcile()
     assert harness.condition("Verified") == verified
     assert harness.clock.now() == after(10)
@@ -383,7 +368,7 @@ async def test_a_new_process_continues_the_verification() -> None:
     await asyncio.wait([executing])
     harness.request = with_status(harness.request, harness.status_writer.saved[0])
     assert harness.phase is Phase.EXECUTING
-    in_time(harness, 5, roll_out)
+    harness.later(5, roll_out)
     await harness.reconcile()
     assert (harness.phase, harness.condition("Verified")) == (Phase.SUCCEEDED, "True/Done")
     assert harness.journal.count("effect") == 1

@@ -10,7 +10,6 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode, Attempt
 from countersign.lifecycle.approval import transitions
-from countersign.lifecycle.execution import status as execution_status
 from countersign.notifications.message import (
     Notification,
     NotificationStatus,
@@ -34,6 +33,7 @@ from tests.support.objects.builders import (
     after,
     approval_of,
     approved,
+    being_verified,
     finished,
     plan,
     plan_of,
@@ -317,7 +317,7 @@ def test_signatures_below_the_quorum_and_retries_have_no_message() -> None:
     status = before.status.model_copy(update={"signed": "1/2"})
     assert step_of(before, with_status(counted, status)) is None
     moving = approved()
-    verifying = with_status(moving, execution_status.verifying(moving, "", START))
+    verifying = with_status(moving, being_verified(moving, START))
     assert verifying.phase is Phase.EXECUTING
     assert step_of(moving, verifying) is None
     assert step_of(verifying, ended(verifying)) == f"executed {UID}/executed"

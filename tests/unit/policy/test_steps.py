@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from countersign.api.progress import ExecutionProgress, StepProgress
+from countersign.client.proposing.undo_operations import undo_operations
 from countersign.incidents.trust import has_record
 from countersign.operations.model.risk import Risk
 from countersign.policy.assessment import assess
@@ -112,3 +113,18 @@ def test_an_undo_that_fails_halfway_has_undone_only_its_first_steps() -> None:
     undo = executed(part(second.undo), part(first.undo), name="undo", succeeded=1)
     status = undone_status(executed(first, second), undo)
     assert ([each.step for each in status.undone_steps], status.undone_by) == ([1], None)
+
+
+def test_a_second_undo_has_only_the_steps_that_the_first_has_left() -> None:
+    first, second = (part(operation(replicas=n + 1), undo=operation(replicas=n)) for n in (1, 2))
+    fix = executed(first, second)
+    assert not are_undo([first.undo], fix)
+    halfway = executed(part(second.undo), part(first.undo), name="undo", succeeded=1)
+    fix = fix.with_status(undone_status(fix, halfway))
+    assert undo_operations(fix) == (first.undo,)
+    assert are_undo([first.undo], fix)
+    assert are_undo([second.undo, first.undo], fix), "earlier plugins propose all steps again"
+    assert not are_undo([second.undo], fix)
+    status = undone_status(fix, executed(part(first.undo), name="rest"))
+    assert [(step.step, step.by) for step in status.undone_steps] == [(0, "rest"), (1, "undo")]
+    assert (status.undone_by, fix.with_status(status).left_to_undo) == ("rest", ())

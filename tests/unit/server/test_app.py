@@ -78,7 +78,14 @@ async def press(api: Server, button: str, language: str = "en", **form: str) -> 
         ),
         ({"spec": {"requestedBy": "alice"}, "phase": "Executing"}, {"Yes, stop it"}),
         (
-            {"phase": "Succeeded", "status": {"undo": scaled_back(), "missingSignatures": None}},
+            {
+                "phase": "Succeeded",
+                "status": {
+                    "undo": scaled_back(),
+                    "missingSignatures": None,
+                    "result": {"durationMilliseconds": 1, "message": "done", "changed": True},
+                },
+            },
             {"Propose to undo it"},
         ),
         ({"phase": "Succeeded", "status": {"missingSignatures": None}}, set()),

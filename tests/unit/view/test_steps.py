@@ -71,7 +71,7 @@ def failed(ran, rollback=(), *, steps=REPAIR, phase="Failed", roll_back=True, **
 
 
 def labels(request):
-    return [each.status.label for each in view_of(request).order]
+    return [each.status.label for each in view_of(request).steps]
 
 
 @for_each(

@@ -20,27 +20,21 @@ _YOURSELF = "Propose the reverse change yourself."
 def undo_operations(request: ApprovalRequest) -> tuple[Operation, ...]:
     """The operations that undo a request, in the order in which they have to run.
 
-    Raises ``ClientError`` if there are none. Of a request with steps, those without an undo are
-    left out (see ``left_out``); any other request is undone whole.
+    Raises ``ClientError`` if there are none. Steps without an undo are left out: see ``caveats``.
+    If all others are undone, they are undone again, because users may have repeated the change.
     """
-    plan, changed = request.status.plan, request.changed_steps
     if not request.phase.terminal:
         raise ClientError(
             f"{request.key} is {request.phase}: there is nothing to undo yet. To cancel it: "
             f"kubectl countersign cancel {command_name(request)}."
         )
-    if plan is None or not changed:
+    if not request.undoable_steps:
+        if lasting := _without_undo(request):
+            raise _cannot_undo(request, lasting[-1])
         raise ClientError(_nothing_to_undo(request))
-    if len(plan.steps) == 1 and not plan.is_sequence:
-        if request.status.undo is None:
-            raise _cannot_undo(request, plan.steps[0])
-        return (request.status.undo,)
-    operations = _reverse_operations(request)
-    lasting = [each for each in changed if each.undo is None]
-    if lasting and not (plan.is_sequence and operations):
-        raise _cannot_undo(request, lasting[-1])
+    operations, plan = _reverse_operations(request), request.status.plan
     # The operator does not accept a part of the reverse steps.
-    if plan.is_sequence and len(operations) > MAX_REQUEST_STEPS:
+    if plan is not None and plan.is_ordered and len(operations) > MAX_REQUEST_STEPS:
         raise ClientError(
             f"Undoing {request.key} takes {len(operations)} steps, and a request can have at most "
             f"{MAX_REQUEST_STEPS}. {_YOURSELF}"
@@ -48,24 +42,27 @@ def undo_operations(request: ApprovalRequest) -> tuple[Operation, ...]:
     return operations
 
 
-def left_out(request: ApprovalRequest) -> str:
-    """A sentence about the applied steps that the undo leaves out; empty if there are none."""
-    if request.status.progress is None:
-        return ""
-    summaries = [each.summary for each in request.changed_steps if each.undo is None]
-    return f"These steps cannot be undone: {'; '.join(summaries)}." if summaries else ""
+def caveats(request: ApprovalRequest) -> str:
+    """Sentences about what the undo repeats or leaves out; empty if there is nothing to add."""
+    summaries = "; ".join(step.summary for step in _without_undo(request))
+    repeats = (
+        "" if request.left_to_undo else f"It was already undone by {', '.join(request.undone_by)}."
+    )
+    return f"{repeats} These steps cannot be undone: {summaries}.".strip() if summaries else repeats
+
+
+def _without_undo(request: ApprovalRequest) -> list[PlanStep]:
+    return [step.planned for step in request.changed_steps if step.planned.undo is None]
 
 
 def _nothing_to_undo(request: ApprovalRequest) -> str:
-    progress = request.status.progress
-    if progress is not None:
-        if unknown := [each.step + 1 for each in progress.steps if each.changed is None]:
-            return (
-                f"It is unknown whether step {unknown[0]} of {request.key} was applied, so it "
-                "cannot be undone. No other change is left. Check the step's target."
-            )
-        if progress.rolled_back:
-            return f"{request.key} was rolled back: there is nothing left to undo."
+    if unknown := [step.number for step in request.steps if step.applied is None]:
+        return (
+            f"It is unknown whether step {unknown[0]} of {request.key} was applied, so it "
+            "cannot be undone. No other change is left. Check the step's target."
+        )
+    if request.rollback_outcome is not None:
+        return f"{request.key} was rolled back: there is nothing left to undo."
     return f"{request.key} has changed nothing: there is nothing to undo."
 
 
@@ -78,11 +75,12 @@ def _cannot_undo(request: ApprovalRequest, step: PlanStep) -> ClientError:
 
 
 def _reverse_operations(request: ApprovalRequest) -> tuple[Operation, ...]:
-    """The undo of each step that has one, last step first.
+    """The undo of each step that is left, last step first.
 
     Successive operations that differ only in their target are combined.
     """
-    operations = [each.undo for each in reversed(request.changed_steps) if each.undo is not None]
+    steps = request.left_to_undo or request.undoable_steps
+    operations = [undo for step in steps if (undo := step.planned.undo)]
     combined: list[Operation] = []
     for _, group in groupby(operations, key=lambda each: each.on(operations[0].one).to_json()):
         same = list(group)

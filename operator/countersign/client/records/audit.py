@@ -19,7 +19,7 @@ from countersign.parsing.render import action_text, render
 from countersign.schema.models import format_seconds
 from countersign.text.untrusted import escape
 from countersign.view.sections import sections_of
-from countersign.view.steps import ordered_steps, step_line
+from countersign.view.steps import reported_steps, step_line
 
 if TYPE_CHECKING:
     from countersign.api.approval_request import ApprovalRequest
@@ -98,14 +98,14 @@ def _command(request: ApprovalRequest) -> str:
     if (plan := request.status.plan) is None:
         return ""
     commands = [render(each.operation) for each in plan.steps]
-    return "; ".join(commands if plan.is_sequence else dict.fromkeys(commands))
+    return "; ".join(commands if plan.is_ordered else dict.fromkeys(commands))
 
 
 def _steps(request: ApprovalRequest) -> tuple[str, str, str]:
     """Each step with its status, the steps that are still applied, and the view's sections."""
-    steps = ordered_steps(request)
+    steps = reported_steps(request)
     applied = (
-        f"{each.label}{' (unknown)' if each.status.applied is None else ''}"
+        f"Step {each.number}{' (unknown)' if each.status.applied is None else ''}"
         for each in steps
         if each.status is not None and each.status.applied is not False
     )

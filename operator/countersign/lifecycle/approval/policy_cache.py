@@ -248,7 +248,7 @@ class PolicyCache:
         """
         self._remember_signers(request)
         uid, plan = request.metadata.uid, request.status.plan
-        if request.phase in (Phase.PENDING, Phase.APPROVED):
+        if request.phase in (Phase.PENDING, Phase.APPROVED) or request.suspension is not None:
             facts = facts_of(request, plan) if plan is not None else None
             created = request.metadata.creation_timestamp
             pending_since = created if request.phase is Phase.PENDING else None

@@ -21,7 +21,7 @@ from countersign.operations.model.plan import Plan
 from countersign.operations.model.risk import Risk
 from countersign.policy.approval_policy import earliest
 from countersign.policy.assessment import PolicyContext, assess
-from countersign.policy.decide import decide, waits_for_approvers
+from countersign.policy.decide import decide, suspension, waits_for_approvers
 from countersign.policy.decision import (
     Approve,
     Cancel,
@@ -34,14 +34,13 @@ from countersign.policy.decision import (
 )
 from countersign.telemetry.metrics import PrometheusMeter
 from countersign.timing.clock import Clock
+from countersign.timing.stopping import Stop, StoppedError, unless_stopped
 
 RETRY_AFTER = timedelta(seconds=30)
 """The delay after planning has failed, and after an internal error."""
 _APPROVERS_RETRY = timedelta(minutes=10)
 _PLAN_DELAY_SECONDS = 1.0
 """How long a plan waits for the names of approvers. Later they are written on their own."""
-_RISK_IS_CURRENT = timedelta(minutes=1)
-"""How long after planning the risk is not assessed again, which takes several requests."""
 _RECORDED_REASONS = ("TargetNotFound", "DryRunBlocked")
 """Planning failures that get a knowledge entry: the action is valid, but the cluster prevents it.
 
@@ -186,7 +185,7 @@ class ApprovalStage:
         event = event_draft(f"approved-{revision}", reason, status, well=well)
         return Transition(status, events=(event,), automatic=mode is ApprovalMode.AUTOMATIC)
 
-    # --- Right before the execution ------------------------------------------------------------
+    # --- Right before a step -------------------------------------------------------------------
 
     async def check(
         self, request: ApprovalRequest, plan: Plan, has_begun: Callable[[], Awaitable[bool]]
@@ -197,30 +196,23 @@ class ApprovalStage:
         risk has increased, because that may require other approvers. ``has_begun`` is called only
         then, to find out whether an earlier process has made a change without recording it.
         """
-        if request.phase is not Phase.APPROVED:
-            return
         decision = await self._decider.reconsider(request)
         if decision is not None and not await has_begun():
             raise HeldBackError(decision)
-        higher = await self._higher_risk(request, plan)
-        if higher is not None and not await has_begun():
-            raise StaleError(higher)
+        stale = await self._planner.why_stale(request, plan, self._clock.now())
+        if stale is not None and not await has_begun():
+            raise StaleError(stale)
 
-    async def _higher_risk(self, request: ApprovalRequest, plan: Plan) -> str | None:
-        """A sentence about the present risk if it is higher, or more data is deleted."""
-        planned = request.status.risk_level
-        is_current = self._clock.now() - plan.planned_at < _RISK_IS_CURRENT
-        # A later step that has become stale must be found before the first one runs.
-        if planned is None or (is_current and not plan.is_sequence):
-            return None
+    async def suspension(self, request: ApprovalRequest, stop: Stop) -> str | None:
+        """Which policy keeps the next step of a request from starting; None if none does.
+
+        It waits until the policies are known, and also returns None if ``stop`` is set before.
+        """
         try:
-            (risk, why), deletes = await self._planner.present_risk(request, plan)
-        except RejectedError as error:
-            # In other plans, the execution meets the same error and reports it.
-            return str(error) if plan.is_sequence else None
-        if risk.rank > planned.rank:
-            return f"The risk was {planned} when it was planned, and is {risk} now: {why}."
-        return f"It would now also delete {deletes[0]}." if deletes else None
+            context = await unless_stopped(self._decider.policies.context(request), stop)
+        except StoppedError:
+            return None
+        return suspension(request, context, self._clock.now())
 
 
 def _check_meaning(before: Plan | None, plan: Plan) -> None:

@@ -1,1 +1,1 @@
-"""Plans of format 3: several steps, an observation period and a rollback under one approval."""
+"""Executes approved requests. Read ``engine.py``, ``next_action.py`` and ``step.py`` first."""

@@ -1,23 +1,34 @@
-"""Writes ``status.progress`` before and after each step, so that any operator can continue."""
+"""The record of an execution. How it is kept is all that depends on the format of the plan.
+
+A plan with steps or safeguards stores the record in ``status.progress`` before and after each step.
+A single action keeps it in memory, which saves those writes. After an interruption, its conditions
+and the stamps on its targets show what was done.
+"""
 
 from __future__ import annotations
 
 import asyncio
 import secrets
-from datetime import timedelta
-from typing import Any
+from abc import ABC, abstractmethod
+from datetime import datetime
+from typing import Any, ClassVar
 
 import structlog
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.changes import read_as
-from countersign.api.conditions import ConditionType
-from countersign.api.progress import ExecutionProgress, StepProgress
-from countersign.api.status import Attempt
-from countersign.api.status_draft import StatusDraft
+from countersign.api.phase import Phase
+from countersign.api.progress import ExecutionProgress, Failure, StepProgress
+from countersign.api.status import StepResult
+from countersign.api.step_states import step_results
+from countersign.cluster.interface import OUTPUT_LIMIT, ServiceAccount
 from countersign.errors import ApiError, CountersignError, is_transient
+from countersign.lifecycle.execution import status
+from countersign.lifecycle.execution.next_action import StepRef
+from countersign.lifecycle.followups.hold import hold_until
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
+from countersign.operations.model.outcome import StepContext
+from countersign.operations.model.plan import MAX_STEPS, PlanStep
 from countersign.timing.clock import Clock
 
 log = structlog.get_logger()
@@ -28,52 +39,146 @@ class TakenOverError(CountersignError):
     """The record cannot be written: another attempt has changed it, or the request is gone."""
 
 
-class RetryStepError(CountersignError):
-    """A step met a transient error. ``number`` counts the retries of this step."""
+class Journal(ABC):
+    """The record of one attempt. ``request`` is the version that the next status is based on."""
 
-    def __init__(self, attempt: Attempt, delay: timedelta, number: int) -> None:
-        self.attempt, self.delay, self.number = attempt, delay, number
-
-
-class Journal:
-    """The progress of one attempt. ``request`` is the latest version that it has written."""
+    is_stored: ClassVar[bool]
+    """Whether the start of each step is written before its change is made."""
 
     def __init__(
         self, request: ApprovalRequest, status_writer: KubernetesStatusWriter, clock: Clock
     ) -> None:
-        self.request = request
+        if request.status.plan is None or request.status.approved_at is None:
+            raise ValueError("an approved request has no status.plan or no status.approvedAt")
+        self.request, self.plan, self.clock = request, request.status.plan, clock
+        self._approved_at = request.status.approved_at
         self._status_writer = status_writer
-        self._clock = clock
         # With a name of its own, two attempts can never both believe that they wrote a record.
         writer = secrets.token_hex(8)
-        stored = request.status.progress or ExecutionProgress(writer=writer)
-        self.progress = stored.model_copy(update={"writer": writer})
+        earlier = request.progress or ExecutionProgress(writer=writer)
+        self.progress = earlier.model_copy(update={"writer": writer})
+
+    # --- Reading ------------------------------------------------------------------------------
+
+    def entry(self, ref: StepRef) -> StepProgress | None:
+        return (self.progress.of_rollback if ref.is_rollback else self.progress.of_step)(ref.index)
+
+    def may_have_started(self, ref: StepRef) -> bool:
+        return self.entry(ref) is not None or not self.is_stored
+
+    @property
+    def has_begun(self) -> bool:
+        """Whether a change was made, or found: an earlier attempt may have made it."""
+        return any(
+            entry.changed or (entry.state != "Started" and self.plan.steps[entry.step].changes)
+            for entry in self.progress.steps
+        )
+
+    def account(self, ref: StepRef) -> ServiceAccount:
+        return self.request.account_for(self.plan.steps[ref.index], is_rollback=ref.is_rollback)
+
+    def context(self, ref: StepRef) -> StepContext:
+        """What an operation needs to make the change of a step exactly once."""
+        entry, now = self.entry(ref), self.clock.now()
+        position, started = None, self._approved_at
+        if self.is_stored:  # The position counts up through the steps and their rollback.
+            position = 2 * MAX_STEPS - ref.index if ref.is_rollback else ref.index
+            started = entry.started_at if entry else now
+        return StepContext(
+            self.request.metadata.uid,
+            self._approved_at,
+            applied=bool(entry and entry.changed),
+            age=now - started,
+            position=position,
+            hold_until=hold_until(self.request),
+        )
+
+    @property
+    @abstractmethod
+    def recorded(self) -> ApprovalRequest:
+        """The request with as much of the record as its status keeps."""
+
+    @abstractmethod
+    def step_results(self) -> tuple[StepResult, ...]:
+        """``status.result.steps``, which is empty if the status has the record elsewhere."""
+
+    # --- Changing the record, which the next write includes -----------------------------------
+
+    def update(self, **fields: Any) -> None:
+        self.progress = self.progress.model_copy(update=fields)
+
+    def note(self, ref: StepRef, **fields: Any) -> None:
+        """Add or change the entry of a step or of its rollback."""
+        started = StepProgress(step=ref.index, state="Started", started_at=self.clock.now())
+        name = "rollback" if ref.is_rollback else "steps"
+        entries = {entry.step: entry for entry in getattr(self.progress, name)}
+        entries[ref.index] = entries.get(ref.index, started).model_copy(update=fields)
+        order = sorted(entries, reverse=ref.is_rollback)
+        self.update(**{name: tuple(entries[index] for index in order)})
+
+    def add_output(self, output: str) -> None:
+        if output:
+            whole = "\n".join(filter(None, (self.progress.output, output)))
+            self.update(output=whole[-OUTPUT_LIMIT:])
+
+    def fail(self, failure: Failure) -> None:
+        """Record the request's failure. It triggers a rollback only if one was approved."""
+        roll_back = failure.roll_back and bool(self.plan.safeguards.rollback)
+        self.update(failure=failure.model_copy(update={"roll_back": roll_back}))
+
+    # --- Writing. ``message`` becomes the status message. These raise ``TakenOverError``. -----
+
+    @abstractmethod
+    async def record_start(self, step: PlanStep, message: str) -> None:
+        """Write what has to be stored before a step may make its change."""
+
+    @abstractmethod
+    async def checkpoint(self, message: str) -> None:
+        """Write the record, if it is stored."""
+
+    @abstractmethod
+    async def report(self, message: str) -> bool:
+        """Report what the request waits for. Returns whether that was written."""
+
+
+class StoredJournal(Journal):
+    """Writes ``status.progress`` with a precondition, so that only one attempt can continue."""
+
+    is_stored = True
+
+    def __init__(
+        self, request: ApprovalRequest, status_writer: KubernetesStatusWriter, clock: Clock
+    ) -> None:
+        super().__init__(request, status_writer, clock)
         self._own = [request.status.progress]
         """The records that the API server can have without another attempt having written."""
 
-    def update(self, **fields: Any) -> None:
-        """Change the record. The next ``save`` writes it."""
-        self.progress = self.progress.model_copy(update=fields)
+    @property
+    def recorded(self) -> ApprovalRequest:
+        return self.request
 
-    def note(self, entry: StepProgress, *, is_rollback: bool) -> None:
-        """Add or replace the state of a step or of its rollback."""
-        name = "rollback" if is_rollback else "steps"
-        entries = {each.step: each for each in getattr(self.progress, name)} | {entry.step: entry}
-        self.update(**{name: tuple(entries.values())})
+    def step_results(self) -> tuple[StepResult, ...]:
+        return ()
 
-    async def save(self, message: str) -> None:
-        """Write the record, unless another attempt has. Raises ``TakenOverError``.
+    async def record_start(self, step: PlanStep, message: str) -> None:  # noqa: ARG002
+        await self.checkpoint(message)
 
-        It waits while the API server is down, because only this process knows what has happened.
-        """
+    async def report(self, message: str) -> bool:
+        await self.checkpoint(message)
+        return True
+
+    async def checkpoint(self, message: str) -> None:
+        """It waits while the API server is down, because only this process knows what happened."""
         self._own.append(self.progress)
         is_current = True
         while True:
             try:
                 if not is_current:
                     await self._read()
-                status = self._status(message)
-                self.request = await self._status_writer.save_if_unchanged(self.request, status)
+                running = status.running(
+                    self.request, self.plan, self.progress, message, self.clock.now()
+                ).model_copy(update={"progress": self.progress})
+                self.request = await self._status_writer.save_if_unchanged(self.request, running)
             except ApiError as error:
                 if not (error.conflict or is_transient(error)):
                     raise TakenOverError(str(error)) from error
@@ -99,14 +204,66 @@ class Journal:
             raise TakenOverError("another attempt has continued the request")
         self.request = latest
 
-    def _status(self, message: str) -> ApprovalRequestStatus:
-        draft = StatusDraft(self.request, self._clock.now())
-        if self.progress.observed_since is None:
-            reason = "RollingBack" if self.progress.rollback else "Running"
-            draft.set(ConditionType.EXECUTED, "Unknown", reason, message)
-        else:
-            reason = "RollingBack" if self.progress.rollback else "Observing"
-            draft.set(ConditionType.EXECUTED, "True", "Applied", "The change has been applied.")
-            draft.set(ConditionType.VERIFIED, "Unknown", reason, message)
-        draft.fields |= {"progress": self.progress, "next_attempt_at": None}
-        return draft.done(message)
+
+class MemoryJournal(Journal):
+    """Writes the status only before a command, and while the request waits."""
+
+    is_stored = False
+    _first_report: datetime | None = None
+
+    @property
+    def recorded(self) -> ApprovalRequest:
+        if len(self.plan.steps) == 1:
+            return self.request  # The condition Executed reports whether it is applied.
+        applied = {"applied_steps": self.progress.in_effect}
+        return self.request.with_status(self.request.status.model_copy(update=applied))
+
+    def step_results(self) -> tuple[StepResult, ...]:
+        return step_results(self.plan, self.progress) if len(self.plan.steps) > 1 else ()
+
+    async def record_start(self, step: PlanStep, message: str) -> None:
+        """A command leaves no stamp, so the status has to show that it must not run again."""
+        if step.operation.repeatable:
+            return
+        begun = status.running(self.request, self.plan, self.progress, message, self.clock.now())
+        try:
+            self.request = await self._status_writer.save_if_unchanged(self.request, begun)
+        except ApiError as error:
+            raise TakenOverError(str(error)) from error
+
+    async def checkpoint(self, message: str) -> None:
+        pass
+
+    async def report(self, message: str) -> bool:
+        """``request`` stays as it is, so the write has the phase, which cannot follow the end."""
+        is_approved = self.request.phase is Phase.APPROVED
+        if is_approved and not self.has_begun and len(self.plan.steps) > 1:
+            return False  # A later step can still be held back or be stale.
+        self._first_report = since = self._first_report or self.clock.now()
+        running = status.running(self.recorded, self.plan, self.progress, message, since)
+        try:
+            await self._status_writer.save_status(self.request, running)
+        except CountersignError as error:
+            log.warning("failed to write the progress", error=str(error))
+            return False
+        return True
+
+
+def journal_of(
+    request: ApprovalRequest, status_writer: KubernetesStatusWriter, clock: Clock
+) -> Journal:
+    """The journal of an approved request, with what earlier attempts have recorded."""
+    kind = StoredJournal if _stores_progress(request) else MemoryJournal
+    return kind(request, status_writer, clock)
+
+
+def awaits_first_record(request: ApprovalRequest) -> bool:
+    """Whether a request that stores its progress seems not to have started.
+
+    Another operator may have started it since. Its changes must not be taken for a stale plan.
+    """
+    return _stores_progress(request) and request.status.progress is None
+
+
+def _stores_progress(request: ApprovalRequest) -> bool:
+    return request.status.plan is not None and request.status.plan.is_sequence

@@ -1,119 +1,212 @@
-"""The outcome of a plan of format 3: what state it leaves, the cause, and the next step."""
+"""The outcome of an execution and its messages: the state that it leaves, the cause, what to do.
+
+A plan with one step is described by its summary, and any other by the numbers of its steps.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator, Mapping, Sequence
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.progress import ExecutionProgress, Failure
 from countersign.api.status import Attempt
-from countersign.lifecycle.execution.run import REASONS
+from countersign.errors import OUTCOME_UNKNOWN
+from countersign.lifecycle.execution.next_action import StepRef, still_to_roll_back
 from countersign.lifecycle.execution.status import STOPPED, Ending
-from countersign.operations.model.plan import VALUE_LIMIT, Plan
+from countersign.operations.model.plan import VALUE_LIMIT, Plan, PlanStep
 from countersign.text.untrusted import clip, clip_before
+
+REASONS = {
+    "done": "Done",
+    "degraded": "Degraded",
+    "reverted": "Degraded",
+    "superseded": "Superseded",
+    "underway": "Timeout",
+    "stopped": STOPPED,
+}
+"""Reasons of the condition ``Verified``, by how the verification ended."""
+COMMAND_FAILED = "CommandFailed"
+NOTHING_LEFT = "Nothing is left to restore"
+_MAYBE_APPLIED = (
+    " An earlier attempt may have been applied: check the target, and create a new request if "
+    "the action is still needed."
+)
+_APPLIED_ANYWAY = ". The change was applied anyway, at least in part: check the target."
+_NOT_KNOWN = ". It is unknown whether the change was applied: check the target."
 
 
 def ending_of(
     request: ApprovalRequest, plan: Plan, progress: ExecutionProgress, attempt: Attempt
 ) -> Ending:
-    """How the request ended."""
-    failure, steps = progress.failure, progress.steps
-    is_applied = len(steps) == len(plan.steps) and all(
-        each.state == "Succeeded"
-        or (each.changed and failure and failure.reason in REASONS.values())
-        for each in steps
-    )
-    verified: bool | None = None
-    if failure is not None:
-        verified = False if is_applied else None
-    elif not _unverified(plan, progress):
-        verified = True
+    """How the request ended.
+
+    It is verified only if all its changes are. Otherwise a success has no condition ``Verified``:
+    with the status Unknown, the phase would be Executing.
+    """
+    failure = progress.failure
+    verified: bool | None
+    if failure is None:
+        verified = (request.spec.verify.enabled and not _unverified(plan, progress)) or None
+    else:
+        verified = False if progress.failed_verification else None
     return Ending(
         outcome_message(request, plan, progress),
         attempt,
         reason=failure.reason if failure else REASONS["done"],
-        executed=is_applied,
+        executed=progress.has_applied(len(plan.steps)),
         verified=verified,
-        changed=any(each.changed for each in steps),
+        changed=any(entry.changed for entry in progress.steps),
+        overwritten=0 < len(progress.overwritten) == len(progress.in_effect),
         output=progress.output or "",
     )
 
 
 def outcome_message(request: ApprovalRequest, plan: Plan, progress: ExecutionProgress) -> str:
-    if progress.failure is None:
-        return clip(" ".join(_success(plan, progress)), VALUE_LIMIT)
-    state = " ".join((_headline(plan, progress.failure), *_state(plan, progress)))
-    causes = [f"Error: {progress.failure.message.rstrip('.')}."]
+    failure, is_one_step = progress.failure, len(plan.steps) == 1
+    if failure is None:
+        start = (
+            _action_done(request, plan, progress) if is_one_step else _steps_done(plan, progress)
+        )
+        checks = "All metric checks passed." if progress.checks else ""
+        return clip(" ".join(filter(None, (start, progress.observation, checks))), VALUE_LIMIT)
+    if is_one_step and not (progress.rollback or still_to_roll_back(plan, progress)):
+        return _action_failed(request, plan, progress, failure)
+    state = " ".join((_headline(plan, failure), *_state(plan, progress)))
+    causes = [f"Error: {failure.message.rstrip('.')}."]
     causes += (
-        f"Rollback of step {each.step + 1}: {(each.message or '').rstrip('.')}."
-        for each in progress.rollback
-        if each.state == "Failed"
+        f"Rollback of step {entry.step + 1}: {(entry.message or '').rstrip('.')}."
+        for entry in progress.rollback
+        if entry.state == "Failed"
     )
-    if progress.failure.roll_back and still_to_roll_back(plan, progress):
+    if still_to_roll_back(plan, progress):
         causes.append("The rollback was stopped.")
-    advice = ""
-    applied = [plan.steps[each] for each in progress.in_effect]
-    if applied and not progress.rollback and all(each.undo for each in applied):
-        name, namespace = request.metadata.name, request.metadata.namespace
-        advice = f" To undo it: kubectl countersign undo {name} -n {namespace}"
-    return clip_before(f"{state} {' '.join(causes)}", advice)
+    return clip_before(f"{state} {' '.join(causes)}", _undo_advice(request, plan, progress))
 
 
-def still_to_roll_back(plan: Plan, progress: ExecutionProgress) -> list[int]:
-    """The steps that a rollback has yet to deal with, last step first."""
-    ended = {each.step for each in progress.rollback if each.has_ended}
-    changed = (each.step for each in reversed(progress.steps) if each.may_have_changed)
-    return [each for each in changed if plan.steps[each].rollback and each not in ended]
+# --- While it runs --------------------------------------------------------------------------------
 
 
-def _success(plan: Plan, progress: ExecutionProgress) -> Iterator[str]:
+def starting_message(plan: Plan, ref: StepRef, step: PlanStep) -> str:
+    if title := _title(plan, ref):
+        return f"{title}: {step.summary}."
+    return "Started." if step.operation.repeatable else "Started; this action cannot be retried."
+
+
+def verifying_message(plan: Plan, ref: StepRef, seen: str) -> str:
+    """``seen`` is the state of the target; empty if it is not known yet."""
+    title = _title(plan, ref)
+    return f"{f'{title}: applied' if title else 'Applied'}; {seen or 'verifying the result'}."
+
+
+def error_message(plan: Plan, ref: StepRef, error: Exception) -> str:
+    return ": ".join(filter(None, (_title(plan, ref), str(error))))
+
+
+def suspended_message(progress: ExecutionProgress, index: int, reason: str) -> str:
+    """What is applied, that the step with this index waits, and the ``reason`` of the policy."""
+    unknown = [entry.step for entry in progress.steps if entry.changed is None]
+    groups = {"Applied": progress.in_effect, "Unknown whether applied": unknown}
+    state = " ".join(_listed(groups)) or "Nothing was changed."
+    return f"{state} Waiting before step {index + 1}. {reason}"
+
+
+def _title(plan: Plan, ref: StepRef) -> str:
+    """Empty for the only step of a plan."""
+    number, count = ref.index + 1, len(plan.steps)
+    if ref.is_rollback:
+        return f"Rolling back step {number} of {count}"
+    return f"Step {number} of {count}" if count > 1 else ""
+
+
+# --- One step -------------------------------------------------------------------------------------
+
+
+def _action_done(request: ApprovalRequest, plan: Plan, progress: ExecutionProgress) -> str:
+    is_verified = request.spec.verify.enabled
+    outcome = "applied, not verified" if is_verified and _unverified(plan, progress) else "done"
+    text = f"{plan.steps[0].summary}: {outcome if progress.in_effect else 'nothing to change'}"
+    if retries := len(request.status.attempts):
+        text += f", succeeded after {retries} {'retry' if retries == 1 else 'retries'}"
+    text = "; ".join(filter(None, (text, progress.steps[0].message)))
+    return f"{text}." if is_verified else f"{text}. Not verified."
+
+
+def _action_failed(
+    request: ApprovalRequest, plan: Plan, progress: ExecutionProgress, failure: Failure
+) -> str:
+    cause, entry = failure.message, progress.of_step(0)
+    changed = entry.changed if entry else False
+    if failure.step is None and entry and not entry.overwritten and failure.reason != STOPPED:
+        text = f"Failed after the change was applied. Error: {cause.rstrip('.')}."
+        return clip_before(text, _undo_advice(request, plan, progress))
+    if progress.failed_verification:
+        text = f"{'Applied' if changed else 'Nothing to change'}, but {cause}."
+        # Otherwise the verification has named the command.
+        lacks_undo = failure.step is None or plan.safeguards.rollback
+        return clip_before(text, _undo_advice(request, plan, progress) if lacks_undo else "")
+    if failure.reason == "Stale":
+        return clip_before(cause, _MAYBE_APPLIED)
+    if failure.reason == OUTCOME_UNKNOWN and not plan.repeatable:
+        return f"{clip(plan.steps[0].summary, max(VALUE_LIMIT - len(cause) - 2, 64))}: {cause}"
+    if failure.reason == STOPPED:
+        cause = f"No further changes are made: {cause}."
+    if changed is False or failure.reason in (OUTCOME_UNKNOWN, COMMAND_FAILED):
+        return cause
+    return clip_before(cause.removesuffix("."), _APPLIED_ANYWAY if changed else _NOT_KNOWN)
+
+
+# --- Several steps --------------------------------------------------------------------------------
+
+
+def _steps_done(plan: Plan, progress: ExecutionProgress) -> str:
     if not progress.in_effect:
-        yield "No step had anything to change."
-    elif len(plan.steps) == 1:
-        yield f"{plan.steps[0].summary}: done."
-    else:
-        yield f"All {len(plan.steps)} steps succeeded."
-    if unverified := _unverified(plan, progress):
-        yield f"Applied, not verified: {_steps(unverified)}."
-    if progress.observation:
-        yield progress.observation
-    if progress.checks:
-        yield "All metric checks passed."
+        return "No step had anything to change."
+    unverified = _listed({"Applied, not verified": _unverified(plan, progress)})
+    return " ".join((f"All {len(plan.steps)} steps succeeded.", *unverified))
 
 
 def _unverified(plan: Plan, progress: ExecutionProgress) -> list[int]:
     """The steps whose effect was not seen. A command has its exit status instead."""
-    changed = (each for each in progress.steps if each.changed and not each.verified)
-    return [each.step for each in changed if plan.steps[each.step].operation.repeatable]
+    changed = (entry.step for entry in progress.steps if entry.changed and not entry.verified)
+    return [index for index in changed if plan.steps[index].operation.repeatable]
 
 
 def _headline(plan: Plan, failure: Failure) -> str:
+    is_stopped = failure.reason == STOPPED
     if failure.step is None:
-        return (
-            "Stopped after the last step."
-            if failure.reason == STOPPED
-            else "Failed after the last step."
-        )
+        return "Stopped after the last step." if is_stopped else "Failed after the last step."
     position = f"{failure.step + 1} of {len(plan.steps)}"
-    return (
-        f"Stopped at step {position}." if failure.reason == STOPPED else f"Step {position} failed."
-    )
+    return f"Stopped at step {position}." if is_stopped else f"Step {position} failed."
 
 
 def _state(plan: Plan, progress: ExecutionProgress) -> Iterator[str]:
     """Accounts for every step that changed something, may have, or did not run."""
-    unknown = {each.step for each in (*progress.steps, *progress.rollback) if each.changed is None}
-    unknown -= set(progress.rolled_back)
+    entries = (*progress.steps, *progress.rollback)
+    unknown = {entry.step for entry in entries if entry.changed is None} - {*progress.rolled_back}
+    left = [index for index in progress.in_effect if index not in unknown]
     groups = {
         "Rolled back": progress.rolled_back,
-        "Still applied": [each for each in progress.in_effect if each not in unknown],
+        "Still applied": [index for index in left if index not in progress.overwritten],
+        "Overwritten": [index for index in left if index in progress.overwritten],
         "Unknown whether applied": sorted(unknown),
     }
-    if not any(groups.values()):
-        yield "Nothing was changed."
-    groups["Not run"] = range(len(progress.steps), len(plan.steps))
-    yield from (f"{name}: {_steps(steps)}." for name, steps in groups.items() if steps)
+    yield from list(_listed(groups)) or ["Nothing was changed."]
+    ran = {entry.step for entry in progress.steps if not entry.has_done_nothing}
+    not_run = [index for index in range(len(plan.steps)) if index not in ran]
+    yield from _listed({"Not run": not_run})
 
 
-def _steps(indexes: Iterable[int]) -> str:
-    return ", ".join(f"step {each + 1}" for each in indexes)
+def _listed(groups: Mapping[str, Sequence[int]]) -> Iterator[str]:
+    """A sentence for each group that has steps, such as ``Rolled back: step 1, step 2``."""
+    for name, indexes in groups.items():
+        if indexes:
+            yield f"{name}: {', '.join(f'step {index + 1}' for index in indexes)}."
+
+
+def _undo_advice(request: ApprovalRequest, plan: Plan, progress: ExecutionProgress) -> str:
+    """The command, if it undoes everything that is still applied; otherwise empty."""
+    applied = [index for index in progress.in_effect if index not in progress.overwritten]
+    if not applied or progress.rollback or not all(plan.steps[index].undo for index in applied):
+        return ""
+    name, namespace = request.metadata.name, request.metadata.namespace
+    return f" To undo it: kubectl countersign undo {name} -n {namespace}"

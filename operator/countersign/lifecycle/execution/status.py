@@ -5,22 +5,23 @@ All executions get their final status here, also one that was interrupted.
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import Retry
 from countersign.api.approval_request_status import ApprovalRequestStatus
-from countersign.api.conditions import NO_CHANGE, ConditionType, Status
+from countersign.api.conditions import NO_CHANGE, SUSPENDED, ConditionType, Status
+from countersign.api.progress import ExecutionProgress
 from countersign.api.status import Attempt, Result, StepResult
 from countersign.api.status_draft import StatusDraft
 from countersign.errors import OUTCOME_UNKNOWN, is_transient
 from countersign.lifecycle.followups.tasks import with_tasks
-from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.operations.model.plan import VALUE_LIMIT, Plan
 from countersign.text.untrusted import clip, clip_before
 
 STOPPED = "Stopped"
-"""Reason of the condition if the request was cancelled while it was executed."""
+"""Reason of the condition if the request was canceled while it was executed."""
 _ATTEMPTS_KEPT = 16
 _MAX_RETRY_AFTER = timedelta(hours=1)
 
@@ -29,16 +30,17 @@ _MAX_RETRY_AFTER = timedelta(hours=1)
 class Ending:
     """How an execution ended. ``verified`` is None if nothing was verified.
 
-    ``results`` are empty if the plan has only one step.
+    ``results`` are those of an action on several objects.
     """
 
     message: str
     attempt: Attempt
     reason: str
-    """Of the condition ``Verified``, or of ``Executed`` if not all steps were executed."""
+    """Of the conditions ``Verified`` and, if not all steps were executed, ``Executed``."""
     executed: bool = True
     verified: bool | None = None
     changed: bool = False
+    overwritten: bool = False
     results: tuple[StepResult, ...] = ()
     output: str = ""
 
@@ -47,10 +49,10 @@ class Ending:
         return self.executed and self.verified is not False
 
 
-def outcome_unknown(summary: str, why: str, now: datetime, output: str = "") -> Ending:
-    """An operation that cannot be repeated was interrupted, after it had printed ``output``."""
-    message = clip_before(f"{summary}: {why}", unknown_advice(has_printed=bool(output)))
-    return replace(_interrupted(OUTCOME_UNKNOWN, message, now), output=output)
+def outcome_unknown(summary: str, why: str, now: datetime) -> Ending:
+    """An execution was interrupted, and no attempt can find out what it has done."""
+    message = clip_before(f"{summary}: {why}", unknown_advice(has_printed=False))
+    return _interrupted(OUTCOME_UNKNOWN, message, now)
 
 
 def unknown_advice(*, has_printed: bool) -> str:
@@ -94,49 +96,65 @@ def retry_delay(error: Exception, number: int, retry: Retry) -> timedelta | None
     return max(retry.delay, timedelta(seconds=seconds))
 
 
-def retrying(
-    request: ApprovalRequest, attempt: Attempt, delay: timedelta, number: int, now: datetime
+def running(
+    request: ApprovalRequest, plan: Plan, progress: ExecutionProgress, message: str, now: datetime
 ) -> ApprovalRequestStatus:
-    """An attempt met a transient error; the next one follows after ``delay``."""
+    """The request is executing. ``Executed`` is true as soon as all steps are applied."""
+    draft = StatusDraft(request, now)
+    if progress.has_applied(len(plan.steps)):
+        reason = "Verifying" if progress.observed_since is None else "Observing"
+        draft.set(ConditionType.EXECUTED, "True", "Applied", "The change has been applied.")
+        draft.set(
+            ConditionType.VERIFIED,
+            "Unknown",
+            "RollingBack" if progress.rollback else reason,
+            message,
+        )
+    else:
+        reason = "Begun" if len(plan.steps) == 1 and not plan.repeatable else "Running"
+        _set_unfinished(draft, "RollingBack" if progress.rollback else reason, message)
+    draft.fields["next_attempt_at"] = None
+    return draft.done(message)
+
+
+def retrying(
+    request: ApprovalRequest,
+    attempt: Attempt,
+    delay: timedelta,
+    number: int,
+    now: datetime,
+    *,
+    has_started: bool = True,
+) -> ApprovalRequestStatus:
+    """An attempt met a transient error; the next one follows after ``delay``.
+
+    Unless the step has started, the phase stays Approved, so that the approval is checked again.
+    """
     draft = StatusDraft(request, now)
     retry = f"Retry {number}/{request.spec.retry.limit}"
     message = f"{retry} in {delay.total_seconds():g} s: {attempt.error}"
-    # Format 3 stays Approved until its first step starts, so that it is checked again before.
-    is_sequence = request.status.plan is not None and request.status.plan.is_sequence
-    if not (was_applied(request) or is_sequence):
-        draft.set(ConditionType.EXECUTED, "Unknown", "Retrying", message)
+    executed = request.status.condition(ConditionType.EXECUTED)
+    if has_started and (executed is None or executed.status != "True"):
+        _set_unfinished(draft, "Retrying", message)
     draft.add_event("exec", "warning", retry, message)
     draft.fields |= {"attempts": _attempts(request, attempt), "next_attempt_at": now + delay}
     return draft.done(message)
 
 
-def beginning(request: ApprovalRequest, now: datetime) -> ApprovalRequestStatus:
-    """An operation that cannot be repeated is about to begin."""
+def suspended(
+    request: ApprovalRequest, reason: str, message: str, now: datetime
+) -> ApprovalRequestStatus:
+    """A request that has begun waits before its next step. ``reason`` names the policy."""
     draft = StatusDraft(request, now)
-    message = "Started; this action cannot be retried."
-    draft.set(ConditionType.EXECUTED, "Unknown", "Begun", message)
-    return draft.done(message)
-
-
-def verifying(request: ApprovalRequest, seen: str, now: datetime) -> ApprovalRequestStatus:
-    """The change was applied, and its verification takes a while; ``seen`` is its progress."""
-    draft = StatusDraft(request, now)
-    message = f"Applied; {seen or 'verifying the result'}."
-    draft.set(ConditionType.EXECUTED, "True", "Applied", "The change has been applied.")
-    draft.set(ConditionType.VERIFIED, "Unknown", "Verifying", message)
+    _set_unfinished(draft, SUSPENDED, reason)
+    draft.add_event("exec", "warning", SUSPENDED, message, role="policy")
     draft.fields["next_attempt_at"] = None
     return draft.done(message)
 
 
-def was_applied(request: ApprovalRequest) -> bool:
-    """Whether the status says that the change was made.
-
-    False if the plan has several steps: the status does not say which of them were executed.
-    """
-    plan, executed = request.status.plan, request.status.condition(ConditionType.EXECUTED)
-    if plan is None or len(plan.steps) > 1 or not plan.changes_anything:
-        return False
-    return executed is not None and executed.status == "True"
+def _set_unfinished(draft: StatusDraft, reason: str, message: str) -> None:
+    draft.set(ConditionType.EXECUTED, "Unknown", reason, message)
+    draft.drop(ConditionType.VERIFIED)
 
 
 def finished(request: ApprovalRequest, ending: Ending, now: datetime) -> ApprovalRequestStatus:
@@ -167,6 +185,7 @@ def finished(request: ApprovalRequest, ending: Ending, now: datetime) -> Approva
             duration_milliseconds=duration,
             message=clip(ending.message, VALUE_LIMIT),
             changed=ending.changed,
+            overwritten=ending.overwritten or None,
             output=ending.output or None,
             steps=ending.results,
         ),

@@ -1,253 +1,333 @@
-"""Takes one step, or its rollback, from wherever the record left it to its end."""
+"""Applies, verifies or aborts one step or its rollback, and records the result in the journal."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
-from datetime import datetime
+import asyncio
+from collections.abc import AsyncIterator, Coroutine
+from contextlib import asynccontextmanager
+from dataclasses import dataclass, field
+from datetime import timedelta
 from typing import Any
 
-from countersign.api.progress import Reversal, StepProgress
-from countersign.api.status import Attempt
-from countersign.cluster.interface import OUTPUT_LIMIT, Api, Printed
-from countersign.errors import OUTCOME_UNKNOWN, ApiError, RejectedError, StaleError, is_transient
+from countersign.api.phase import Phase
+from countersign.api.progress import Failure, Reversal, StepProgress
+from countersign.cluster.interface import Api, Cluster
+from countersign.errors import (
+    OUTCOME_UNKNOWN,
+    ApiError,
+    CountersignError,
+    RejectedError,
+    StaleError,
+    is_transient,
+)
 from countersign.evidence.verification import Verifier
 from countersign.lifecycle.api_errors import explanation
-from countersign.lifecycle.execution.journal import Journal, RetryStepError
-from countersign.lifecycle.execution.run import REASONS, ExecutedStep, Run
+from countersign.lifecycle.approval.stage import ApprovalStage
+from countersign.lifecycle.execution import result
+from countersign.lifecycle.execution.journal import Journal
+from countersign.lifecycle.execution.next_action import StepRef
+from countersign.lifecycle.execution.reporting import verify_and_report
 from countersign.lifecycle.execution.status import STOPPED, retry_delay, unknown_advice
-from countersign.lifecycle.execution.steps import StepRunner
-from countersign.lifecycle.followups.hold import hold_until
-from countersign.lifecycle.planning.reversal import own_fields, plan_reversal
+from countersign.lifecycle.execution.traces import Traces
+from countersign.lifecycle.planning.reversal import plan_rollback
 from countersign.operations.bases.delete_operation import DeleteOperation
-from countersign.operations.impact.data_loss import with_data_loss
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
-from countersign.operations.model.plan import MAX_STEPS, VALUE_LIMIT, PlanStep
-from countersign.operations.model.risk import Risk
+from countersign.operations.model.outcome import Outcome, Progress
+from countersign.operations.model.plan import VALUE_LIMIT, PlanStep
 from countersign.operations.objects.output import labelled
 from countersign.text.untrusted import clip, clip_before
 from countersign.timing.clock import Clock
+from countersign.timing.stopping import Stop, StoppedError, unless_stopped
 
-_TRACED = {Trace.DONE: True, Trace.NONE: False, Trace.GONE: None}
+_NO_ROLLBACK = (STOPPED, OUTCOME_UNKNOWN)
+"""A user who cancels wants nothing more to happen. A command of unknown outcome may still run."""
+_INTERRUPTED = "the operator was stopped while it ran"
+
+
+class RetryError(CountersignError):
+    """A transient ``error`` ends the attempt. Retry ``number`` follows after ``delay``."""
+
+    def __init__(
+        self, error: Exception, delay: timedelta, number: int, *, has_started: bool
+    ) -> None:
+        self.error, self.delay, self.number, self.has_started = error, delay, number, has_started
+
+
+class SuspendedError(CountersignError):
+    """A policy keeps the step with this index from starting. ``reason`` names the policy."""
+
+    def __init__(self, step: int, reason: str) -> None:
+        self.step, self.reason = step, reason
 
 
 @dataclass
-class SequenceStep:
-    """A step of a plan, or its rollback. ``api`` acts as the executor service account."""
+class Execution:
+    """What the steps of one attempt share. ``slots`` are shared by all requests."""
 
-    run: Run
-    journal: Journal
-    runner: StepRunner
+    cluster: Cluster
     clock: Clock
-    api: Api
-    index: int
-    is_rollback: bool = False
+    approval: ApprovalStage
+    slots: asyncio.Semaphore
+    journal: Journal
+    stop: Stop
+    outcomes: dict[StepRef, Outcome] = field(default_factory=dict)
+    """The responses to the changes that this attempt has made or found."""
+    error: Exception | None = None
+    """The error that made a step fail."""
 
-    async def complete(self, *, only_apply: bool = False) -> str | None:
-        """Returns the reason of its failure, or None. The caller saves the last state.
 
-        With ``only_apply``, a second call verifies the step.
-        Raises ``RetryStepError`` and ``TakenOverError``.
+class StepRunner:
+    """Runs a step or its rollback as the executor service account.
+
+    Its methods raise ``RetryError`` and ``TakenOverError``. Other errors become the step's failure,
+    except for those that ``apply`` lists.
+    """
+
+    def __init__(self, execution: Execution, ref: StepRef) -> None:
+        self._execution, self._ref = execution, ref
+        self._journal, self._stop = execution.journal, execution.stop
+        self._traces = Traces(execution.cluster, execution.journal)
+
+    async def apply(self) -> None:
+        """Make the change. The policies are checked after the wait for a slot, which can be long.
+
+        Raises ``SuspendedError``. While the request has done nothing, it also raises
+        ``HeldBackError`` and ``StaleError``.
         """
-        was_started = self._entry is not None
-        step: PlanStep | None = None
-        try:
-            if self.run.stop.is_set():
-                return await self._stopped() if was_started else STOPPED
-            if (step := await self._start()) is None:
-                self._note(state="Succeeded", changed=False, message="Nothing is left to restore")
+        entry = self._entry
+        if entry is not None and not self._operation.repeatable:
+            return self._fail_unknown(_INTERRUPTED)
+        async with self._recording_errors(), self._execution.slots:
+            if not (self._stop.is_set() or self._ref.is_rollback):
+                await self._check_policies()
+            if self._stop.is_set():
                 return None
-            if was_started and not step.operation.repeatable:
-                return self._unknown("the operator was stopped while it ran")
-            outcome = await self._apply(step, was_started=was_started)
-            return None if only_apply else await self._conclude(step, outcome)
-        except StaleError as error:
-            return await self._fail(step, "Stale", str(error))
-        except (ApiError, RejectedError) as error:
-            return await self._after_error(step, error)
+            if (step := await self._start()) is None:
+                return self._note(state="Succeeded", changed=False, message=result.NOTHING_LEFT)
+            outcome = await self._execute(step)
+            was_interrupted = (
+                entry is not None and entry.changed is None and self._journal.is_stored
+            )
+            if was_interrupted and step.changes and isinstance(step.operation, DeleteOperation):
+                self._note(changed=True)  # A deletion leaves no stamp, but it is in effect.
+            if not self._needs_verification:
+                self._conclude(outcome, None)
+        return None
+
+    async def verify(self) -> None:
+        """Wait for the result of a change. If an earlier attempt made it, find it first."""
+        step, journal = self._planned, self._journal
+        async with self._recording_errors():
+            if (outcome := self._execution.outcomes.get(self._ref)) is None:
+                async with self._execution.slots:
+                    if self._stop.is_set():
+                        return
+                    outcome = await self._execute(step)
+            progress = None
+            if self._needs_verification:
+                await journal.checkpoint(result.verifying_message(journal.plan, self._ref, ""))
+                progress = await verify_and_report(
+                    self._verifier(step), outcome, journal, self._ref, self._stop
+                )
+            self._conclude(outcome, progress)
+
+    async def abort(self) -> None:
+        """Stop what continues by itself, such as a Job, and record what was done."""
+        entry, stopped = self._entry, f"it was {self._stop.reason}"
+        if self._ref in self._execution.outcomes:
+            return await self.verify()  # It ends immediately, with the state of the target.
+        if entry is not None and not self._operation.repeatable:
+            return self._fail_unknown(_INTERRUPTED)
+        if self._journal.may_have_started(self._ref) and (step := self._step) is not None:
+            stopped = await self._verifier(step).stop(self._stop.reason)
+        self._execution.error = RejectedError(STOPPED, stopped)
+        return await self._fail(STOPPED, stopped)
+
+    # --- Applying -----------------------------------------------------------------------------
+
+    async def _check_policies(self) -> None:
+        """All policies apply until the first change. After it, only a suspension does."""
+        approval, journal = self._execution.approval, self._journal
+        if self._can_return_to_pending:
+            await approval.check(journal.request, journal.plan, self._traces.has_begun)
+            return
+        reason = await approval.suspension(journal.request, self._stop)
+        if reason is not None and not await self._traces.is_under_way(self._ref.index):
+            raise SuspendedError(self._ref.index, reason)
 
     async def _start(self) -> PlanStep | None:
-        """Record that the step starts, and return what it does."""
-        step = self._step
-        if step is None:
-            if (step := await self._plan_rollback()) is None:
+        """Record that the step starts, and return what it does; None if that is nothing."""
+        journal, index = self._journal, self._ref.index
+        if (step := self._step) is None:
+            context, left = journal.context(StepRef(index)), journal.progress.not_restored(index)
+            step = await plan_rollback(
+                self._api, self._operation, journal.plan, index, left, context
+            )
+            if step is None:
                 return None
             reversal = Reversal(
                 target=step.target, changes=step.changes, changes_digest=step.changes_digest
             )
             self._note(reversal=reversal)
-        self._note()
-        await self.journal.save(f"{self._title}: {step.summary}.")
+        self._note(changed=None)
+        await journal.record_start(step, result.starting_message(journal.plan, self._ref, step))
         return step
 
-    async def _plan_rollback(self) -> PlanStep | None:
-        steps, undo = self.run.plan.steps, self._undo
-        step, context = steps[self.index], self._stamp_at(self.index)
-        own = own_fields(steps, self.index, left=self._not_restored())
-        if (draft := await plan_reversal(self.api, undo, step, own, context)) is None:
-            return None
-        # Only a plan of critical risk can have announced that its rollback deletes claims.
-        deletes = with_data_loss(undo, draft).deletes if step.target.uid else ()
-        if deletes and step.risk is not Risk.CRITICAL:
-            raise StaleError(f"It would now also delete {deletes[0]}.")
-        return PlanStep.of(undo, draft)
-
-    def _not_restored(self) -> list[int]:
-        """The later steps that made a change, and whose rollback has not written anything."""
-        progress = self.journal.progress
-        restored = {each.step for each in progress.rollback if each.changed}
-        changed = (each.step for each in progress.steps if each.changed)
-        return [each for each in changed if each > self.index and each not in restored]
-
-    async def _apply(self, step: PlanStep, *, was_started: bool) -> Outcome:
-        context, entry = self._stamp, self._entry
+    async def _execute(self, step: PlanStep) -> Outcome:
+        """Run the operation, which finds a change that it has made before."""
+        if self._stop.is_set():
+            raise RejectedError(STOPPED, f"it was {self._stop.reason}")
+        context, output = self._journal.context(self._ref), ""
+        execution = step.operation.execute(self._api, step.planned, context)
         try:
-            outcome = await self.runner.execute(self.run, self.api, step, context)
+            outcome = await (execution if step.operation.repeatable else self._limited(execution))
+            output = outcome.output
         finally:
-            self._add_output(labelled(context.printed.stdout, context.printed.stderr))
-        changed = outcome.changed or bool(entry and entry.changed)
-        was_interrupted = was_started and entry is not None and entry.state == "Started"
-        if was_interrupted and step.changes and isinstance(step.operation, DeleteOperation):
-            # A deletion leaves no stamp. It is in effect, so it has to be observed and reported.
-            changed = True
-        self._note(state="Applied", changed=changed)
+            printed = context.printed
+            self._journal.add_output(output or labelled(printed.stdout, printed.stderr))
+        self._execution.outcomes[self._ref] = outcome
+        self._note(state="Applied", changed=outcome.changed or context.applied)
         return outcome
 
-    async def _conclude(self, step: PlanStep, outcome: Outcome) -> str | None:
-        """Verify a step that was applied. Returns the reason of its failure, or None."""
-        progress = None
-        # A command has nothing to verify, and must never be recorded as unfinished after it ran.
-        if self.run.request.spec.verify.enabled and step.operation.repeatable:
-            await self.journal.save(f"{self._title}: applied, and being verified.")
-            progress = await self._verify(step, outcome)
-        executed = ExecutedStep(step, outcome, progress)
-        self._add_output(progress.output if progress else "")
-        self._note(
-            state="Succeeded" if executed.success else "Failed",
-            verified=(progress is not None and progress.state == "done") or None,
-            message=clip(executed.message, VALUE_LIMIT) or None,
-        )
-        return None if executed.success or progress is None else REASONS[progress.state]
+    async def _limited(self, command: Coroutine[Any, Any, Outcome]) -> Outcome:
+        """Run a command, which may never end, until the timeout or the stop."""
+        seconds = self._journal.request.spec.verify.timeout.total_seconds()
+        try:
+            async with asyncio.timeout(seconds):
+                return await unless_stopped(command, self._stop)
+        except TimeoutError as error:
+            message = f"it did not finish within {seconds:g} s (spec.verify.timeout)"
+            raise ApiError(message) from error
+        except StoppedError as error:
+            raise ApiError(f"it was {self._stop.reason}") from error
 
-    async def _verify(self, step: PlanStep, outcome: Outcome) -> Progress:
-        run = self.run
-        verifier = Verifier(self.api, run.plan, step, self._stamp, run.request.metadata)
+    def _conclude(self, outcome: Outcome, progress: Progress | None) -> None:
+        """Record the end of a step that was applied. ``progress`` is None if it is not verified."""
+        progress = progress or Progress("unverified", "")
+        self._journal.add_output(progress.output)
+        if progress.state in ("done", "unverified"):
+            message = clip(
+                "; ".join(filter(None, (outcome.message, progress.message))), VALUE_LIMIT
+            )
+            verified = progress.state == "done" or None
+            self._note(state="Succeeded", verified=verified, message=message or None)
+        else:
+            self._note(verified=False, overwritten=progress.overwritten or None)
+            reason = result.REASONS[progress.state]
+            self._record_failure(reason, progress.message, roll_back=progress.rolls_back)
 
-        async def announce(seen: str, _: datetime) -> None:
-            if seen:
-                await self.journal.save(f"{self._title}: applied; {seen}.")
+    # --- Failures -----------------------------------------------------------------------------
 
-        return await self.runner.verify(run, verifier, outcome, announce)
+    @asynccontextmanager
+    async def _recording_errors(self) -> AsyncIterator[None]:
+        try:
+            yield
+        except StaleError as error:
+            if self._can_return_to_pending:
+                raise
+            self._execution.error = error
+            await self._fail("Stale", str(error))
+        except (ApiError, RejectedError) as error:
+            self._execution.error = error
+            await self._after_error(error)
 
-    # --- Failures ---------------------------------------------------------------------------------
-
-    async def _after_error(self, step: PlanStep | None, error: ApiError | RejectedError) -> str:
-        request, now = self.run.request, self.clock.now()
-        operation = step.operation if step else self._undo
-        if not operation.repeatable and isinstance(error, ApiError) and error.code is None:
-            return self._unknown(str(error))
-        number = (self._entry.retries or 0 if self._entry else 0) + 1
-        delay = retry_delay(error, number, request.spec.retry) if operation.repeatable else None
-        if delay is not None:
-            self._note(retries=number)
-            await self.journal.save(f"{self._title}: {error}")
-            text = clip(str(error), VALUE_LIMIT)
-            attempt = Attempt(started_at=now, finished_at=now, error=text, transient=True)
-            raise RetryStepError(attempt, delay, number)
-        reason, message = explanation(request, operation, error)
-        if is_transient(error) and operation.repeatable:
+    async def _after_error(self, error: ApiError | RejectedError) -> None:
+        """Raise ``RetryError`` if a retry is left and can help, and fail otherwise."""
+        journal, entry, request = self._journal, self._entry, self._journal.request
+        may_repeat = entry is None or self._operation.repeatable
+        if not may_repeat and isinstance(error, ApiError) and error.code is None:
+            return self._fail_unknown(str(error))
+        # A rollback has retries of its own, because the steps may have used up the request's.
+        retries = (entry.retries if entry else None) or 0
+        number = (retries if self._ref.is_rollback else len(request.status.attempts)) + 1
+        if may_repeat and (delay := retry_delay(error, number, request.spec.retry)) is not None:
+            if has_started := entry is not None or self._ref.is_rollback:
+                self._note(retries=retries + 1)
+                await journal.checkpoint(result.error_message(journal.plan, self._ref, error))
+            raise RetryError(error, delay, number, has_started=has_started)
+        reason, message = explanation(request, self._operation, error)
+        if may_repeat and is_transient(error):
             reason = "RetriesExhausted"
             message = f"Gave up after {request.spec.retry.limit} retries: {error}"
-        if reason == "CommandFailed":  # It has run.
+        if reason == result.COMMAND_FAILED:  # It has run.
             self._note(changed=True)
-        return await self._fail(step, reason, message)
+        return await self._fail(reason, message)
 
-    async def _fail(self, step: PlanStep | None, reason: str, message: str) -> str:
-        changed = await self._changed(step)
-        if reason == OUTCOME_UNKNOWN:
-            changed = changed or None
-        self._note(state="Failed", changed=changed, message=clip(message, VALUE_LIMIT))
-        return reason
+    async def _fail(self, reason: str, message: str) -> None:
+        """Fail, and record what was changed in spite of the error."""
+        if self._ref.is_rollback or self._journal.may_have_started(self._ref):
+            changed = await self._traces.has_changed(self._ref, self._step)
+            self._note(changed=changed or (None if reason == OUTCOME_UNKNOWN else changed))
+            if not self._ref.is_rollback and (changed or not self._planned.changes):
+                await self._traces.record_steps_after(self._ref.index)
+        self._record_failure(reason, message)
 
-    def _unknown(self, why: str) -> str:
-        advice = unknown_advice(has_printed=bool(self.journal.progress.output))
-        self._note(state="Failed", changed=None, message=clip_before(why, advice))
-        return OUTCOME_UNKNOWN
+    def _fail_unknown(self, why: str) -> None:
+        """Fail a command that may have run, or may still be running."""
+        message = clip_before(why, unknown_advice(has_printed=bool(self._journal.progress.output)))
+        self._execution.error = RejectedError(OUTCOME_UNKNOWN, why)
+        self._note(changed=None)
+        self._record_failure(OUTCOME_UNKNOWN, message)
 
-    async def _stopped(self) -> str:
-        """Record what an earlier attempt has done, and end what continues by itself."""
-        step, run = self._step, self.run
-        if step is None:
-            return await self._fail(None, STOPPED, f"it was {run.stop.reason}")
-        if not step.operation.repeatable:
-            return self._unknown("the operator was stopped while it ran")
-        verifier = Verifier(self.api, run.plan, step, self._stamp, run.request.metadata)
-        return await self._fail(step, STOPPED, await verifier.stop(run.stop.reason))
+    def _record_failure(self, reason: str, message: str, *, roll_back: bool = True) -> None:
+        message = clip(message, VALUE_LIMIT)
+        entry = self._entry
+        was_prevented = reason == STOPPED and not self._ref.is_rollback
+        if entry is not None and not (was_prevented and entry.has_done_nothing):
+            self._note(state="Failed", message=message)
+        if not self._ref.is_rollback:
+            roll_back = roll_back and reason not in _NO_ROLLBACK
+            self._journal.fail(
+                Failure(reason=reason, message=message, step=self._ref.index, roll_back=roll_back)
+            )
 
-    async def _changed(self, step: PlanStep | None) -> bool | None:
-        """Whether the step has changed its target in spite of an error; None if unknown."""
-        if self._entry is not None and self._entry.changed:
-            return True
-        if step is None or not step.changes:
-            return False
-        try:
-            return _TRACED[await step.operation.trace(self.api, step.planned, self._stamp)]
-        except (ApiError, RejectedError):
-            return None
-
-    # --- The record -------------------------------------------------------------------------------
+    # --- The step and its entry in the journal ------------------------------------------------
 
     @property
     def _entry(self) -> StepProgress | None:
-        progress = self.journal.progress
-        return (progress.of_rollback if self.is_rollback else progress.of_step)(self.index)
+        return self._journal.entry(self._ref)
 
     def _note(self, **fields: Any) -> None:
-        new = StepProgress(step=self.index, state="Started", started_at=self.clock.now())
-        entry = (self._entry or new).model_copy(update=fields)
-        self.journal.note(entry, is_rollback=self.is_rollback)
+        self._journal.note(self._ref, **fields)
 
-    def _add_output(self, output: str) -> None:
-        if output:
-            whole = "\n".join(filter(None, (self.journal.progress.output, output)))
-            self.journal.update(output=whole[-OUTPUT_LIMIT:])
+    @property
+    def _can_return_to_pending(self) -> bool:
+        return self._journal.request.phase is Phase.APPROVED and not self._journal.has_begun
+
+    @property
+    def _needs_verification(self) -> bool:
+        """A command has its exit status instead."""
+        return self._journal.request.spec.verify.enabled and self._operation.repeatable
+
+    @property
+    def _operation(self) -> Operation:
+        step = self._journal.plan.steps[self._ref.index]
+        if not self._ref.is_rollback or step.undo is None:
+            return step.operation
+        return step.undo.in_namespace(self._journal.request.metadata.namespace)
 
     @property
     def _step(self) -> PlanStep | None:
         """What is executed; None for a rollback that has not been planned yet."""
-        step = self.run.plan.steps[self.index]
-        if not self.is_rollback:
+        step = self._journal.plan.steps[self._ref.index]
+        if not self._ref.is_rollback:
             return step
         if self._entry is None or (reversal := self._entry.reversal) is None:
             return None
-        return step.model_copy(
-            update={"operation": self._undo, "all_changes": (), "undo": None, **dict(reversal)}
-        )
+        reverse = {"operation": self._operation, "all_changes": (), "undo": None}
+        return step.model_copy(update=reverse | dict(reversal))
 
     @property
-    def _undo(self) -> Operation:
-        step = self.run.plan.steps[self.index]
-        return (step.undo or step.operation).in_namespace(self.run.request.metadata.namespace)
+    def _planned(self) -> PlanStep:
+        if (step := self._step) is None:
+            raise ValueError("a rollback was applied without its changes in the record")
+        return step
 
     @property
-    def _stamp(self) -> StepContext:
-        """The position counts up through the steps, and on through their rollback."""
-        return self._stamp_at(2 * MAX_STEPS - self.index if self.is_rollback else self.index)
+    def _api(self) -> Api:
+        return self._execution.cluster.acting_as(self._journal.account(self._ref))
 
-    def _stamp_at(self, position: int) -> StepContext:
-        entry, now = self._entry, self.clock.now()
-        return replace(
-            self.run.context,
-            position=position,
-            hold_until=hold_until(self.run.request),
-            applied=bool(entry and entry.changed),
-            age=now - (entry.started_at if entry else now),
-            printed=Printed(),
-        )
-
-    @property
-    def _title(self) -> str:
-        number, count = self.index + 1, len(self.run.plan.steps)
-        if self.is_rollback:
-            return f"Rolling back step {number} of {count}"
-        return f"Step {number} of {count}"
+    def _verifier(self, step: PlanStep) -> Verifier:
+        journal = self._journal
+        context = journal.context(self._ref)
+        return Verifier(self._api, journal.plan, step, context, journal.request.metadata)

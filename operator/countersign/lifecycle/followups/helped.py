@@ -2,33 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator, Sequence
-from dataclasses import replace
+from collections.abc import AsyncIterator
 from datetime import datetime
-from http import HTTPStatus
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.helped import Helped
 from countersign.api.tasks import TaskResult, TaskState
-from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.pods import Workload
+from countersign.cluster.interface import Api, JsonObject
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.changed_workloads import workloads_of, writes
-from countersign.evidence.finding import CHANGED_LATER, Finding
-from countersign.evidence.health import health, health_of_pods
+from countersign.evidence.finding import CHANGED_LATER, IN_EFFECT, Finding, conclusion, deleted
+from countersign.evidence.health import read_if_exists, workload_health
 from countersign.evidence.reverts import value_findings
 from countersign.incidents.knowledge import finished_at
 from countersign.incidents.repair import ExecutedRequest
 from countersign.incidents.withdrawal import is_routine
 from countersign.operations.bases.delete_operation import DeleteOperation, PodOperation
-from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.objects.held_fields import state_on
 from countersign.text.untrusted import clip
-
-_IN_EFFECT = Finding("Yes", "InEffect", "The change is still in effect.")
-_NOTHING = Finding("Unknown", "NotObservable", "There is no evidence of whether it helped.")
 
 
 def task_result(finding: Finding, now: datetime, state: TaskState) -> TaskResult:
@@ -55,31 +48,7 @@ async def check_helped(executed: ExecutedRequest) -> TaskResult:
         found.append(Finding("Unknown", "NotChecked", f"It could not be checked: {error}"))
     if alerts := await _alerts(executed, since):
         found.append(alerts)
-    return task_result(_conclusion(found), now, state)
-
-
-async def look_again(api: Api, request: ApprovalRequest, since: datetime) -> Finding:
-    """Judge the planned values and the workloads. Raises ``ApiError`` and ``RejectedError``."""
-    return _conclusion([each async for each in _observe(api, request, since)])
-
-
-def _conclusion(found: Sequence[Finding]) -> Finding:
-    """A revert is certain. Other harm counts only if no later change can have caused it."""
-
-    def rank(each: Finding) -> tuple[bool, ...]:
-        return (
-            each.reason == "Reverted",
-            each.reason == CHANGED_LATER,
-            each.answer == "No",
-            each.answer == "Unknown",
-            each is not _IN_EFFECT,
-        )
-
-    finding = max(found, key=rank, default=_NOTHING)
-    healthy = sum(each.reason == "Healthy" for each in found)
-    if finding.reason == "Healthy" and healthy > 1:
-        return replace(finding, message=f"{healthy} workloads are available, without new restarts.")
-    return finding
+    return task_result(conclusion(found), now, state)
 
 
 async def _observe(api: Api, request: ApprovalRequest, since: datetime) -> AsyncIterator[Finding]:
@@ -90,7 +59,7 @@ async def _observe(api: Api, request: ApprovalRequest, since: datetime) -> Async
         if isinstance(step.operation, PodOperation):
             continue  # Its controller is meant to replace the pod.
         if step.changes and (writes(step) or isinstance(step.operation, DeleteOperation)):
-            live = await _read(api, await path_of(api, step.target))
+            live = await read_if_exists(api, await path_of(api, step.target))
             for each in _step_findings(plan, step, live, request.metadata.uid):
                 is_expected = each.answer == "No" and is_routine(request)
                 if is_expected and not plan.may_be_overwritten:
@@ -98,49 +67,21 @@ async def _observe(api: Api, request: ApprovalRequest, since: datetime) -> Async
                 else:
                     yield each
     for workload in workloads_of(plan):
-        yield await _workload_finding(api, plan, workload, since)
-
-
-async def _workload_finding(api: Api, plan: Plan, workload: Workload, since: datetime) -> Finding:
-    path = ObjectPath("apps/v1", f"{workload.kind.lower()}s", workload.namespace, workload.name)
-    try:
-        live = await _read(api, path)
-    except ApiError as error:
-        if error.code != HTTPStatus.FORBIDDEN or any(
-            writes(each) and each.target.kind in WORKLOADS for each in plan.steps
-        ):
-            raise
-        return await health_of_pods(api, workload, since)
-    if live is None:
-        return _deleted(f"{workload.kind} {workload.namespace}/{workload.name}")
-    return await health(api, workload, live, since)
+        yield await workload_health(api, plan, workload, since)
 
 
 def _step_findings(plan: Plan, step: PlanStep, live: JsonObject | None, uid: str) -> list[Finding]:
     if not writes(step):
         if live is None or live["metadata"]["uid"] == step.target.uid:
-            return [_IN_EFFECT]
+            return [IN_EFFECT]
         again = f"{step.described} was created again."
         if plan.may_be_overwritten:
             return [Finding("No", "Reverted", again)]
         return [Finding("Unknown", CHANGED_LATER, again)]
     if live is None:
-        return [_deleted(step.described)]
+        return [deleted(step.described)]
     found = value_findings(step, live, is_managed=plan.may_be_overwritten, hold=state_on(live, uid))
-    return list(found) or [_IN_EFFECT]
-
-
-def _deleted(name: str) -> Finding:
-    return Finding("Unknown", CHANGED_LATER, f"{name} was deleted after this request.")
-
-
-async def _read(api: Api, path: ObjectPath) -> JsonObject | None:
-    try:
-        return await api.get(path)
-    except ApiError as error:
-        if error.not_found:
-            return None
-        raise
+    return list(found) or [IN_EFFECT]
 
 
 async def _alerts(executed: ExecutedRequest, since: datetime) -> Finding | None:

@@ -35,7 +35,7 @@ from countersign.lifecycle.followups.helped import check_helped
 from countersign.lifecycle.followups.hold import follow_hold, hold_needed
 from countersign.lifecycle.followups.task_status import with_results
 from countersign.parsing.render import action_text
-from countersign.policy.requirements.undo import recorded_undo, undone_status
+from countersign.policy.requirements.undo import undone_status
 
 _PENDING = TaskResult(TaskState.PENDING)
 
@@ -114,7 +114,7 @@ async def mark_undone(executed: ExecutedRequest) -> TaskResult:
         return TaskResult(TaskState.SKIPPED, f"Request {name} no longer exists.")
     status = undone_status(undone, executed.request)
     # A step without an undo, such as a restart, does not keep the rest of a repair a success.
-    is_undone = status.undone_by or len(status.undone_steps) >= len(recorded_undo(undone)) > 0
+    is_undone = status.undone_steps and not undone.with_status(status).left_to_undo
     if is_undone and _is_repair(undone) and not (is_routine(undone) or undone.spec.undoes):
         message = f"It was undone by request {status.undone_by or executed.request.metadata.name}."
         status = withdrawn(undone.with_status(status), "Undone", message, executed.now)

@@ -45,6 +45,8 @@ from countersign.text.untrusted import clip, clip_before, code_point
 _MAX_MEASUREMENTS = 4
 """Measuring a blast radius loads all pods of a namespace. Without a limit, any requester could make
 the operator run out of memory."""
+_RISK_IS_CURRENT = timedelta(minutes=1)
+"""How long after planning the risk is not assessed again, which takes several requests."""
 Wanted: TypeAlias = tuple[Operation, str | None]
 """An operation, and the type of the operation that it undoes."""
 _Assessor: TypeAlias = Callable[[Sequence[Drafted]], tuple[Risk, tuple[str, ...]]]
@@ -77,7 +79,7 @@ class Planner:
         api = self._cluster.acting_as(request.service_account)
         builder = PlanBuilder(api, is_sequence=is_sequence, rollback=bool(safeguards.rollback))
         for number, each in enumerate(wanted, start=1):
-            with _in_step(request, number):
+            with _in_action(request, number):
                 await self._draft(request, each, builder)
         drafts = builder.drafts
         async with self._measurements:
@@ -105,7 +107,25 @@ class Planner:
         )
         return _of_limited_size(plan), risk
 
-    async def present_risk(
+    async def why_stale(self, request: ApprovalRequest, plan: Plan, now: datetime) -> str | None:
+        """A sentence about the present risk if it is higher, or more data is deleted.
+
+        Raises as ``_present_risk`` does, except for ``RejectedError``.
+        """
+        planned = request.status.risk_level
+        # A later step that has become stale must be found before the first one runs.
+        if planned is None or (now - plan.planned_at < _RISK_IS_CURRENT and not plan.is_sequence):
+            return None
+        try:
+            (risk, why), deletes = await self._present_risk(request, plan)
+        except RejectedError as error:
+            # For a single action, the execution meets the same error and reports it.
+            return str(error) if plan.is_sequence else None
+        if risk.rank > planned.rank:
+            return f"The risk was {planned} when it was planned, and is {risk} now: {why}."
+        return f"It would now also delete {deletes[0]}." if deletes else None
+
+    async def _present_risk(
         self, request: ApprovalRequest, plan: Plan
     ) -> tuple[Reason, tuple[str, ...]]:
         """The risk of the plan's steps now, and the data that they delete beyond the plan.
@@ -213,7 +233,7 @@ def parse_operations(request: ApprovalRequest) -> list[Operation]:
         raise RejectedError("Invalid", exposed)
     operations = []
     for number, step in enumerate(request.spec.all_steps, start=1):
-        with _in_step(request, number):
+        with _in_action(request, number):
             operations.append(_parsed(step).in_namespace(request.metadata.namespace))
     return operations
 
@@ -228,11 +248,14 @@ def _parsed(step: RequestStep) -> Operation:
 
 
 @contextmanager
-def _in_step(request: ApprovalRequest, number: int) -> Iterator[None]:
-    """Name the step in a ``RejectedError``, if the request has several."""
+def _in_action(request: ApprovalRequest, number: int) -> Iterator[None]:
+    """Name the action in a ``RejectedError``, if the request has several.
+
+    It is not called a step, because its plan would have one step for each of its objects.
+    """
     try:
         yield
     except RejectedError as error:
         if len(request.spec.all_steps) == 1:
             raise
-        raise RejectedError(error.reason, f"Step {number}: {error}") from error
+        raise RejectedError(error.reason, f"Action {number}: {error}") from error

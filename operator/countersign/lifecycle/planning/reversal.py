@@ -14,10 +14,12 @@ from countersign.cluster.objects import listed, part
 from countersign.errors import ApiError, StaleError
 from countersign.evidence.drift import drift
 from countersign.operations.bases.stamp import is_stamped, path_of
+from countersign.operations.impact.data_loss import with_data_loss
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.outcome import StepContext
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.risk import Risk
 from countersign.text.untrusted import clip
 
 _FIELD_LIMIT = 200
@@ -39,7 +41,24 @@ async def check_may_delete(api: Api, draft: Draft) -> None:
             raise
 
 
-def own_fields(steps: Sequence[PlanStep], index: int, *, left: Collection[int]) -> set[str]:
+async def plan_rollback(
+    api: Api, undo: Operation, plan: Plan, index: int, left: Collection[int], context: StepContext
+) -> PlanStep | None:
+    """The step that rolls back the one with this index; None if nothing is left to restore.
+
+    See ``_own_fields`` for ``left``, and ``_plan_reversal`` for ``context`` and the errors.
+    """
+    step, own = plan.steps[index], _own_fields(plan.steps, index, left=left)
+    if (draft := await _plan_reversal(api, undo, step, own, context)) is None:
+        return None
+    # Only a plan of critical risk can have announced that its rollback deletes claims.
+    deletes = with_data_loss(undo, draft).deletes if step.target.uid else ()
+    if deletes and step.risk is not Risk.CRITICAL:
+        raise StaleError(f"It would now also delete {deletes[0]}.")
+    return PlanStep.of(undo, draft)
+
+
+def _own_fields(steps: Sequence[PlanStep], index: int, *, left: Collection[int]) -> set[str]:
     """The fields of its target that the rollback of a step may restore.
 
     ``left`` are later steps that the rollback did not have to, or could not, restore. If one of
@@ -54,7 +73,7 @@ def own_fields(steps: Sequence[PlanStep], index: int, *, left: Collection[int]) 
     return fields(range(len(steps))) - fields(left)
 
 
-async def plan_reversal(
+async def _plan_reversal(
     api: Api, undo: Operation, step: PlanStep, own: Collection[str], context: StepContext
 ) -> Draft | None:
     """Plan the undo of a step, which may restore the fields ``own``. None if none is left to.

@@ -17,7 +17,7 @@ from countersign.operations.objects.secrets import without_secrets
 from countersign.text.untrusted import clip
 from countersign.view.approvals import actor
 from countersign.view.helped import undo_offer
-from countersign.view.steps import ordered_steps, step_line
+from countersign.view.steps import reported_steps, step_line
 
 _NAME_LIMIT, _ACTION_LIMIT, _REASON_LIMIT, _LIST_LIMIT = 120, 100, 200, 380
 _LISTED = 8
@@ -104,9 +104,8 @@ def result_lines(
         yield from map(ChatLine, filter(None, [undo_offer(request, language)]))
     elif message.step is NotificationStep.EXECUTED and request.why_no_help is None:
         yield from _steps(message, view, language)
-        progress, is_undoable = request.status.progress, all(e.undo for e in request.changed_steps)
-        if progress and progress.failure and (progress.rollback or not is_undoable):
-            # After other failures, the status message has the command.
+        is_in_message = "kubectl countersign undo" in (request.status.message or "")
+        if request.phase is Phase.FAILED and not is_in_message:
             yield from map(ChatLine, filter(None, [undo_offer(request, language)]))
         for each in view.warnings:
             text = language.word(Phrase("Warning in the plan: {text}").of(text=each))
@@ -116,7 +115,7 @@ def result_lines(
 def _steps(message: Notification, view: RequestSummary, language: Language) -> Iterator[ChatLine]:
     """Yield the steps if there are several, and the sections of the view."""
     if len(view.steps) > 1:
-        for step in ordered_steps(message.approval_request, language):
+        for step in reported_steps(message.approval_request, language):
             yield ChatLine(clip(step_line(step, language), _REASON_LIMIT), Priority.STEP)
     for section in view.sections:
         first, *others = section.lines

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from countersign.api.phase import Phase
-from countersign.api.rollback_outcome import RollbackOutcome, rollback_outcome
+from countersign.api.progress import RollbackOutcome
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.notifications.message import Notification, NotificationStatus, NotificationStep
@@ -54,7 +54,7 @@ def headline(message: Message, language: Language = ENGLISH) -> str:
     if risk := message.approval_request.status.risk_level:  # Not what the requester claims.
         parts.append(f"risk {risk}")
     said = [language.translate(each) for each in parts]
-    rollback = rollback_outcome(message.approval_request.status.progress)
+    rollback = message.approval_request.rollback_outcome
     if rollback is not None and message.step is NotificationStep.EXECUTED:
         said.insert(1, language.word(_ROLLBACKS[rollback]))
     return f"{_symbol(message)} {' · '.join(said)}"

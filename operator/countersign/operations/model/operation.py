@@ -205,7 +205,7 @@ class Operation(Definition, ABC):
 
     def gone(self, planned: PlannedChange) -> Progress:
         """The progress after the watched object was deleted."""
-        return Progress("degraded", "the target was deleted in the meantime")
+        return Progress("degraded", "the target was deleted in the meantime", overwritten=True)
 
     # --- JSON -------------------------------------------------------------------------------------
 

@@ -68,6 +68,11 @@ class Outcome:
     message: str = ""
     output: str = ""
 
+    @property
+    def written(self) -> JsonObject | None:
+        """The API server's response to the change; None if an earlier attempt made it."""
+        return None if self.earlier else self.live
+
 
 @dataclass(frozen=True)
 class Progress:
@@ -78,6 +83,8 @@ class Progress:
     ``stopped``: no one waits for it any more.
     ``held``: something else holds it up, such as a disruption budget.
     ``continues``: Kubernetes keeps trying, although the change is ``degraded``.
+    ``overwritten``: the target is gone, or no longer has a planned value.
+    ``rolls_back``: whether this failure triggers a rollback that was approved.
     """
 
     state: Literal[
@@ -87,3 +94,5 @@ class Progress:
     output: str = ""
     held: bool = False
     continues: bool = False
+    overwritten: bool = False
+    rolls_back: bool = True

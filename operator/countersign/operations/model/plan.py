@@ -298,9 +298,12 @@ class Plan(Model):
     @property
     def type(self) -> str:
         """The type of the operation, or ``SEVERAL_OPERATIONS``."""
-        if self.is_sequence and len(self.steps) > 1:
-            return SEVERAL_OPERATIONS
-        return self.steps[0].operation.type
+        return SEVERAL_OPERATIONS if self.is_ordered else self.steps[0].operation.type
+
+    @property
+    def is_ordered(self) -> bool:
+        """Whether it has several steps that build on each other, and not one action's objects."""
+        return self.is_sequence and len(self.steps) > 1
 
     @property
     def repeatable(self) -> bool:

@@ -7,12 +7,11 @@ from datetime import datetime
 
 from pydantic import Field
 
+from countersign.api.conditions import SUSPENDED
 from countersign.api.duration import Duration
 from countersign.policy.requirement import Blocker, Denial, Requirement, Review
 from countersign.schema.models import LeanModel, rule, schema
 
-SUSPENDED = "Suspended"
-"""Reason of the condition Approved while the kill switch is on."""
 _TEXT = 512
 
 
@@ -62,11 +61,12 @@ class Prohibition(Requirement):
 
 
 class KillSwitch(Requirement):
-    """No request is approved or begins while the switch is on."""
+    """No request is approved, and no step starts, while the switch is on."""
 
     suspend: bool | None = Field(
         default=None,
-        description="Kill switch. While true, no request that the policy matches starts.",
+        description="Kill switch. While true, no request that the policy matches starts, and those "
+        "that have begun wait before their next step.",
     )
     suspend_message: str | None = Field(
         default=None,

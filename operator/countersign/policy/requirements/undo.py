@@ -16,6 +16,7 @@ from countersign.api.conditions import ConditionType
 from countersign.api.duration import Duration, format_duration
 from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode, UndoneStep
+from countersign.api.step_states import Step
 from countersign.operations.model.change import Change, digest_of
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import Plan, PlanStep
@@ -112,27 +113,35 @@ def _was_undone(review: Review, other: ApprovalRequest) -> bool:
 
 def _steps_on(targets: Iterable[TargetRef | ObjectReference], of: ApprovalRequest) -> set[int]:
     """The indexes of the steps in which a request has changed one of these objects."""
-    wanted = {(each.kind, each.namespace, each.name) for each in targets}
-    steps, changed = of.status.plan.steps if of.status.plan else (), of.changed_steps
-    return {
-        index
-        for index, step in enumerate(steps)
-        if (step.target.kind, step.target.namespace, step.target.name) in wanted and step in changed
-    }
+    wanted = set(map(_key, targets))
+    return {step.index for step in of.changed_steps if _key(step.planned.target) in wanted}
+
+
+def _key(target: TargetRef | ObjectReference) -> tuple[str, str | None, str | None]:
+    return target.kind, target.namespace, target.name
 
 
 def _steps_undone(other: ApprovalRequest, undo: ApprovalRequest) -> set[int]:
-    """The indexes of the steps of a request that ``undo`` has undone."""
-    plan, progress = other.status.plan, other.status.progress
-    reverse = undo.status.plan.steps if undo.status.plan else ()
+    """The indexes of the steps of a request that ``undo`` has undone.
+
+    Steps can share a target, but their undo has them in reverse order. It has either all of them,
+    or only steps that no other request has undone.
+    """
+    candidates = list(other.undoable_steps)
+    if len(undo.steps) < len(candidates):
+        taken = {step.step for step in other.status.undone_steps if step.by != undo.metadata.name}
+        candidates.sort(key=lambda step: step.index in taken)
     # A step that succeeded without a change found the old value in place already.
-    done = reverse if undo.phase is Phase.SUCCEEDED else undo.changed_steps
-    if plan is None or progress is None:
-        return _steps_on((each.target for each in done), other)
-    # Steps can share a target, but their undo has all of them, in reverse order.
-    undoable = [each for each in reversed(progress.in_effect) if plan.steps[each].undo]
-    pairs = zip(undoable, reverse, strict=False)
-    return {index for index, step in pairs if any(step is each for each in done)}
+    done = {
+        step.index for step in (undo.steps if undo.phase is Phase.SUCCEEDED else undo.changed_steps)
+    }
+    undone = set()
+    for reverse in undo.steps:
+        target = _key(reverse.planned.target)
+        if step := next((step for step in candidates if _key(step.planned.target) == target), None):
+            candidates.remove(step)
+            undone |= {step.index} if reverse.index in done else set()
+    return undone
 
 
 def undone_status(other: ApprovalRequest, undo: ApprovalRequest) -> ApprovalRequestStatus:
@@ -155,19 +164,25 @@ def are_undo(operations: Iterable[Operation], other: ApprovalRequest) -> bool:
     """
     recorded = [key for key, _ in recorded_undo(other)]
     wanted = [digest_of(each.to_json()) for each in operations]
-    if other.status.plan is not None and other.status.plan.is_sequence:
-        # A part of the steps, or another order, could leave a state that no one has approved.
-        return bool(wanted) and wanted == recorded
+    if other.status.plan is not None and other.status.plan.is_ordered:
+        # A part of the steps, or another order, could leave a state that no one has approved. What
+        # an earlier undo has left completes it.
+        left = [key for key, _ in _with_digests(other, other.left_to_undo)]
+        return bool(wanted) and wanted in (recorded, left)
     return bool(wanted) and len(set(wanted)) == len(wanted) and set(wanted) <= set(recorded)
 
 
 def recorded_undo(other: ApprovalRequest) -> list[tuple[str, PlanStep]]:
     """The digest of each undo operation of a request with its step, last step first."""
-    namespace = other.metadata.namespace
+    return _with_digests(other, other.undoable_steps)
+
+
+def _with_digests(request: ApprovalRequest, steps: Iterable[Step]) -> list[tuple[str, PlanStep]]:
+    namespace = request.metadata.namespace
     return [
-        (digest_of(step.undo.in_namespace(namespace).to_json()), step)
-        for step in reversed(other.changed_steps)
-        if step.undo is not None
+        (digest_of(step.planned.undo.in_namespace(namespace).to_json()), step.planned)
+        for step in steps
+        if step.planned.undo is not None
     ]
 
 
@@ -176,7 +191,7 @@ def changes_back(plan: Plan, other: ApprovalRequest) -> bool:
     if not are_undo((step.operation for step in plan.steps), other):
         return False
     recorded = recorded_undo(other)
-    if other.status.progress is not None and len(recorded) < len(other.changed_steps):
+    if len(recorded) < len(other.changed_steps):
         return False  # Without the steps that have no undo, the others lead to a new state.
     for step in plan.steps:
         key = digest_of(step.operation.to_json())

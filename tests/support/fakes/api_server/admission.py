@@ -15,7 +15,7 @@ _KEY = re.compile(r"[-._a-zA-Z0-9]{1,253}")
 _FINAL = (
     *("plan", "operation", "target", "riskLevel", "undo", "undoneOperation", "policies"),
     *("requiredSignatures", "signed", "approval", "approvedAt", "expiresAt"),
-    *("attempts", "result", "message"),
+    *("attempts", "progress", "appliedSteps", "result", "message"),
 )
 
 

@@ -144,7 +144,6 @@ def test_a_finished_request_shows_its_outcome_and_how_to_undo_it() -> None:
             "message": "done",
             "changed": True,
             "output": "line 1\nline 2\x1b[2J",
-            "steps": [{"target": "Deployment/web", "outcome": "Succeeded", "message": "ok"}],
         },
         "timeline": [
             {
@@ -159,10 +158,7 @@ def test_a_finished_request_shows_its_outcome_and_how_to_undo_it() -> None:
         ],
     }
     shown = plain(details(pending(phase="Succeeded", status=status), NOW))
-    assert (
-        "Outcome\n  done\n    Succeeded  Deployment/web  ok\n  | line 1\n  | line 2\\x1b[2J\n"
-        in shown
-    )
+    assert "Outcome\n  done\n  | line 1\n  | line 2\\x1b[2J\n" in shown
     assert "To undo it: kubectl countersign undo scale-web -n shop" in shown
     assert "Timeline\n  2026-11-27 11:59:00Z  ✗ countersign: Failed: why\n" in shown
 
@@ -172,13 +168,20 @@ def test_on_a_terminal_long_texts_are_wrapped_below_their_beginning(
 ) -> None:
     event = {"type": "exec", "status": "success", "title": "Done", "description": "word " * 12}
     event |= {"actor": "countersign", "actorRole": "executor", "time": "2026-11-27T11:59:00Z"}
-    step = {"target": "Deployment/web", "outcome": "Succeeded", "message": "word " * 12}
-    result = {"durationMilliseconds": 12, "message": "done", "changed": True, "steps": [step]}
-    done = item(phase="Succeeded", status={"timeline": [event], "result": result})
+    steps = [
+        {"target": "Deployment/web", "outcome": "Succeeded", "changed": True},
+        {"target": "Deployment/db", "outcome": "Failed", "message": "word " * 17},
+    ]
+    result = {"durationMilliseconds": 12, "message": "failed", "changed": True, "steps": steps}
+    plan = item()["status"]["plan"] | {"steps": [plan_step(), plan_step()]}
+    done = item(phase="Failed", status={"timeline": [event], "result": result, "plan": plan})
     api.put("approvalrequests", done)
     assert """
-    Succeeded  Deployment/web  word word word word word word word word word word
+  Step 1 (Succeeded, still applied): Scale web from 3 to 5 replicas
+  Step 2 (Failed, changed nothing): Scale web from 3 to 5 replicas
+    word word word word word word word word word word word word word word word
     word word
+  failed
 
 Timeline
   2026-11-27 11:59:00Z  ✓ countersign: Done: word word word word word word word

@@ -74,7 +74,7 @@ def test_options_mean_the_same_as_a_command() -> None:
         ("kubectl apply -f a.yaml -k all", "either -f FILE or -k"),
         ("kubectl apply -f a.yaml --prune", "--prune is not supported"),
         ("kubectl apply -f a.yaml --context=prod", "--context is not supported"),
-        ("kubectl apply -f a.yaml && true", "Step 2: The action was rejected"),
+        ("kubectl apply -f a.yaml && true", "Action 2: The action was rejected"),
         ("kubectl apply -f a.yaml -n other", "for namespace other"),
         ("kubectl apply -f a.yaml -f a.yaml", "twice"),
         ("kubectl apply -f https://example.invalid/a.yaml", "URLs are not supported"),
@@ -168,7 +168,7 @@ def test_the_namespace_of_one_step_does_not_become_that_of_another() -> None:
     restart = "kubectl rollout restart deployment/web"
     assert "namespace" not in body(f"{restart} -n pay && {restart}")["metadata"]
     for chosen in (None, "shop"):
-        with pytest.raises(ClientError, match="Step 1 applies files in namespace pay"):
+        with pytest.raises(ClientError, match="Action 1 applies files in namespace pay"):
             body(f"kubectl apply -f a.yaml -n pay && {restart}", namespace=chosen)
     with pytest.raises(ClientError, match="With several steps"):
         body(f"kubectl apply && {restart}", file=["a.yaml"])

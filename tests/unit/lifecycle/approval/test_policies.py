@@ -6,13 +6,16 @@ import asyncio
 import itertools
 from typing import Any
 
+import pytest
+
 from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode
 from countersign.errors import ApiError
 from countersign.lifecycle.approval.policy_cache import PolicyCache
 from countersign.policy.approval_policy import ParsedPolicy
+from tests.support.fakes.api_server import unavailable
 from tests.support.for_each import for_each
-from tests.support.harnesses.reconciler import ReconcilerHarness, approved_steps
+from tests.support.harnesses.reconciler import ReconcilerHarness, approved_steps, single_action
 from tests.support.objects.builders import (
     UID,
     absolute,
@@ -25,6 +28,7 @@ from tests.support.objects.builders import (
 )
 from tests.support.virtual_time import START, FakeClock, LoopClock, in_virtual_time, settle
 
+pytestmark = pytest.mark.usefixtures("form")
 AUTO = policy("auto", autoApprove={"riskAtMost": "medium"})
 RATE = {"count": 9, "per": "1h"}
 OFF = policy("off", suspend=True, suspendMessage="Incident.")
@@ -302,26 +306,28 @@ async def test_a_new_policy_can_deny_an_approved_request() -> None:
     assert harness.message == "Denied by policy p: Not any more."
 
 
-async def test_a_request_between_two_attempts_is_not_held_back() -> None:
+@for_each("what", [what for what, (stricter, _) in STRICTER.items() if stricter is not OFF])
+@in_virtual_time
+async def test_a_request_between_two_attempts_is_not_held_back(what: str) -> None:
     harness = await approved()
-    status = harness.request.status.model_copy(update={"phase": Phase.EXECUTING})
-    harness.request = harness.request.model_copy(update={"status": status})
-    set_policies(harness, OFF)
+    harness.cluster.faults["patch"].append(unavailable())
+    step = await harness.reconcile()
+    set_policies(harness, STRICTER[what][0])
+    await harness.until(step.requeue_at)
     await harness.reconcile()
     assert harness.phase is Phase.SUCCEEDED
 
 
 async def test_a_change_of_an_earlier_process_is_not_held_back() -> None:
     harness = await approved()
-    before = harness.request
-    await harness.reconcile()
-    assert harness.phase is Phase.SUCCEEDED
-    harness.request = before  # The status was not written before that process ended.
+    await harness.crash_before_the_outcome()
+    assert harness.journal.count("effect") == 1
     set_policies(harness, OFF)
     await harness.reconcile()
     assert harness.phase is Phase.SUCCEEDED
 
 
+@single_action
 async def test_a_request_whose_target_is_gone_is_not_held_back() -> None:
     harness = await approved()
     del harness.cluster.objects[harness.path]
@@ -341,29 +347,24 @@ async def test_a_suspended_command_is_not_marked_as_begun() -> None:
 
 
 @in_virtual_time
-async def test_a_command_that_has_begun_is_not_held_back() -> None:
+async def test_a_command_that_waits_for_a_slot_is_held_back() -> None:
     harness = await approved_steps("Exec")
-    slots = harness.reconciler._execution._steps._slots
-    for _ in range(32):
-        await slots.acquire()
-    executing = asyncio.create_task(harness.reconcile())
-    await asyncio.sleep(1)
-    set_policies(harness, OFF)
-    slots.release()
+    async with harness.slots_taken():
+        executing = asyncio.create_task(harness.reconcile())
+        await asyncio.sleep(1)
+        set_policies(harness, OFF)
     await executing
-    assert harness.phase is Phase.SUCCEEDED
+    assert (harness.condition("Approved"), harness.executor.ran) == ("False/Suspended", [])
 
 
 @in_virtual_time
 async def test_a_request_that_waits_for_a_slot_is_held_back() -> None:
     harness = ReconcilerHarness(clock=LoopClock(), parallel=1, verify={"enabled": False})
     await harness.approve()
-    slots = harness.reconciler._execution._steps._slots
-    await slots.acquire()  # Another execution is under way.
-    executing = asyncio.create_task(harness.reconcile())
-    await asyncio.sleep(1)
-    set_policies(harness, OFF)
-    slots.release()
+    async with harness.slots_taken():
+        executing = asyncio.create_task(harness.reconcile())
+        await asyncio.sleep(1)
+        set_policies(harness, OFF)
     await executing
     assert harness.condition("Approved") == "False/Suspended"
     assert UID not in str(harness.cluster.objects[harness.path])

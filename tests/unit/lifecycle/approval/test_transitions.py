@@ -30,6 +30,7 @@ from tests.support.objects.builders import (
     after,
     approval_of,
     approved,
+    being_verified,
     finished,
     operation,
     plan,
@@ -91,7 +92,7 @@ def executing() -> ApprovalRequest:
 
 def verifying() -> ApprovalRequest:
     of = approved()
-    return with_status(of, execution_status.verifying(of, "", after(2)))
+    return with_status(of, being_verified(of, after(2)))
 
 
 # --- Step by step ---------------------------------------------------------------------------------
@@ -346,9 +347,9 @@ def test_the_status_reports_of_a_single_step_alone_that_it_was_applied(
     names: str, applied: bool
 ) -> None:
     of = approved(made=plan_of(*(step(operation(name=name, replicas=5)) for name in names)))
-    assert not execution_status.was_applied(of)
-    of = with_status(of, execution_status.verifying(of, "", after(2)))
-    assert execution_status.was_applied(of) == applied
+    assert not any(step.applied for step in of.steps)
+    of = with_status(of, being_verified(of, after(2)))
+    assert any(step.applied for step in of.steps) == applied
 
 
 def _recorded_at_once(of: ApprovalRequest, end: Ending, now: datetime) -> ApprovalRequestStatus:
@@ -537,7 +538,7 @@ WRITES: dict[str, tuple[dict[str, ApprovalRequest], Write]] = {
             of, ATTEMPT.model_copy(update={"error": text[:1024]}), DELAY, 1, after(5)
         ),
     ),
-    "verifying": (MOVING, lambda of, _: execution_status.verifying(of, "", after(5))),
+    "verifying": (MOVING, lambda of, _: being_verified(of, after(5))),
     "finished well": (
         MOVING,
         lambda of, text: _recorded_at_once(of, ending(message=text), after(5)),

@@ -13,6 +13,7 @@ from tests.support.harnesses.reconciler import SCALE, OperatorHarness, approved_
 from tests.support.objects.builders import after
 from tests.support.virtual_time import in_virtual_time, settle
 
+pytestmark = pytest.mark.usefixtures("form")
 BY_ALICE = "cancelled by alice (It is over.)"
 
 

@@ -15,11 +15,12 @@ from countersign.cluster.interface import JsonObject
 from tests.support.fakes.api_server import Fault, LostResponse, conflict, forbidden, unavailable
 from tests.support.harnesses.operation import node, pod
 from tests.support.harnesses.reconciler import ReconcilerHarness
-from tests.support.objects.builders import policy, under, workload
+from tests.support.objects.builders import policy, signed, under, workload
 from tests.support.objects.interrupted_requests import BEGUN, Begun, config_map, deletion
 from tests.support.properties import examples
 from tests.support.virtual_time import LoopClock, VirtualTimeLoop
 
+pytestmark = pytest.mark.usefixtures("form")
 OFF = policy("off", suspend=True)
 FAULTS: dict[str, Callable[[ReconcilerHarness], Fault]] = {
     "none": lambda _: None,
@@ -81,6 +82,15 @@ class Round:
     off: bool = False
 
 
+async def approve_again(harness: ReconcilerHarness) -> None:
+    """Take one transition toward the approval. A new plan needs new signatures."""
+    await harness.pass_time(30)
+    await harness.reconcile()
+    if harness.condition("Approved") == "False/SignaturesMissing":
+        harness.request = signed(harness.request)
+        harness.sign("alice", "bob")
+
+
 async def live_through(
     what: str, writes: list[str], reads: list[str], rounds: list[Round], limit: int
 ) -> ReconcilerHarness:
@@ -99,12 +109,14 @@ async def live_through(
         harness.policies.circumstances = under(OFF) if each.off else under()
         before = harness.request
         if harness.phase is Phase.PENDING:  # It was held back, and its signatures stay.
-            await harness.reconcile()
+            await approve_again(harness)
+            if harness.phase.terminal:  # Steps were planned again, and a target was forbidden.
+                return harness
+            continue
+        if each.crash:
+            await harness.crash_before_the_outcome()
             continue
         step = await harness.reconcile()
-        if each.crash:
-            harness.request = before
-            continue
         assert may_follow(before.phase, harness.phase)
         sees = set(reads) <= {"none"} and what not in REMOVALS
         if harness.phase is Phase.PENDING and sees:  # It says: not begun.
@@ -132,10 +144,13 @@ def test_an_operation_is_executed_at_most_once_and_its_status_is_true(
         harness = runner.run(live_through(what, writes, reads, rounds, limit))
     effects, wanted = harness.journal.count("effect"), EFFECTS.get(what, 1)
     assert effects <= wanted
+    if harness.form == "steps" and harness.condition("Executed") is None:
+        assert (harness.phase, effects) == (Phase.FAILED, 0)
+        return
     if harness.phase is Phase.SUCCEEDED and what != DRAIN:  # Which asks each pod, and may be held.
         assert effects == wanted, harness.message
     assert harness.condition("Recorded") == "True/Recorded"
     result = harness.request.status.result
     assert result is not None
-    if what not in REMOVALS and "unknown whether" not in harness.message:
+    if what not in REMOVALS and "unknown whether" not in harness.message.lower():
         assert result.changed is (effects > 0), harness.message

@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.phase import Phase
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.errors import ApiError
@@ -14,11 +15,12 @@ from countersign.operations.bases.stamp import STAMP
 from tests.support.fakes.api_server import LostResponse, forbidden, not_found, unavailable
 from tests.support.for_each import for_each
 from tests.support.harnesses.operation import cron_job, node, pod
-from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.harnesses.reconciler import ReconcilerHarness, single_action
 from tests.support.objects.builders import UID, policy, roll_out, under, with_status, workload
 from tests.support.objects.interrupted_requests import BEGUN, RUN, config_map, deletion
 from tests.support.virtual_time import LoopClock, in_virtual_time
 
+pytestmark = pytest.mark.usefixtures("form")
 OFF = policy("off", suspend=True, suspendMessage="Incident.")
 SCALE = "kubectl scale deployment/web --replicas=5"
 JOB = ObjectPath("batch/v1", "jobs", "shop", "x")
@@ -34,10 +36,8 @@ async def approved(*objects: JsonObject, **spec: Any) -> ReconcilerHarness:
 
 async def cut_off(harness: ReconcilerHarness) -> None:
     """Execute the request, but lose the status that was to be written."""
-    before = harness.request
-    await harness.reconcile()
-    assert harness.phase is Phase.SUCCEEDED, harness.message
-    harness.request = before
+    await harness.crash_before_the_outcome()
+    assert harness.status_writer.saved[-1].phase is Phase.SUCCEEDED
 
 
 # --- It is not said that it has not begun ---------------------------------------------------------
@@ -66,6 +66,7 @@ async def test_the_deletion_of_a_recreated_pod_is_not_held_back() -> None:
     assert harness.journal.count("effect") == 1
 
 
+@single_action
 @for_each(("flag", "held"), [("", False), (" --force", True)])
 @in_virtual_time
 async def test_a_pod_that_is_already_terminating_counts_as_deleted_unless_forced(
@@ -116,6 +117,7 @@ async def after_a_slow_first_step() -> tuple[ReconcilerHarness, asyncio.Task[Any
     return harness, executing
 
 
+@single_action
 @in_virtual_time
 async def test_a_request_is_held_back_after_an_unchanged_first_object() -> None:
     harness, executing = await after_a_slow_first_step()
@@ -126,6 +128,7 @@ async def test_a_request_is_held_back_after_an_unchanged_first_object() -> None:
     assert "effect" not in harness.journal
 
 
+@single_action
 @in_virtual_time
 async def test_a_plan_becomes_stale_after_an_unchanged_first_object() -> None:
     harness, executing = await after_a_slow_first_step()
@@ -144,10 +147,8 @@ async def test_a_partial_deletion_fails_if_the_rest_has_changed() -> None:
     harness = await approved(
         config_map("a"), config_map("b"), action=None, operation=deletion("a", "b")
     )
-    before = harness.request
     harness.cluster.faults["delete"] += [None, ApiError("connection reset")]
-    await harness.reconcile()
-    harness.request = before  # It was cut off between the two.
+    await harness.crash_before_the_outcome()  # It was cut off between the two.
     b = ObjectPath("v1", "configmaps", "shop", "b")
     harness.cluster.change(b, lambda live: live.update(data={"changed": "since"}))
     await harness.reconcile()
@@ -158,11 +159,17 @@ async def test_a_partial_deletion_fails_if_the_rest_has_changed() -> None:
 # --- What is written to have been applied is not done again ---------------------------------------
 
 
+def last_report(harness: ReconcilerHarness) -> ApprovalRequestStatus:
+    """The last status before the verification has ended."""
+    saved = harness.status_writer.saved
+    return [s for s in saved if not (s.result or (s.progress and s.progress.failure))][-1]
+
+
 async def announced(*objects: JsonObject, **spec: Any) -> ReconcilerHarness:
     """The process was stopped during a verification, after it had written the phase Executing."""
     harness = await approved(*objects, verify={"timeout": "10s"}, **spec)
     await harness.reconcile()
-    status, _ = harness.status_writer.saved
+    status = last_report(harness)
     assert status.phase is Phase.EXECUTING
     harness.request = with_status(harness.request, status)
     harness.cluster.journal.clear()
@@ -233,7 +240,7 @@ async def test_a_plan_without_changes_is_verified_again_after_a_restart() -> Non
     harness.cluster.change(harness.path, lambda live: live["status"].update(updatedReplicas=1))
     await harness.approve()
     await harness.reconcile()
-    status, _ = harness.status_writer.saved
+    status = last_report(harness)
     harness.request = with_status(harness.request, status)
     harness.cluster.change(harness.path, roll_out)
     await harness.reconcile()
@@ -254,7 +261,8 @@ async def test_a_failure_after_a_lost_response_reports_that_the_change_was_appli
     status = harness.request.status
     assert status.result is not None
     assert status.result.changed
-    assert status.undo is not None
+    assert harness.request.left_to_undo
+    assert (status.undo is not None) == (harness.form == "action")
 
 
 @in_virtual_time
@@ -276,9 +284,11 @@ async def test_a_rejected_drain_reports_that_the_node_is_cordoned() -> None:
     status = harness.request.status
     assert status.result is not None
     assert status.result.changed
-    assert status.undo is not None
+    assert harness.request.left_to_undo
+    assert (status.undo is not None) == (harness.form == "action")
 
 
+@single_action
 @in_virtual_time
 async def test_changes_of_an_earlier_attempt_are_reported() -> None:
     harness = await approved(
@@ -298,6 +308,7 @@ async def test_changes_of_an_earlier_attempt_are_reported() -> None:
     assert [each.changed for each in harness.request.status.result.steps] == [False, True]
 
 
+@single_action
 @in_virtual_time
 async def test_changes_after_a_stale_object_are_reported() -> None:
     harness = await approved(
@@ -319,7 +330,14 @@ async def test_changes_after_a_stale_object_are_reported() -> None:
 async def test_a_failure_reports_if_the_target_cannot_be_read() -> None:
     harness = await approved(action=SCALE, retry={"limit": 0})
     harness.cluster.faults["patch"].append(LostResponse())
-    harness.cluster.faults["get"].append(unavailable())
+    get = harness.cluster.get
+
+    async def down_after_the_change(*args: Any) -> JsonObject:
+        if "effect" in harness.journal:
+            raise unavailable()
+        return await get(*args)
+
+    harness.cluster.get = down_after_the_change
     await harness.reconcile()
     assert "unknown whether" in harness.message
     assert UID in harness.cluster.objects[harness.path]["metadata"]["annotations"][STAMP]

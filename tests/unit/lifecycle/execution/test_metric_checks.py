@@ -65,14 +65,6 @@ def shown(harness: ReconcilerHarness, language: Language = ENGLISH) -> str:
     return "\n".join(checks_section(harness.request, language).lines)
 
 
-async def crash_after(harness: ReconcilerHarness, seconds: float) -> None:
-    attempt = asyncio.create_task(harness.reconcile())
-    await asyncio.sleep(seconds)
-    attempt.cancel()
-    await asyncio.gather(attempt, return_exceptions=True)
-    harness.reconciler = harness.started()
-
-
 def unreachable(until: float) -> Values:
     def values(_: float) -> list[float]:
         if asyncio.get_running_loop().time() < until:
@@ -168,7 +160,7 @@ async def test_a_time_without_an_operator_is_judged_by_what_prometheus_has_store
 ) -> None:
     metrics = StoredMetrics(lambda time: meanwhile if time == 105 else [0])
     harness = await approved(metrics)
-    await crash_after(harness, 80)
+    await harness.crash_after(80)
     assert "Measuring: 2 of 5" in shown(harness)
     await asyncio.sleep(3600)
     await harness.reconcile()
@@ -189,7 +181,7 @@ async def test_lost_availability_rolls_back_although_the_check_is_unknown() -> N
 @in_virtual_time
 async def test_a_new_leader_does_not_extend_the_observation_period() -> None:
     harness = await approved(StoredMetrics(lambda _: [0]), observeFor="30s")
-    crash = asyncio.create_task(crash_after(harness, 40))
+    crash = asyncio.create_task(harness.crash_after(40))
     await asyncio.sleep(1)
     roll_out(harness.cluster.objects[harness.path])
     await crash

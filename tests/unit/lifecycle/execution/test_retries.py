@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+import pytest
+
 from countersign.api.approval_request_spec import Retry
 from countersign.api.phase import Phase
 from countersign.errors import ApiError
@@ -13,6 +15,8 @@ from tests.support.for_each import for_each
 from tests.support.harnesses.reconciler import UNWATCHED, approved_harness
 from tests.support.objects.builders import after
 from tests.support.virtual_time import in_virtual_time
+
+pytestmark = pytest.mark.usefixtures("form")
 
 
 @in_virtual_time

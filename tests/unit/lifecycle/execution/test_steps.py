@@ -53,9 +53,13 @@ async def test_a_failed_step_stops_the_others() -> None:
     assert harness.executor.ran == ["a"]
     assert harness.phase is Phase.FAILED
     assert harness.outcomes == list(zip(NAMES, ("Succeeded", "Failed", "NotRun"), strict=True))
-    assert harness.message == "No. Done: Pod/a. Failed: Pod/b. Not run: Pod/c."
+    assert (
+        harness.message == "Step 2 of 3 failed. Still applied: step 1. Not run: step 3. Error: No."
+    )
     assert harness.request.status.result is not None
     assert harness.request.status.result.changed
+    stored = [(step.target, step.outcome) for step in harness.request.status.result.steps]
+    assert stored == harness.outcomes
 
 
 @in_virtual_time
@@ -101,7 +105,7 @@ async def test_a_plan_that_becomes_stale_after_a_change_fails() -> None:
     await harness.reconcile()
     assert harness.phase is Phase.FAILED
     assert harness.condition("Executed") == "False/Stale"
-    assert harness.message.endswith("Done: Pod/a. Failed: Pod/b. Not run: Pod/c.")
+    assert harness.message.startswith("Step 2 of 3 failed. Still applied: step 1. Not run: step 3.")
 
 
 def meant(harness: Steps, *targets: Target, **parameters: Any) -> None:
@@ -161,7 +165,7 @@ async def test_the_start_of_a_command_is_written_before_it_runs() -> None:
     assert harness.phase is Phase.SUCCEEDED
     assert harness.request.status.result is not None
     assert harness.request.status.result.output == "Tue"
-    assert "done (exit status 0)" in harness.message
+    assert "done; exit status 0" in harness.message
 
 
 @pytest.mark.parametrize("error", [conflict(), unavailable()], ids=["conflict", "down"])
@@ -171,10 +175,7 @@ async def test_a_command_does_not_run_if_its_start_cannot_be_written(error: ApiE
     harness.status_writer.error = error
     with capture_logs() as logs:
         step = await harness.reconcile()
-    assert (logs[-1]["event"], logs[-1]["error"]) == (
-        "failed to record the start of the execution",
-        str(error),
-    )
+    assert logs[-1]["reason"] == str(error)
     assert harness.executor.ran == []
     assert (step.status, step.requeue_at) == (None, after(1))
 

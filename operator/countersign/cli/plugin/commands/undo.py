@@ -44,14 +44,14 @@ async def undo(
     """
     from countersign.client import proposals, signing
     from countersign.client.policies import explain_request
-    from countersign.client.proposing import undo_operations as undoing
+    from countersign.client.proposing import undo_operations
 
     screen = Screen()
     async with where.connect() as client:
         request = await client.request(name)
         proposed = await proposals.undo_once(client, request, message, new_name)
-        if lasting := undoing.left_out(request):
-            screen.info(("warning: ", "bold yellow"), lasting)
+        if caveats := undo_operations.caveats(request):
+            screen.info(("warning: ", "bold yellow"), caveats)
         if output.for_programs:
             formats.write(screen, output.output, [each.item for each in proposed])
             return

@@ -185,8 +185,8 @@ class ActionSource:
         for number, namespace in applied_in.items():
             if namespace not in (None, body["metadata"].get("namespace")):
                 raise ClientError(
-                    f"Step {number} applies files in namespace {namespace}, so the request must be "
-                    f"created there. Propose it with -n {namespace}, and name the namespace in "
+                    f"Action {number} applies files in namespace {namespace}, so the request must "
+                    f"be created there. Propose it with -n {namespace}, and name the namespace in "
                     "each step that is for another one."
                 )
         return body, files

@@ -36,7 +36,7 @@ from countersign.view.helped import offers_undo
 from countersign.view.model import ApprovalView
 from countersign.view.origin import Origin
 from countersign.view.request import OldValues, view_of
-from countersign.view.steps import ordered_steps
+from countersign.view.steps import overview, step_views
 
 _SYMBOLS = {"success": ("✓", "green"), "warning": ("!", "yellow"), "error": ("✗", "red")}
 _CONDITIONS = {"True": "green", "False": "red", "Unknown": "yellow"}
@@ -217,7 +217,8 @@ def _signature(each: ApprovalView) -> Line:
 
 def _outcome(request: ApprovalRequest) -> Iterator[Line]:
     """What an execution has done, with a heading if the message at the top does not say it all."""
-    lines = [each for step in ordered_steps(request) for each in step_progress(step)]
+    steps = overview(request, tuple(step_views(request)))
+    lines = [text for step in steps for text in step_progress(step)]
     lines += _result(request)
     if lines:
         yield line()
@@ -231,8 +232,6 @@ def _result(request: ApprovalRequest) -> Iterator[Line]:
         return
     if result.message != request.status.message:
         yield indented("  ", result.message)
-    for step in result.steps:
-        yield indented("    ", f"{step.outcome:<9}  {step.target}  {step.message}")
     for text in (result.output or "").splitlines():
         yield line("  | ", text)
     if offers_undo(request):

@@ -8,7 +8,7 @@ from datetime import datetime
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cli.plugin.output.lines import Line, field, indented, line
 from countersign.client.times import age
-from countersign.view.model import OrderedStep, RequestView, StepView
+from countersign.view.model import RequestView, StepView
 
 _COLOURS = {"before": "red", "after": "green", "gap": "dim", "same": ""}
 _TONES = {"good": "green", "bad": "red", "warn": "yellow", "busy": "cyan", "": ""}
@@ -48,11 +48,11 @@ def plan_lines(request: ApprovalRequest, view: RequestView, now: datetime) -> It
         yield from field("  Unknown", (unknown, "yellow"))
 
 
-def step_progress(step: OrderedStep) -> Iterator[Line]:
+def step_progress(step: StepView) -> Iterator[Line]:
     """The status of a step, and why it failed. Nothing before the execution has started."""
     if (status := step.status) is not None:
         label = (status.label, _TONES[status.tone])
-        yield line(f"  {step.label} (", label, f"): {step.title}", hang=4)
+        yield line(f"  Step {step.number} (", label, f"): {step.title}", hang=4)
         yield from (indented("    ", each) for each in status.errors)
 
 

@@ -6,7 +6,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.cli.plugin.output.screen import Screen
 from countersign.i18n.language import ENGLISH
 from countersign.view.sections import sections_of
-from countersign.view.steps import ordered_steps, step_line
+from countersign.view.steps import reported_steps, step_line
 
 
 class ProgressLog:
@@ -18,9 +18,9 @@ class ProgressLog:
         self._lines: set[str] = set()
 
     def update(self, request: ApprovalRequest) -> None:
-        if request.status.progress is None:
+        if request.is_single_action or request.progress is None:
             return
-        for step in ordered_steps(request):
+        for step in reported_steps(request):
             status = step.status
             if status is None or status.tone == "busy" or status.state == "Waiting":
                 continue

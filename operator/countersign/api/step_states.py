@@ -1,0 +1,204 @@
+"""The steps of a request with their states, wherever its status records them.
+
+A request with steps or safeguards has ``status.progress``. For a single action, the same record is
+derived from its conditions while it runs, and from ``status.result`` afterward.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Literal
+
+from countersign.api.approval_request_status import ApprovalRequestStatus
+from countersign.api.conditions import SUSPENDED, Condition, ConditionType
+from countersign.api.phase import Phase
+from countersign.api.progress import ExecutionProgress, Failure, StepProgress
+from countersign.api.status import Result, StepResult
+from countersign.errors import OUTCOME_UNKNOWN
+from countersign.operations.model.plan import Plan, PlanStep
+
+StepState = Literal[
+    "Waiting",
+    "NotRun",
+    "Running",
+    "Verifying",
+    "Unverified",
+    "Succeeded",
+    "Failed",
+    "RollingBack",
+    "RolledBack",
+    "RollbackFailed",
+    "Undone",
+]
+
+
+@dataclass(frozen=True)
+class Step:
+    """A step of a request. ``forward`` and ``rollback`` are its entries in the record."""
+
+    index: int
+    planned: PlanStep
+    state: StepState | None = None
+    """None until the execution has started."""
+    applied: bool | None = False
+    """Whether it made a change that was neither rolled back nor undone. None if that is unknown,
+    also because another writer has changed the target since."""
+    forward: StepProgress | None = None
+    rollback: StepProgress | None = None
+
+    @property
+    def number(self) -> int:
+        """What users call it, in the plan and in the result."""
+        return self.index + 1
+
+    @property
+    def errors(self) -> tuple[str, ...]:
+        """Why the step or its rollback failed."""
+        entries = filter(None, (self.forward, self.rollback))
+        return tuple(
+            entry.message for entry in entries if entry.state == "Failed" and entry.message
+        )
+
+
+def steps_of(status: ApprovalRequestStatus) -> tuple[Step, ...]:
+    """One for each step of the plan; empty without a plan."""
+    planned, progress = status.plan.steps if status.plan else (), progress_of(status)
+    if progress is None:
+        return tuple(Step(index, step) for index, step in enumerate(planned))
+    return tuple(_step(status, progress, index, step) for index, step in enumerate(planned))
+
+
+def _step(
+    status: ApprovalRequestStatus, progress: ExecutionProgress, index: int, planned: PlanStep
+) -> Step:
+    forward, rollback = progress.of_step(index), progress.of_rollback(index)
+    has_ended = status.phase is not None and status.phase.terminal
+    has_stopped = has_ended or progress.failure is not None
+    if forward is None or forward.has_done_nothing:
+        return Step(index, planned, "NotRun" if has_stopped else "Waiting")
+    state = _forward_state(
+        forward, has_stopped=has_stopped, is_suspended=bool(suspension_of(status))
+    )
+    applied = None if forward.overwritten else forward.changed
+    if rollback is not None:
+        unfinished: StepState = "RollbackFailed" if has_ended else "RollingBack"
+        ended: StepState = "RolledBack" if rollback.state == "Succeeded" else "RollbackFailed"
+        state = ended if rollback.has_ended else unfinished
+        applied = (
+            False
+            if index in progress.rolled_back
+            else None
+            if rollback.changed is None
+            else applied
+        )
+    is_undone = any(undone.step == index for undone in status.undone_steps)
+    if index in progress.in_effect and (is_undone or (status.undone_by and planned.undo)):
+        state, applied = "Undone", False
+    return Step(index, planned, state, applied, forward, rollback)
+
+
+def _forward_state(entry: StepProgress, *, has_stopped: bool, is_suspended: bool) -> StepState:
+    if entry.state == "Started":
+        return "Failed" if has_stopped else "Waiting" if is_suspended else "Running"
+    if entry.state == "Applied":
+        return "Unverified" if has_stopped else "Verifying"
+    return entry.state
+
+
+def suspension_of(status: ApprovalRequestStatus) -> str | None:
+    """Why a request that has begun waits before its next step; None if it does not."""
+    executed = status.condition(ConditionType.EXECUTED)
+    return executed.message if executed is not None and executed.reason == SUSPENDED else None
+
+
+# --- The record of a single action ----------------------------------------------------------------
+
+
+def progress_of(status: ApprovalRequestStatus) -> ExecutionProgress | None:
+    """The record of the execution; None until that has started."""
+    plan, executed = status.plan, status.condition(ConditionType.EXECUTED)
+    if status.progress is not None or plan is None or plan.is_sequence:
+        return status.progress
+    if status.result is not None:
+        return _from_result(status, plan, status.result)
+    return None if executed is None else _from_conditions(status, plan, executed)
+
+
+def _from_conditions(
+    status: ApprovalRequestStatus, plan: Plan, executed: Condition
+) -> ExecutionProgress:
+    """The steps up to the last one that is known to be applied. Their verification is not kept."""
+    applied, since = status.applied_steps, executed.last_transition_time
+    if len(plan.steps) == 1 and executed.status == "True" and plan.repeatable:
+        applied = (0,) if plan.changes_anything else ()
+    steps = [
+        StepProgress(step=index, state="Applied", started_at=since, changed=index in applied)
+        for index in range(max(applied, default=-1) + 1)
+    ]
+    is_waiting = executed.reason in (SUSPENDED, "Retrying")
+    if not plan.repeatable or (is_waiting and len(steps) < len(plan.steps)):
+        changed = False if executed.reason == SUSPENDED else None
+        steps.append(
+            StepProgress(step=len(steps), state="Started", started_at=since, changed=changed)
+        )
+    return ExecutionProgress(writer="", steps=tuple(steps))
+
+
+def _from_result(status: ApprovalRequestStatus, plan: Plan, result: Result) -> ExecutionProgress:
+    stages = (status.condition(kind) for kind in (ConditionType.EXECUTED, ConditionType.VERIFIED))
+    conditions = [stage for stage in stages if stage is not None]
+    reason = next((stage.reason for stage in conditions if stage.status == "False"), "")
+    verified = any(stage.type is ConditionType.VERIFIED for stage in conditions) and not reason
+    whole = StepResult(
+        target="",
+        outcome="Failed" if status.phase is Phase.FAILED else "Succeeded",
+        changed=result.changed,
+        overwritten=result.overwritten,
+        unknown=not result.changed and reason in (OUTCOME_UNKNOWN, "InternalError"),
+    )
+    results = result.steps[: len(plan.steps)] or [whole] * len(plan.steps)
+    since = status.approved_at or plan.planned_at
+    steps = (_entry(index, step, since, verified=verified) for index, step in enumerate(results))
+    failure = None
+    if status.phase is Phase.FAILED:
+        failed = next((at for at, step in enumerate(results) if step.outcome == "Failed"), None)
+        failure = Failure(reason=reason, message=result.message, step=failed, roll_back=False)
+    return ExecutionProgress(writer="", steps=tuple(filter(None, steps)), failure=failure)
+
+
+def _entry(index: int, step: StepResult, since: datetime, *, verified: bool) -> StepProgress | None:
+    if step.outcome == "NotRun" and not (step.changed or step.unknown):
+        return None
+    return StepProgress(
+        step=index,
+        state="Applied" if step.outcome == "NotRun" else step.outcome,
+        started_at=since,
+        changed=None if step.unknown else step.changed,
+        verified=verified or None,
+        overwritten=step.overwritten,
+        message=step.message or None,
+    )
+
+
+def step_results(plan: Plan, progress: ExecutionProgress) -> tuple[StepResult, ...]:
+    """``status.result.steps`` of an action on several objects. ``progress_of`` reads it back."""
+    return tuple(_result(step, progress.of_step(index)) for index, step in enumerate(plan.steps))
+
+
+def _result(step: PlanStep, entry: StepProgress | None) -> StepResult:
+    target = step.operation.one.short
+    if entry is None:
+        return StepResult(target=target, outcome="NotRun")
+    return StepResult(
+        target=target,
+        outcome="NotRun"
+        if entry.state == "Started"
+        else "Failed"
+        if entry.state == "Failed"
+        else "Succeeded",
+        message=entry.message or "",
+        changed=bool(entry.changed),
+        unknown=entry.changed is None or None,
+        overwritten=entry.overwritten,
+    )

@@ -1,0 +1,249 @@
+"""One attempt to execute an approved request, from its approval to its final status.
+
+Every plan runs through the loop in ``Engine._run``. The first attempt, a retry and an attempt after
+a restart take the same path: the journal and the targets show what has been done before.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from dataclasses import replace
+from datetime import datetime, timedelta
+from functools import cache, partial
+
+import structlog
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.approval_request_spec import cancelled
+from countersign.api.status import Attempt
+from countersign.cluster.interface import Cluster
+from countersign.errors import ApiError, StaleError, is_transient
+from countersign.lifecycle.approval import transitions
+from countersign.lifecycle.approval.stage import ApprovalStage, HeldBackError
+from countersign.lifecycle.approval.transitions import Transition, event_draft
+from countersign.lifecycle.execution import result, status
+from countersign.lifecycle.execution.journal import Journal, TakenOverError, journal_of
+from countersign.lifecycle.execution.next_action import (
+    Abort,
+    Apply,
+    Finish,
+    Observe,
+    Recheck,
+    Verify,
+    next_action,
+)
+from countersign.lifecycle.execution.observation import Observation, recheck
+from countersign.lifecycle.execution.step import Execution, RetryError, StepRunner, SuspendedError
+from countersign.lifecycle.followups.outbox import Outbox
+from countersign.lifecycle.status_writer import KubernetesStatusWriter
+from countersign.network.prometheus import Prometheus
+from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.policy.decision import Deny, Wait
+from countersign.telemetry.metrics import PrometheusMeter
+from countersign.text.untrusted import clip
+from countersign.timing.clock import Clock
+from countersign.timing.stopping import Stop
+
+log = structlog.get_logger()
+_REQUEUE_AFTER_CONFLICT = timedelta(seconds=1)
+_TIMER_TOLERANCE = timedelta(milliseconds=500)
+"""A retry may start this much too early, because clocks and timers are not exact."""
+
+
+class Engine:
+    """Executes requests."""
+
+    def __init__(  # noqa: PLR0913 - its parts, and three settings
+        self,
+        cluster: Cluster,
+        clock: Clock,
+        status_writer: KubernetesStatusWriter,
+        outbox: Outbox,
+        meter: PrometheusMeter,
+        approval: ApprovalStage,
+        *,
+        parallel: int,
+        revert_watch: float,
+        prometheus: Prometheus | None,
+    ) -> None:
+        """``parallel`` limits how many changes are made at once. Verifications are not limited.
+
+        ``revert_watch``: seconds to keep watching a change that a controller may overwrite.
+        """
+        self._approval = approval
+        self._cluster = cluster
+        self._status_writer = status_writer
+        self._outbox = outbox
+        self._clock = clock
+        self._meter = meter
+        self._slots = asyncio.Semaphore(parallel)
+        self._revert_watch = timedelta(seconds=revert_watch)
+        self._prometheus = prometheus
+
+    async def attempt(self, request: ApprovalRequest, stop: Stop) -> Transition:
+        """Execute a request, or finish what an earlier attempt has begun, until ``stop`` is set."""
+        started = self._clock.now()
+        if await self._must_wait(request, stop):
+            return Transition()
+        journal = journal_of(request, self._status_writer, self._clock)
+        execution = Execution(
+            self._cluster, self._clock, self._approval, self._slots, journal, stop
+        )
+        try:
+            transition = await self._outcome(execution, started)
+        except TakenOverError as error:
+            log.info("leaving the request to another attempt", reason=str(error))
+            return Transition(requeue_at=self._clock.now() + _REQUEUE_AFTER_CONFLICT)
+        return replace(transition, saved=journal.request)
+
+    async def _outcome(self, execution: Execution, started: datetime) -> Transition:
+        """The final status, or the one in which the request waits for its next attempt."""
+        journal = execution.journal
+        try:
+            await self._run(execution)
+        except HeldBackError as error:
+            return self._hold_back(journal.request, error.decision)
+        except StaleError as error:
+            return self._plan_again(journal, str(error))
+        except SuspendedError as error:
+            return await self._suspend(journal, error)
+        except RetryError as retry:
+            return self._retry(journal, retry, self._attempt(started, retry.error))
+        if isinstance(execution.error, StaleError):
+            self._meter.decided("Stale")
+        attempt = self._attempt(started, execution.error)
+        ending = result.ending_of(journal.request, journal.plan, journal.progress, attempt)
+        await journal.checkpoint(ending.message)
+        request = journal.recorded
+        if execution.stop.is_set() and not request.spec.cancelled:
+            request = await self._with_latest_generation(request)
+        return await self.finish(request, replace(ending, results=journal.step_results()))
+
+    async def _run(self, execution: Execution) -> None:
+        """Do what ``next_action`` chooses, until the journal has the outcome."""
+        journal = execution.journal
+        runner = cache(partial(StepRunner, execution))
+        is_resumed = journal.request.suspension is not None
+        while True:
+            action = next_action(
+                journal.plan,
+                journal.progress,
+                journal.request.spec.verify,
+                revert_watch=self._revert_watch,
+                is_stopped=execution.stop.is_set(),
+                is_resumed=is_resumed,
+            )
+            is_resumed = False
+            match action:
+                case Apply(step):
+                    await runner(step).apply()
+                case Verify(step):
+                    await runner(step).verify()
+                case Abort(step):
+                    await runner(step).abort()
+                case Recheck():
+                    await recheck(execution)
+                case Observe():
+                    await Observation(execution, action, self._prometheus).complete()
+                case Finish():
+                    return
+
+    async def finish(self, request: ApprovalRequest, ending: status.Ending) -> Transition:
+        """Write the knowledge entry and post the Event; returns the final status.
+
+        Neither can change the outcome. The other follow-up tasks start when the status is written.
+        """
+        final = status.finished(request, ending, self._clock.now())
+        reason = "Succeeded" if ending.success else "Failed"
+        event = event_draft("end", reason, final, well=ending.success)
+        final, _ = await asyncio.gather(
+            self._outbox.run_knowledge_task(request.with_status(final)),
+            self._outbox.post_events(request, event),
+        )
+        plan, approved_at = request.status.plan, request.status.approved_at
+        if plan is not None and approved_at is not None:
+            seconds = (self._clock.now() - approved_at).total_seconds()
+            self._meter.finished(plan.type, str(final.phase), seconds)
+        return Transition(final)
+
+    async def _with_latest_generation(self, request: ApprovalRequest) -> ApprovalRequest:
+        """Canceling changes the spec, and ``kubectl wait`` ignores conditions of an older one."""
+        about = request.metadata
+        try:
+            latest = await self._status_writer.read(about.namespace, about.name)
+        except ApiError as error:
+            log.info("failed to read the canceled request", error=str(error))
+            return request
+        generation = {"generation": latest["metadata"].get("generation")}
+        return request.model_copy(update={"metadata": about.model_copy(update=generation)})
+
+    def _attempt(self, started: datetime, error: Exception | None) -> Attempt:
+        attempt = Attempt(started_at=started, finished_at=self._clock.now())
+        if error is None:
+            return attempt
+        failed = {"error": clip(str(error), VALUE_LIMIT), "transient": is_transient(error)}
+        return attempt.model_copy(update=failed)
+
+    # --- Attempts that end without an outcome -------------------------------------------------
+
+    async def _must_wait(self, request: ApprovalRequest, stop: Stop) -> bool:
+        """Whether the status is right to report a retry that is not due, or a suspension.
+
+        Kopf calls again when the retry is due, and so does a change of the policies.
+        """
+        due = request.status.next_attempt_at
+        if due is not None and due - self._clock.now() > _TIMER_TOLERANCE:
+            return not stop.is_set()
+        if request.suspension is None or stop.is_set():
+            return False
+        return await self._approval.suspension(request, stop) == request.suspension
+
+    def _hold_back(self, request: ApprovalRequest, decision: Wait | Deny) -> Transition:
+        """Policies have become stricter, and nothing has been done: the request is Pending."""
+        self._meter.decided("HeldBack")
+        pending = transitions.held_back(request, decision, self._clock.now())
+        approved_at = request.status.approved_at or self._clock.now()
+        event = event_draft(f"held-{int(approved_at.timestamp())}", "HeldBack", pending)
+        return Transition(pending, events=(event,))
+
+    def _plan_again(self, journal: Journal, why: str) -> Transition:
+        """A target has changed, and nothing has been done: the request gets a new plan."""
+        self._meter.decided("Stale")
+        stale = transitions.stale(journal.request, why, self._clock.now())
+        event = event_draft(f"stale-{journal.plan.revision}", "Stale", stale)
+        return Transition(stale, events=(event,))
+
+    async def _suspend(self, journal: Journal, suspension: SuspendedError) -> Transition:
+        message = result.suspended_message(journal.progress, suspension.step, suspension.reason)
+        await journal.checkpoint(message)
+        waiting = status.suspended(journal.recorded, suspension.reason, message, self._clock.now())
+        event = event_draft(f"suspended-{suspension.step}", "Suspended", waiting)
+        return Transition(waiting, events=(event,))
+
+    def _retry(self, journal: Journal, retry: RetryError, attempt: Attempt) -> Transition:
+        request, plan = journal.recorded, journal.plan
+        self._meter.retried(plan.type)
+        waiting = status.retrying(
+            request,
+            attempt,
+            retry.delay,
+            retry.number,
+            self._clock.now(),
+            has_started=retry.has_started,
+        )
+        name = f"retry-{plan.revision}-{len(request.status.attempts) + 1}"
+        return Transition(waiting, events=(event_draft(name, "Retrying", waiting),))
+
+
+def interruption(request: ApprovalRequest) -> Stop | None:
+    """A stop that is already set, if nothing more of an approved request may run.
+
+    An attempt with it only records what earlier ones have done. That needs no daemon: Kopf's may be
+    waiting for a retry, and it starts none for an object that is being deleted.
+    """
+    stop = Stop()
+    if request.spec.cancelled:
+        stop.because(cancelled(request.spec.cancelled_by, request.spec.cancel_comment))
+    elif request.metadata.deletion_timestamp is not None:
+        stop.because("deleted")
+    return stop if stop.is_set() else None

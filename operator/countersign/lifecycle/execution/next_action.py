@@ -1,0 +1,150 @@
+"""Chooses what an execution does next, from the plan and the record of what it has done."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import timedelta
+
+from countersign.api.approval_request_spec import Verify as Verification
+from countersign.api.progress import ExecutionProgress
+from countersign.evidence.changed_workloads import watched_steps, workloads_of
+from countersign.operations.model.plan import Plan
+
+
+@dataclass(frozen=True)
+class StepRef:
+    """A step of the plan by its index, or the rollback of that step."""
+
+    index: int
+    is_rollback: bool = False
+
+
+@dataclass(frozen=True)
+class Apply:
+    """Make the change of a step, unless an earlier attempt has made it."""
+
+    step: StepRef
+
+
+@dataclass(frozen=True)
+class Verify:
+    """Wait until the change of a step has taken effect."""
+
+    step: StepRef
+
+
+@dataclass(frozen=True)
+class Abort:
+    """End a step because the request was canceled or deleted."""
+
+    step: StepRef
+
+
+@dataclass(frozen=True)
+class Recheck:
+    """Look at the applied steps again, because users may have changed them during a suspension."""
+
+
+@dataclass(frozen=True)
+class Observe:
+    """Observe the targets after the last step, and measure the plan's checks.
+
+    Both periods start together: ``revert_watch`` for a controller that may overwrite the change,
+    and ``safeguard`` for the health of the workloads. Either can be zero.
+    """
+
+    revert_watch: timedelta
+    safeguard: timedelta
+
+    @property
+    def period(self) -> timedelta:
+        return max(self.revert_watch, self.safeguard)
+
+
+@dataclass(frozen=True)
+class Finish:
+    """The record has the outcome."""
+
+
+Action = Apply | Verify | Abort | Recheck | Observe | Finish
+
+
+def next_action(
+    plan: Plan,
+    progress: ExecutionProgress,
+    verification: Verification,
+    *,
+    revert_watch: timedelta,
+    is_stopped: bool,
+    is_resumed: bool = False,
+) -> Action:
+    """The next action: each step in order, then the observation, or the rollback after a failure.
+
+    ``revert_watch`` is how long a change is watched if a controller may overwrite it.
+    ``is_resumed`` means that this is the first action after a suspension.
+    """
+    if is_resumed and verification.enabled:
+        return Recheck()
+    if progress.failure is not None:
+        return _after_failure(plan, progress, is_stopped=is_stopped)
+    if (action := _next_step(plan, progress)) is not None:
+        unfinished = (entry.step for entry in progress.steps if not entry.has_ended)
+        return Abort(StepRef(max((action.step.index, *unfinished)))) if is_stopped else action
+    observe = _observation(plan, progress, verification, revert_watch)
+    passed = sum(check.state == "Passed" for check in progress.checks)
+    return observe if observe.period or passed < len(plan.safeguards.checks) else Finish()
+
+
+def still_to_roll_back(plan: Plan, progress: ExecutionProgress) -> list[int]:
+    """The steps that the rollback has yet to deal with, last step first.
+
+    A step whose rollback has failed does not keep the earlier ones from theirs.
+    """
+    if progress.failure is None or not progress.failure.roll_back:
+        return []
+    ended = {entry.step for entry in progress.rollback if entry.has_ended}
+    changed = (entry.step for entry in reversed(progress.steps) if entry.may_have_changed)
+    return [index for index in changed if plan.steps[index].rollback and index not in ended]
+
+
+def _next_step(plan: Plan, progress: ExecutionProgress) -> Apply | Verify | None:
+    for index, is_deferred in _turns(plan):
+        entry = progress.of_step(index)
+        if entry is None or entry.state == "Started":
+            return Apply(StepRef(index))
+        if entry.state == "Applied" and not is_deferred:
+            return Verify(StepRef(index))
+    return None
+
+
+def _turns(plan: Plan) -> Iterator[tuple[int, bool]]:
+    """The index of each step, and whether its verification is deferred to a second turn."""
+    for index, step in enumerate(plan.steps):
+        yield index, step.verified_after is not None
+        yield from ((earlier, False) for earlier in plan.awaiting(index))
+
+
+def _after_failure(plan: Plan, progress: ExecutionProgress, *, is_stopped: bool) -> Action:
+    if not (remaining := still_to_roll_back(plan, progress)):
+        return Finish()
+    step, entry = StepRef(remaining[0], is_rollback=True), progress.of_rollback(remaining[0])
+    if is_stopped:
+        return Finish() if entry is None else Abort(step)
+    return Verify(step) if entry is not None and entry.state == "Applied" else Apply(step)
+
+
+def _observation(
+    plan: Plan, progress: ExecutionProgress, verification: Verification, revert_watch: timedelta
+) -> Observe:
+    """The periods that are left to observe."""
+    if progress.observation is not None or not progress.in_effect:
+        return Observe(timedelta(), timedelta())
+    is_watched = (
+        verification.enabled and plan.may_be_reverted and watched_steps(plan, progress.in_effect)
+    )
+    seconds = plan.safeguards.observe_seconds if workloads_of(plan) else None
+    return Observe(
+        revert_watch=min(revert_watch, verification.timeout) if is_watched else timedelta(),
+        safeguard=timedelta(seconds=seconds or 0),
+    )

@@ -1,0 +1,78 @@
+"""Finds out from the targets what an earlier attempt has done without recording it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from countersign.cluster.interface import Cluster
+from countersign.errors import ApiError, RejectedError
+from countersign.lifecycle.execution.journal import Journal
+from countersign.lifecycle.execution.next_action import StepRef
+from countersign.operations.bases.delete_operation import DeleteOperation
+from countersign.operations.model.outcome import Trace
+from countersign.operations.model.plan import PlanStep
+
+
+@dataclass(frozen=True)
+class Traces:
+    """Reads only the targets of steps that may have started. It raises no errors."""
+
+    cluster: Cluster
+    journal: Journal
+
+    async def has_begun(self) -> bool:
+        """Whether an operator process was stopped after a change, before it wrote the status.
+
+        A missing object may have been deleted by another client. It therefore counts only if all
+        objects are gone.
+        """
+        steps = list(self._unrecorded(0))
+        for ref, step in steps:
+            if (trace := await self._trace(ref, step)) is not Trace.GONE:
+                return trace is Trace.DONE
+        return bool(steps)
+
+    async def is_under_way(self, index: int) -> bool:
+        """Whether a step can continue without starting a change. If not, record what is known."""
+        for ref, step in self._unrecorded(index):
+            trace = await self._trace(ref, step)
+            if trace in (Trace.DONE, Trace.GONE):
+                return True
+            if trace is None or self.journal.entry(ref) is not None:
+                self.journal.note(ref, changed=None if trace is None else False)
+            break
+        return False
+
+    async def has_changed(self, ref: StepRef, step: PlanStep | None) -> bool | None:
+        """Whether a step has changed its target; None if that is unknown."""
+        if (entry := self.journal.entry(ref)) is not None and entry.changed:
+            return True
+        if step is None or not step.changes:
+            return False
+        trace = await self._trace(ref, step)
+        is_deleted = trace is Trace.GONE and isinstance(step.operation, DeleteOperation)
+        return None if trace is None or is_deleted else trace is Trace.DONE
+
+    async def record_steps_after(self, index: int) -> None:
+        """Record the later steps that were applied, up to the first one that was not."""
+        for ref, step in self._unrecorded(index + 1):
+            changed = await self.has_changed(ref, step)
+            if changed is not False:
+                self.journal.note(ref, state="Applied" if changed else "Started", changed=changed)
+            if not changed:
+                return
+
+    def _unrecorded(self, first: int) -> Iterator[tuple[StepRef, PlanStep]]:
+        """The steps from an index on that change something and may have started."""
+        for index, step in enumerate(self.journal.plan.steps[first:], first):
+            if step.changes and self.journal.may_have_started(StepRef(index)):
+                yield StepRef(index), step
+
+    async def _trace(self, ref: StepRef, step: PlanStep) -> Trace | None:
+        """What the target of a step shows; None if it cannot be read."""
+        api = self.cluster.acting_as(self.journal.account(ref))
+        try:
+            return await step.operation.trace(api, step.planned, self.journal.context(ref))
+        except (ApiError, RejectedError):
+            return None

@@ -1,0 +1,214 @@
+"""After its last step, a request ends in the same way however its action is written."""
+
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+
+from countersign.api.phase import Phase
+from countersign.cluster.interface import CommandResult
+from countersign.timing.stopping import Stop
+from countersign.view.helped import offers_undo
+from tests.support.fakes.api_server import forbidden, unavailable
+from tests.support.harnesses.operation import pod
+from tests.support.harnesses.reconciler import SCALE, ReconcilerHarness
+from tests.support.objects.builders import after, roll_out, workload
+from tests.support.virtual_time import LoopClock, in_virtual_time
+
+ARGO_CD, AUTOSCALER = "argocd-controller", "kube-controller-manager"
+BOTH = "kubectl scale deployment/web deployment/db --replicas=5"
+FORMS = {
+    "action": lambda action: {"action": action},
+    "steps": lambda action: {"action": None, "steps": [{"action": action}]},
+    "rollback": lambda action: FORMS["steps"](action) | {"rollback_on_failure": True},
+}
+every_form = pytest.mark.parametrize("written", FORMS)
+
+
+def scales(replicas, manager, **entry):
+    def edit(live):
+        fields = {"f:spec": {"f:replicas": {}}}
+        live["metadata"]["managedFields"] = [{"manager": manager, "fieldsV1": fields, **entry}]
+        live["spec"]["replicas"] = replicas
+        roll_out(live)
+
+    return edit
+
+
+async def approved(written, action=SCALE, *, is_managed=True):
+    """Its steps scale from 3 to 5 replicas, and are verified after one second each."""
+    harness = ReconcilerHarness(clock=LoopClock(), **FORMS[written](action))
+    harness.db = harness.cluster.put(workload(name="db", uid="db"))
+    if is_managed:
+        harness.cluster.change(harness.path, scales(3, ARGO_CD))
+    await harness.approve()
+    harness.later(1, roll_out)
+    harness.later(2, roll_out, harness.db)
+    return harness
+
+
+def states(harness):
+    return [(step.state, step.applied) for step in harness.request.steps]
+
+
+@every_form
+@pytest.mark.parametrize("seconds", [0.5, 10], ids=["in verification", "afterward"])
+@pytest.mark.parametrize(
+    "autoscaler",
+    [scales(3, AUTOSCALER), scales(3, "custom-autoscaler", subresource="scale")],
+    ids=["built-in", "custom"],
+)
+@in_virtual_time
+async def test_an_autoscaler_that_restores_the_replicas_fails_the_request_without_a_rollback(
+    written, seconds, autoscaler
+):
+    harness = await approved(written)
+    harness.later(seconds, autoscaler)
+    await harness.reconcile()
+    assert (harness.phase, harness.condition("Verified")) == (Phase.FAILED, "False/Superseded")
+    assert harness.message.startswith("Applied, but spec.replicas was changed back by ")
+    assert harness.request.rollback_outcome is None
+    assert not offers_undo(harness.request)
+    assert harness.clock.now() < after(seconds + 3)
+
+
+@every_form
+@in_virtual_time
+async def test_an_autoscaler_that_scales_further_leaves_the_request_unverified(written):
+    harness = await approved(written)
+    harness.later(10, scales(8, AUTOSCALER))
+    await harness.reconcile()
+    assert (harness.phase, harness.condition("Verified")) == (Phase.SUCCEEDED, None)
+    assert "applied, not verified" in harness.message
+    assert "it was scaled to 8 since" in harness.message
+
+
+@every_form
+@in_virtual_time
+async def test_a_target_that_is_deleted_while_it_is_watched_fails_the_request(written):
+    harness = await approved(written)
+    asyncio.get_running_loop().call_later(10, harness.cluster.vanish, harness.path)
+    await harness.reconcile()
+    assert (harness.phase, harness.condition("Verified")) == (Phase.FAILED, "False/Degraded")
+    assert "the target was deleted" in harness.message
+
+
+@every_form
+@in_virtual_time
+async def test_a_third_value_during_the_watch_for_reverts_fails_the_request(written):
+    harness = await approved(written)
+    harness.later(10, scales(1, "kubectl"))
+    await harness.reconcile()
+    assert (harness.phase, harness.condition("Verified")) == (Phase.FAILED, "False/Superseded")
+    assert (harness.replicas, harness.request.rollback_outcome) == (1, None)
+
+
+@pytest.mark.parametrize("is_managed", [True, False])
+@in_virtual_time
+async def test_a_third_value_later_in_the_observation_leaves_the_request_unverified(is_managed):
+    harness = await approved("rollback", is_managed=is_managed)
+    harness.later(60, scales(1, "kubectl"))
+    await harness.reconcile()
+    assert (harness.phase, harness.condition("Verified")) == (Phase.SUCCEEDED, None)
+    assert harness.message.endswith("Observed for 2m: spec.replicas was changed again by kubectl.")
+
+
+@pytest.mark.parametrize("written", ["action", "steps"])
+@in_virtual_time
+async def test_an_overwritten_step_is_not_reported_as_still_applied(written):
+    harness = await approved(written, BOTH)
+    harness.later(10, scales(3, ARGO_CD))
+    await harness.reconcile()
+    assert harness.message.startswith(
+        "Failed after the last step. Still applied: step 2. Overwritten: step 1. "
+        "Error: Deployment shop/web: spec.replicas was changed back by argocd-controller."
+    )
+    assert states(harness) == [("Failed", None), ("Succeeded", True)]
+
+
+@in_virtual_time
+async def test_a_revert_of_one_target_rolls_back_the_others():
+    harness = await approved("rollback", BOTH)
+    harness.later(10, scales(3, ARGO_CD))
+    harness.later(20, roll_out, harness.db)
+    await harness.reconcile()
+    assert harness.cluster.objects[harness.db]["spec"]["replicas"] == 3
+    assert harness.request.rollback_outcome == "rolled back"
+
+
+@in_virtual_time
+async def test_an_autoscaler_on_one_target_does_not_hide_later_harm_to_another():
+    harness = await approved("rollback", BOTH)
+    harness.later(10, scales(3, AUTOSCALER))
+    harness.later(60, lambda live: live.update(status={}), harness.db)
+    await harness.reconcile()
+    assert harness.condition("Verified") == "False/Degraded"
+    assert harness.cluster.objects[harness.db]["spec"]["replicas"] == 3
+
+
+@every_form
+@pytest.mark.parametrize(
+    ("errors", "verified"),
+    [([unavailable()] * 3, "True/Done"), ([forbidden()], "False/OutcomeUnknown")],
+    ids=["for a moment", "for good"],
+)
+@in_virtual_time
+async def test_a_target_that_cannot_be_read_is_no_evidence(written, errors, verified):
+    harness = await approved(written)
+    asyncio.get_running_loop().call_later(10, harness.cluster.faults["get"].extend, errors)
+    await harness.reconcile()
+    assert (harness.condition("Verified"), harness.replicas) == (verified, 5)
+
+
+@every_form
+@in_virtual_time
+async def test_a_new_process_continues_the_watch_for_reverts(written):
+    harness = await approved(written)
+    await harness.crash_after(5)
+    assert harness.condition("Verified") == "Unknown/Observing"
+    harness.later(5, scales(3, AUTOSCALER))
+    await harness.reconcile()
+    assert harness.condition("Verified") == "False/Superseded"
+    assert harness.journal.count("effect") == 1
+
+
+@pytest.mark.parametrize(
+    ("written", "verified"),
+    [("action", "True/Done"), ("steps", "True/Done"), ("rollback", "False/Stopped")],
+)
+@in_virtual_time
+async def test_canceling_after_the_verification_fails_only_a_request_with_a_safeguard(
+    written, verified
+):
+    harness, stop = await approved(written), Stop()
+    asyncio.get_running_loop().call_later(10, stop.because, "canceled")
+    await harness.reconciler.execute(harness.request, stop)
+    assert (harness.condition("Verified"), harness.replicas) == (verified, 5)
+    assert harness.clock.now() == after(10)
+
+
+@every_form
+@in_virtual_time
+async def test_a_command_that_ran_and_failed_has_changed_something(written):
+    harness = ReconcilerHarness(
+        clock=LoopClock(), **FORMS[written]("kubectl exec web-abc-1 -- migrate")
+    )
+    harness.cluster.put(pod())
+    harness.cluster.endings.append(CommandResult(1, "dropped 3 tables", "no table orders"))
+    await harness.approve()
+    await harness.reconcile()
+    assert harness.condition("Executed") == "False/CommandFailed"
+    assert harness.request.status.result.changed
+
+
+@in_virtual_time
+async def test_a_single_action_stores_no_progress_and_writes_its_status_twice_if_it_is_watched():
+    harness = await approved("action")
+    await harness.reconcile()
+    saved = harness.status_writer.saved
+    assert [(status.phase, status.progress) for status in saved] == [
+        (Phase.EXECUTING, None),
+        (Phase.SUCCEEDED, None),
+    ]
+    assert harness.cluster.calls == ["patch", "watch", *["get"] * 10]
