@@ -22,7 +22,7 @@ from tests.support.cluster.own_operators import kill
 from tests.support.cluster.steps import env_of, states, steps
 from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import eventually
-from tests.support.network.effect_proxy import EffectProxy, is_effect, is_final_status, of
+from tests.support.network.effect_proxy import EffectProxy, Fits, is_effect, is_final_status, of
 from tests.support.network.fault_proxy import Answer, Asked, Exchange, Fault, refused, reset_after
 from tests.support.objects.workloads import config_map, pod, workload
 
@@ -41,50 +41,63 @@ ENV = {**SETTINGS, "COUNTERSIGN_REQUEST_TIMEOUT": "90", "COUNTERSIGN_PARALLEL": 
 class Point:
     """An API request of the operator. It is held before or ``after`` the server has acted on it.
 
-    It is either the write of a status with a ``message``, or the change after ``effects`` others.
+    It is either a status write that ``records`` something, or the change after ``effects`` others.
     """
 
     actions: tuple[str, ...]
     after: bool
-    message: str = ""
+    records: Fits | None = None
     effects: int = -1
 
     def fits(self, effects_so_far: Callable[[], int], asked: Asked) -> bool:
-        if not self.message:
-            is_rejected = self.actions == ROLLS_BACK and asked.method == "DELETE"
-            return is_effect(asked) and not is_rejected and effects_so_far() == self.effects
-        if self.message == "final":
-            return is_final_status(asked)
-        return is_record(asked) and _written(asked).get("message", "").startswith(self.message)
+        if self.records is not None:
+            return self.records(asked)
+        is_rejected = self.actions == ROLLS_BACK and asked.method == "DELETE"
+        return is_effect(asked) and not is_rejected and effects_so_far() == self.effects
 
 
-def is_record(asked: Asked) -> bool:
-    """A write of ``status.progress``."""
-    return asked.method == "PATCH" and "progress" in _written(asked)
+def _progress(asked: Asked) -> JsonObject:
+    """The fields of ``status.progress`` that an API request writes."""
+    is_status = asked.method == "PATCH" and asked.path.endswith("/status")
+    return json.loads(asked.body)["status"].get("progress", {}) if is_status else {}
 
 
-def _written(asked: Asked) -> JsonObject:
-    return json.loads(asked.body)["status"] if asked.path.endswith("/status") else {}
+def sets(field: str) -> Fits:
+    return lambda asked: field in _progress(asked)
 
 
-def _around(actions: tuple[str, ...], title: str, effects: int) -> dict[str, Point]:
+def reaches(part: str, step: int, state: str) -> Fits:
+    """A write after which the last entry of the steps, or of the rollback, is in this state."""
+
+    def fits(asked: Asked) -> bool:
+        [last] = _progress(asked).get(part, [{}])[-1:]
+        return (last.get("step"), last.get("state")) == (step, state)
+
+    return fits
+
+
+def _around(actions: tuple[str, ...], part: str, step: int, effects: int) -> dict[str, Point]:
+    title = f"{'Step' if part == 'steps' else 'Rolling back step'} {step + 1} of {len(actions)}"
+    started, applied = (reaches(part, step, state) for state in ("Started", "Applied"))
     return {
-        f"{title}, before its record": Point(actions, after=False, message=title),
+        f"{title}, before its record": Point(actions, after=False, records=started),
         f"{title}, before its change": Point(actions, after=False, effects=effects),
         f"{title}, after its change": Point(actions, after=True, effects=effects),
-        f"{title}, in verification": Point(actions, after=True, message=f"{title}: applied"),
+        f"{title}, in verification": Point(actions, after=True, records=applied),
     }
 
 
 POINTS = {
-    **{k: v for n in range(4) for k, v in _around(SUCCEEDS, f"Step {n + 1} of 4", n).items()},
-    "before the observation": Point(SUCCEEDS, after=False, message="All steps are applied"),
-    "in the observation": Point(SUCCEEDS, after=True, message="All steps are applied"),
-    "after the observation": Point(SUCCEEDS, after=False, message="All 4 steps succeeded"),
-    "before the final status": Point(SUCCEEDS, after=False, message="final"),
-    **_around(ROLLS_BACK, "Rolling back step 2 of 3", 2),
-    **_around(ROLLS_BACK, "Rolling back step 1 of 3", 3),
-    "after the rollback": Point(ROLLS_BACK, after=False, message="Step 3 of 3 failed"),
+    **{k: v for n in range(4) for k, v in _around(SUCCEEDS, "steps", n, n).items()},
+    "before the observation": Point(SUCCEEDS, after=False, records=sets("observedSince")),
+    "in the observation": Point(SUCCEEDS, after=True, records=sets("observedSince")),
+    "after the observation": Point(SUCCEEDS, after=False, records=sets("observation")),
+    "before the final status": Point(SUCCEEDS, after=False, records=is_final_status),
+    **_around(ROLLS_BACK, "rollback", 1, 2),
+    **_around(ROLLS_BACK, "rollback", 0, 3),
+    "after the rollback": Point(
+        ROLLS_BACK, after=False, records=reaches("rollback", 0, "Succeeded")
+    ),
 }
 del POINTS["Step 2 of 4, in verification"]  # A command has none.
 UNKNOWN = {
