@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import subprocess
 import tomllib
 from pathlib import Path
@@ -77,11 +78,23 @@ def test_ci_runs_the_suites_that_are_named_or_none_if_one_is_unknown() -> None:
 
 
 @pytest.mark.usefixtures("_dry_run")
+@pytest.mark.parametrize("failing", ["", "test", "test-chaos"])
+def test_ci_prints_the_time_of_each_suite_and_fails_if_one_does(
+    failing: str, tmp_path: Path
+) -> None:
+    (tmp_path / "make").write_text(f'#!/bin/sh\necho "$1"\ntest "$1" != "{failing}"\n', "utf-8")
+    run = ci()
+    assert (run.returncode != 0) == bool(failing)
+    timed = re.findall(r"^(\S+) +\d+ s, of CPU time", run.stderr, re.MULTILINE)
+    assert {failing or "test-alerts", "lint"} <= set(timed)
+
+
+@pytest.mark.usefixtures("_dry_run")
 def test_github_has_a_job_for_each_suite() -> None:
     jobs = yaml.safe_load((PROJECT / ".github/workflows/ci.yaml").read_text("utf-8"))["jobs"]
     assert ".ci/run --list" in jobs["list"]["steps"][-1]["run"]
     assert "needs.list.outputs.suites" in jobs["suite"]["strategy"]["matrix"]["suite"]
-    assert json.loads(ci("--list").stdout) == ci().stdout.split()
+    assert sorted(json.loads(ci("--list").stdout)) == sorted(ci().stdout.split())
 
 
 def test_the_oldest_kubernetes_that_we_can_build_is_the_oldest_that_is_tested() -> None:
