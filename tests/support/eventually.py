@@ -18,13 +18,15 @@ PATIENCE = 120.0
 
 def eventually(look: Callable[[], T | None], *, what: str) -> T:
     """The first true value of ``look``; AssertionError after ``PATIENCE`` seconds."""
-    deadline = time.monotonic() + PATIENCE
+    started = time.monotonic()
     while True:
         value = look()
         if value:
             return value
-        assert time.monotonic() < deadline, f"waited {PATIENCE:g} s for {what}"
-        time.sleep(0.05)
+        waited = time.monotonic() - started
+        assert waited < PATIENCE, f"waited {PATIENCE:g} s for {what}"
+        # Each look takes CPU time from what is awaited, so a long wait looks less often.
+        time.sleep(min(max(0.05, waited / 8), 0.4))
 
 
 def answers(url: str) -> bool:

@@ -45,9 +45,10 @@ def programs(tmp_path: Path) -> Path:
         archive.extractall(tmp_path / "source", filter="data")
     [source] = (tmp_path / "source").iterdir()
     wheel = built("wheel", source, tmp_path / "wheel")
-    venv.create(tmp_path / "venv", with_pip=True, symlinks=True)
+    venv.create(tmp_path / "venv", symlinks=True)
     folder = tmp_path / "venv" / "bin"
-    install = [folder / "pip", "install", "--no-index", "--no-deps", wheel]
+    install = [ROOT / ".tools/bin/uv", "pip", "install", "--python", folder / "python"]
+    install += ["--no-index", "--no-deps", "--no-cache", wheel]
     subprocess.run(install, check=True, capture_output=True)
     [packages] = (tmp_path / "venv").glob("lib/*/site-packages")
     (packages / "dependencies.pth").write_text(sysconfig.get_path("purelib"), "utf-8")

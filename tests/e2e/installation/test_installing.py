@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import os
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -19,7 +18,6 @@ from tests.support.eventually import eventually
 MANIFESTS = Path(__file__).parents[3] / "manifests"
 DOCUMENTED = (MANIFESTS.parent / "docs/reference/kubernetes.md").read_text("utf-8")
 KINDS = "validatingadmissionpolicies,mutatingadmissionpolicies"
-POLICIES = "(Validating|Mutating)AdmissionPolicy"
 APPLY = ("apply", "--server-side", "--kustomize")
 CHANGED = ["no-such-resource"]
 
@@ -34,17 +32,17 @@ def installed() -> Iterator[tuple[Cluster, str]]:
         yield bare, bare.kubectl(*APPLY, folder).stdout
 
 
-@pytest.fixture
-def next_version(tmp_path: Path) -> Path:
-    """The same manifests, but every admission policy matches something else."""
-    path = "/spec/matchConstraints/resourceRules/0/resources"
-    patch = json.dumps([{"op": "replace", "path": path, "value": CHANGED}])
-    overlay = {
-        "resources": [os.path.relpath(MANIFESTS, tmp_path.resolve())],
-        "patches": [{"target": {"kind": POLICIES}, "patch": patch}],
-    }
-    (tmp_path / "kustomization.yaml").write_text(yaml.safe_dump(overlay))
-    return tmp_path
+@pytest.fixture(scope="module")
+def versions(installed: tuple[Cluster, str]) -> tuple[str, str]:
+    """Our admission policies, and the same in a version in which each matches something else."""
+    rendered = installed[0].kubectl("kustomize", MANIFESTS).stdout
+    documents = yaml.load_all(rendered, yaml.CSafeLoader)
+    policies = [item for item in documents if item["kind"].endswith("AdmissionPolicy")]
+    listed = {"apiVersion": "v1", "kind": "List", "items": policies}
+    present = json.dumps(listed)
+    for policy in policies:
+        policy["spec"]["matchConstraints"]["resourceRules"][0]["resources"] = CHANGED
+    return present, json.dumps(listed)
 
 
 def matched(cluster: Cluster) -> list[list[str]]:
@@ -71,16 +69,17 @@ def test_the_documented_command_installs_everything_at_once(installed: tuple[Clu
 )
 def test_changed_policies_replace_those_that_another_tool_has_installed(
     installed: tuple[Cluster, str],
-    next_version: Path,
+    versions: tuple[str, str],
     install: tuple[str, ...],
     upgrade: tuple[str, ...],
 ) -> None:
     bare, _ = installed
     bare.kubectl("delete", KINDS, "--all")
-    bare.kubectl(*install, "--kustomize", MANIFESTS)
+    present, following = versions
+    bare.kubectl(*install, "--filename=-", input=present)
     if upgrade:
-        bare.kubectl(*APPLY, MANIFESTS)
-    bare.kubectl(*APPLY, next_version, *upgrade)
+        bare.kubectl("apply", "--server-side", "--filename=-", input=present)
+    bare.kubectl("apply", "--server-side", "--filename=-", *upgrade, input=following)
     policies = [each for each in packaged() if each["kind"].endswith("AdmissionPolicy")]
     assert matched(bare) == [CHANGED] * len(policies)
 

@@ -8,15 +8,19 @@ import os
 import pty
 import re
 import select
+import shutil
 import subprocess
 import sys
 import termios
 from contextlib import redirect_stderr, redirect_stdout
 from dataclasses import dataclass
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
+from unittest.mock import patch
 
 from countersign.cli.plugin.app import invoke
+from countersign.cluster.transport import connecting
 from tests.support.cluster.team import Team
 
 ESCAPE = "\x1b"
@@ -105,12 +109,17 @@ class People:
         return Said(text.replace("\r\n", "\n"), "", status)
 
     def run(self, user: str, *args: str) -> Said:
-        """The same in this process: the same code and the same API server, without its start."""
+        """The same in this process: the same code and the same API server, without its start.
+
+        Unless the test has its own kubeconfig, it connects directly, which saves starting
+        ``kubectl proxy`` and its guard. The other methods go through kubectl.
+        """
         out, err = io.StringIO(), io.StringIO()
         kubeconfig = self.kubeconfig or self.team.cluster.kubeconfig
         place = ("--context", user, "--kubeconfig", str(kubeconfig))
         everywhere = () if "-A" in args or "-n" in args else ("-n", self.team.namespace)
-        with redirect_stdout(out), redirect_stderr(err):
+        lookup = shutil if self.kubeconfig else SimpleNamespace(which=lambda _: None)
+        with redirect_stdout(out), redirect_stderr(err), patch.object(connecting, "shutil", lookup):
             status = invoke([*args, *place, *everywhere])
         return Said(out.getvalue(), err.getvalue(), status)
 
