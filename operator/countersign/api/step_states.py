@@ -31,6 +31,13 @@ StepState = Literal[
     "RollbackFailed",
     "Undone",
 ]
+_OUTCOMES: dict[str, Literal["Succeeded", "Failed", "NotRun"]] = {
+    "Started": "NotRun",
+    "Applied": "Succeeded",
+    "Succeeded": "Succeeded",
+    "Failed": "Failed",
+}
+"""The outcome in ``status.result.steps``, by the state in the record."""
 
 
 @dataclass(frozen=True)
@@ -85,13 +92,10 @@ def _step(
         unfinished: StepState = "RollbackFailed" if has_ended else "RollingBack"
         ended: StepState = "RolledBack" if rollback.state == "Succeeded" else "RollbackFailed"
         state = ended if rollback.has_ended else unfinished
-        applied = (
-            False
-            if index in progress.rolled_back
-            else None
-            if rollback.changed is None
-            else applied
-        )
+        if index in progress.rolled_back:
+            applied = False
+        elif rollback.changed is None:
+            applied = None
     is_undone = any(undone.step == index for undone in status.undone_steps)
     if index in progress.in_effect and (is_undone or (status.undone_by and planned.undo)):
         state, applied = "Undone", False
@@ -192,11 +196,7 @@ def _result(step: PlanStep, entry: StepProgress | None) -> StepResult:
         return StepResult(target=target, outcome="NotRun")
     return StepResult(
         target=target,
-        outcome="NotRun"
-        if entry.state == "Started"
-        else "Failed"
-        if entry.state == "Failed"
-        else "Succeeded",
+        outcome=_OUTCOMES[entry.state],
         message=entry.message or "",
         changed=bool(entry.changed),
         unknown=entry.changed is None or None,
