@@ -70,7 +70,7 @@ def reaches(part: str, step: int, state: str) -> Fits:
     """A write after which the last entry of the steps, or of the rollback, is in this state."""
 
     def fits(asked: Asked) -> bool:
-        [last] = _progress(asked).get(part, [{}])[-1:]
+        last = (_progress(asked).get(part) or [{}])[-1]
         return (last.get("step"), last.get("state")) == (step, state)
 
     return fits
