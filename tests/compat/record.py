@@ -26,6 +26,7 @@ from devcluster.install import USERS_MANIFEST
 from devcluster.operator_process import NAMESPACE, SERVICE_ACCOUNT
 from tests.compat import scenario
 from tests.compat.scenario import Users
+from tests.support.cluster.holds import HELD
 from tests.support.cluster.team import TERMINAL, JsonObject, Team
 from tests.support.network.fault_proxy import Answer, Exchange, Fault, FaultProxy
 from tests.support.releases import released
@@ -170,7 +171,8 @@ def _objects(cluster: Cluster) -> list[JsonObject]:
         ]
     for each in found:
         del each["metadata"]["resourceVersion"]  # It is not part of what etcd has.
-        if each["kind"] != "ApprovalRequest" or each["status"]["phase"] in TERMINAL:
+        is_open = each["kind"] == "ApprovalRequest" and each["status"]["phase"] not in TERMINAL
+        if not (is_open or HELD in each["metadata"].get("labels", {})):  # A hold depends on them.
             each["metadata"].pop("managedFields", None)  # They would double the file.
     return found
 

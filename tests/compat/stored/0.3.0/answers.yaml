@@ -4,7 +4,7 @@ configmap:
     items:
     - apiVersion: countersign.dev/v1alpha1
       kind: ApprovalRequest
-      metadata: {creationTimestamp: '2026-12-26T09:19:01Z', generation: 2, name: denied, namespace: configmap, resourceVersion: '675', uid: 7ff35c1a-d25f-4e26-8dc6-ad89d16156b8}
+      metadata: {creationTimestamp: '2026-12-26T10:35:57Z', generation: 2, name: denied, namespace: configmap, resourceVersion: '681', uid: 38055fda-4453-463b-90b6-50423f6644f6}
       spec:
         action: kubectl scale deployment/web --replicas=2
         cancelled: false
@@ -16,15 +16,15 @@ configmap:
         - comment: Not today.
           decision: Deny
           groups: [sre]
-          plan: sha256:4c85299ceefe9eb3b5331d48ec53baaea6c5ec54cc86d7b92f5102e61c4c21fd
+          plan: sha256:e20de751a00587ca3a7017d1f25cfa6820915a1536d65ed92bc6b08d1a4e19fa
           signer: bob
         verify: {enabled: true, timeout: 5m}
       status:
         completedOn: '2026-12-26'
         conditions:
-        - {lastTransitionTime: '2026-12-26T09:19:01.275978Z', message: Scale Deployment configmap/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-        - {lastTransitionTime: '2026-12-26T09:19:01.275978Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'False', type: Approved}
-        - {lastTransitionTime: '2026-12-26T09:19:03.870194Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'True', type: Finished}
+        - {lastTransitionTime: '2026-12-26T10:35:57.143610Z', message: Scale Deployment configmap/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+        - {lastTransitionTime: '2026-12-26T10:35:57.143610Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'False', type: Approved}
+        - {lastTransitionTime: '2026-12-26T10:35:58.689961Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'True', type: Finished}
         message: 'Denied by bob: Not today.'
         missingSignatures: []
         operation: Scale
@@ -37,8 +37,8 @@ configmap:
             pods: 0
             services: []
             workloads: []
-          digest: sha256:4c85299ceefe9eb3b5331d48ec53baaea6c5ec54cc86d7b92f5102e61c4c21fd
-          plannedAt: '2026-12-26T09:19:01.275978Z'
+          digest: sha256:e20de751a00587ca3a7017d1f25cfa6820915a1536d65ed92bc6b08d1a4e19fa
+          plannedAt: '2026-12-26T10:35:57.143610Z'
           revision: 1
           riskReasons: [the number of replicas changes]
           steps:
@@ -55,7 +55,7 @@ configmap:
             serverWarnings: []
             state: 1 of 1 replicas are ready.
             summary: Scale Deployment configmap/web from 1 to 2 replicas
-            target: {apiVersion: apps/v1, executed: 3782b6a0-3266-4c28-a157-a71d07eba00d, kind: Deployment, name: web, namespace: configmap, resourceVersion: '650', uid: 64d068de-f0d8-4f7a-b031-18e93e72851e}
+            target: {apiVersion: apps/v1, executed: f9d15e39-909b-406d-ae9e-33ccdd9844b6, kind: Deployment, name: web, namespace: configmap, resourceVersion: '656', uid: a5a78e40-f2e3-4c83-9b2b-1cf0785806f7}
             undo:
               scale: {replicas: 1}
               target: {kind: Deployment, name: web, namespace: configmap}
@@ -69,20 +69,20 @@ configmap:
         signed: 0/1
         target: Deployment/web
         timeline:
-        - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:19:01.000000Z', title: Proposed, type: propose}
-        - {actor: countersign, actorRole: planner, description: Scale Deployment configmap/web from 1 to 2 replicas, status: success, time: '2026-12-26T09:19:01.275978Z', title: Planned, type: plan}
+        - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:35:57.000000Z', title: Proposed, type: propose}
+        - {actor: countersign, actorRole: planner, description: Scale Deployment configmap/web from 1 to 2 replicas, status: success, time: '2026-12-26T10:35:57.143610Z', title: Planned, type: plan}
         - actor: bob
           actorRole: signer
           description: 'Denied by bob: Not today.'
           signers: [bob]
           status: success
-          time: '2026-12-26T09:19:03.870194Z'
+          time: '2026-12-26T10:35:58.689961Z'
           title: Denied
           type: decide
-        uid: 7ff35c1a-d25f-4e26-8dc6-ad89d16156b8
+        uid: 38055fda-4453-463b-90b6-50423f6644f6
     - apiVersion: countersign.dev/v1alpha1
       kind: ApprovalRequest
-      metadata: {creationTimestamp: '2026-12-26T09:18:56Z', generation: 2, name: failed, namespace: configmap, resourceVersion: '666', uid: 4cf83b21-4fb1-4001-af15-5b62552419c3}
+      metadata: {creationTimestamp: '2026-12-26T10:35:52Z', generation: 2, name: failed, namespace: configmap, resourceVersion: '675', uid: a0fd0e2f-a06f-4875-8c83-ae8746daf0ea}
       spec:
         action: kubectl scale deployment/cart --replicas=2
         cancelled: false
@@ -95,26 +95,26 @@ configmap:
         - comment: Go ahead.
           decision: Approve
           groups: [sre]
-          plan: sha256:36e6c976cd6ce9b061c26b92fda848cb16ba907de00fcf1e39dac4998cb14be7
+          plan: sha256:2c5f82c8faa9ca3a81f53ec40870c52efe26509672098763a4ff1982b61de678
           signer: alice
         verify: {enabled: true, timeout: 5m}
       status:
         approval:
           mode: Signatures
           signers: [alice]
-        approvedAt: '2026-12-26T09:18:58.777287Z'
+        approvedAt: '2026-12-26T10:35:55.311145Z'
         attempts:
-        - {error: injected, finishedAt: '2026-12-26T09:18:58.875770Z', startedAt: '2026-12-26T09:18:58.852010Z', transient: false}
+        - {error: injected, finishedAt: '2026-12-26T10:35:55.361500Z', startedAt: '2026-12-26T10:35:55.338812Z', transient: false}
         completedOn: '2026-12-26'
         conditions:
-        - {lastTransitionTime: '2026-12-26T09:18:56.288625Z', message: Scale Deployment configmap/cart from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-        - {lastTransitionTime: '2026-12-26T09:18:58.777287Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-        - {lastTransitionTime: '2026-12-26T09:18:58.885156Z', message: 'The API server rejected the change: injected', observedGeneration: 2, reason: Blocked, status: 'False', type: Executed}
-        - {lastTransitionTime: '2026-12-26T09:18:58.885156Z', message: 'The API server rejected the change: injected', observedGeneration: 2, reason: Failed, status: 'True', type: Finished}
-        - {lastTransitionTime: '2026-12-26T09:18:58.928983Z', message: 'ConfigMap countersign-system/countersign-knowledge-06, key 4cf83b21-4fb1-4001-af15-5b62552419c3', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
+        - {lastTransitionTime: '2026-12-26T10:35:52.846064Z', message: Scale Deployment configmap/cart from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+        - {lastTransitionTime: '2026-12-26T10:35:55.311145Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+        - {lastTransitionTime: '2026-12-26T10:35:55.377729Z', message: 'The API server rejected the change: injected', observedGeneration: 2, reason: Blocked, status: 'False', type: Executed}
+        - {lastTransitionTime: '2026-12-26T10:35:55.377729Z', message: 'The API server rejected the change: injected', observedGeneration: 2, reason: Failed, status: 'True', type: Finished}
+        - {lastTransitionTime: '2026-12-26T10:35:55.417070Z', message: 'ConfigMap countersign-system/countersign-knowledge-16, key a0fd0e2f-a06f-4875-8c83-ae8746daf0ea', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
         effects:
-          knowledge: {since: '2026-12-26T09:18:58.928983Z', state: Done}
-        knowledge: {entry: 4cf83b21-4fb1-4001-af15-5b62552419c3, location: 'ConfigMap countersign-system/countersign-knowledge-06, key 4cf83b21-4fb1-4001-af15-5b62552419c3', store: configmap}
+          knowledge: {since: '2026-12-26T10:35:55.417070Z', state: Done}
+        knowledge: {entry: a0fd0e2f-a06f-4875-8c83-ae8746daf0ea, location: 'ConfigMap countersign-system/countersign-knowledge-16, key a0fd0e2f-a06f-4875-8c83-ae8746daf0ea', store: configmap}
         message: 'The API server rejected the change: injected'
         missingSignatures: []
         operation: Scale
@@ -127,8 +127,8 @@ configmap:
             pods: 0
             services: []
             workloads: []
-          digest: sha256:36e6c976cd6ce9b061c26b92fda848cb16ba907de00fcf1e39dac4998cb14be7
-          plannedAt: '2026-12-26T09:18:56.288625Z'
+          digest: sha256:2c5f82c8faa9ca3a81f53ec40870c52efe26509672098763a4ff1982b61de678
+          plannedAt: '2026-12-26T10:35:52.846064Z'
           revision: 1
           riskReasons: [the number of replicas changes]
           steps:
@@ -145,7 +145,7 @@ configmap:
             serverWarnings: []
             state: 1 of 1 replicas are ready.
             summary: Scale Deployment configmap/cart from 1 to 2 replicas
-            target: {apiVersion: apps/v1, kind: Deployment, name: cart, namespace: configmap, resourceVersion: '612', uid: 8d5a05d5-913c-4c2b-b1f1-514cabd9b2a4}
+            target: {apiVersion: apps/v1, kind: Deployment, name: cart, namespace: configmap, resourceVersion: '619', uid: 6cb70ddb-acb7-4466-8697-13ba5f337926}
             undo:
               scale: {replicas: 1}
               target: {kind: Deployment, name: cart, namespace: configmap}
@@ -157,28 +157,28 @@ configmap:
         requiredSignatures: 1
         result:
           changed: false
-          durationMilliseconds: 24
+          durationMilliseconds: 23
           message: 'The API server rejected the change: injected'
           steps: []
         riskLevel: medium
         signed: 1/1
         target: Deployment/cart
         timeline:
-        - {actor: agent, actorRole: requester, description: Sale at noon., status: success, time: '2026-12-26T09:18:56.000000Z', title: Proposed, type: propose}
-        - {actor: countersign, actorRole: planner, description: Scale Deployment configmap/cart from 1 to 2 replicas, status: success, time: '2026-12-26T09:18:56.288625Z', title: Planned, type: plan}
+        - {actor: agent, actorRole: requester, description: Sale at noon., status: success, time: '2026-12-26T10:35:52.000000Z', title: Proposed, type: propose}
+        - {actor: countersign, actorRole: planner, description: Scale Deployment configmap/cart from 1 to 2 replicas, status: success, time: '2026-12-26T10:35:52.846064Z', title: Planned, type: plan}
         - actor: alice
           actorRole: signer
           description: Approved by alice.
           signers: [alice]
           status: success
-          time: '2026-12-26T09:18:58.777287Z'
+          time: '2026-12-26T10:35:55.311145Z'
           title: Approved
           type: sign
-        - {actor: countersign, actorRole: executor, description: 'The API server rejected the change: injected', status: error, time: '2026-12-26T09:18:58.885156Z', title: Failed, type: exec}
-        uid: 4cf83b21-4fb1-4001-af15-5b62552419c3
+        - {actor: countersign, actorRole: executor, description: 'The API server rejected the change: injected', status: error, time: '2026-12-26T10:35:55.377729Z', title: Failed, type: exec}
+        uid: a0fd0e2f-a06f-4875-8c83-ae8746daf0ea
     - apiVersion: countersign.dev/v1alpha1
       kind: ApprovalRequest
-      metadata: {creationTimestamp: '2026-12-26T09:18:51Z', generation: 2, name: repair, namespace: configmap, resourceVersion: '658', uid: 3782b6a0-3266-4c28-a157-a71d07eba00d}
+      metadata: {creationTimestamp: '2026-12-26T10:35:48Z', generation: 2, name: repair, namespace: configmap, resourceVersion: '664', uid: f9d15e39-909b-406d-ae9e-33ccdd9844b6}
       spec:
         action: kubectl rollout restart deployment/web
         cancelled: false
@@ -192,30 +192,30 @@ configmap:
         - comment: Go ahead.
           decision: Approve
           groups: [sre]
-          plan: sha256:9d459fa61bd36fe5536e52fd22b2556681c70b82301bed614a4c8df25591c1c2
+          plan: sha256:4045af2e899b2bb9122a4363285831061158a3a5a2d0c959bc249b87a9edf3bf
           signer: alice
         verify: {enabled: true, timeout: 5m}
       status:
         approval:
           mode: Signatures
           signers: [alice]
-        approvedAt: '2026-12-26T09:18:53.758143Z'
+        approvedAt: '2026-12-26T10:35:50.194906Z'
         attempts:
-        - {finishedAt: '2026-12-26T09:18:54.018486Z', startedAt: '2026-12-26T09:18:53.807162Z'}
+        - {finishedAt: '2026-12-26T10:35:50.392614Z', startedAt: '2026-12-26T10:35:50.220651Z'}
         completedOn: '2026-12-26'
         conditions:
-        - {lastTransitionTime: '2026-12-26T09:18:51.224550Z', message: Restart Deployment configmap/web (1 pod), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-        - {lastTransitionTime: '2026-12-26T09:18:53.758143Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-        - {lastTransitionTime: '2026-12-26T09:18:54.022441Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-        - {lastTransitionTime: '2026-12-26T09:18:54.022441Z', message: 'Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
-        - {lastTransitionTime: '2026-12-26T09:18:54.022441Z', message: 'Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
-        - {lastTransitionTime: '2026-12-26T09:18:54.294783Z', message: 'ConfigMap countersign-system/countersign-knowledge-15, key 3782b6a0-3266-4c28-a157-a71d07eba00d', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
+        - {lastTransitionTime: '2026-12-26T10:35:48.324154Z', message: Restart Deployment configmap/web (1 pod), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+        - {lastTransitionTime: '2026-12-26T10:35:50.194906Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+        - {lastTransitionTime: '2026-12-26T10:35:50.394964Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+        - {lastTransitionTime: '2026-12-26T10:35:50.394964Z', message: 'Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
+        - {lastTransitionTime: '2026-12-26T10:35:50.394964Z', message: 'Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
+        - {lastTransitionTime: '2026-12-26T10:35:50.694396Z', message: 'ConfigMap countersign-system/countersign-knowledge-26, key f9d15e39-909b-406d-ae9e-33ccdd9844b6', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
         effects:
-          incident: {message: 'Incident inc-1: Resolved.', since: '2026-12-26T09:18:54.245525Z', state: Done}
-          knowledge: {since: '2026-12-26T09:18:54.167177Z', state: Done}
-          learning: {message: 'Playbook kube-pod-oom-killed-restart-rollout-d5a02bf22c: 1 of 1 succeeded.', since: '2026-12-26T09:18:54.294783Z', state: Done}
-          playbook: {message: 'Playbook kube-pod-oom-killed-restart-rollout-d5a02bf22c: created as Draft.', since: '2026-12-26T09:18:54.273264Z', state: Done}
-        knowledge: {entry: 3782b6a0-3266-4c28-a157-a71d07eba00d, location: 'ConfigMap countersign-system/countersign-knowledge-15, key 3782b6a0-3266-4c28-a157-a71d07eba00d', store: configmap}
+          incident: {message: 'Incident inc-1: Resolved.', since: '2026-12-26T10:35:50.633911Z', state: Done}
+          knowledge: {since: '2026-12-26T10:35:50.534246Z', state: Done}
+          learning: {message: 'Playbook kube-pod-oom-killed-restart-rollout-d5a02bf22c: 1 of 1 succeeded.', since: '2026-12-26T10:35:50.694396Z', state: Done}
+          playbook: {message: 'Playbook kube-pod-oom-killed-restart-rollout-d5a02bf22c: created as Draft.', since: '2026-12-26T10:35:50.673457Z', state: Done}
+        knowledge: {entry: f9d15e39-909b-406d-ae9e-33ccdd9844b6, location: 'ConfigMap countersign-system/countersign-knowledge-26, key f9d15e39-909b-406d-ae9e-33ccdd9844b6', store: configmap}
         message: 'Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available.'
         missingSignatures: []
         operation: RestartRollout
@@ -229,8 +229,8 @@ configmap:
             pods: 1
             services: []
             workloads: ['Deployment configmap/web: 1 pod']
-          digest: sha256:9d459fa61bd36fe5536e52fd22b2556681c70b82301bed614a4c8df25591c1c2
-          plannedAt: '2026-12-26T09:18:51.224550Z'
+          digest: sha256:4045af2e899b2bb9122a4363285831061158a3a5a2d0c959bc249b87a9edf3bf
+          plannedAt: '2026-12-26T10:35:48.324154Z'
           revision: 1
           riskReasons: [pods may be replaced]
           steps:
@@ -246,7 +246,7 @@ configmap:
             serverWarnings: []
             state: 1 of 1 replicas are ready.
             summary: Restart Deployment configmap/web (1 pod)
-            target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: configmap, resourceVersion: '610', uid: 64d068de-f0d8-4f7a-b031-18e93e72851e}
+            target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: configmap, resourceVersion: '621', uid: a5a78e40-f2e3-4c83-9b2b-1cf0785806f7}
           summary: Restart Deployment configmap/web (1 pod)
           warnings: []
         policies:
@@ -254,25 +254,25 @@ configmap:
         requiredSignatures: 1
         result:
           changed: true
-          durationMilliseconds: 211
+          durationMilliseconds: 172
           message: 'Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available.'
           steps: []
         riskLevel: medium
         signed: 1/1
         target: Deployment/web
         timeline:
-        - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2026-12-26T09:18:51.000000Z', title: Proposed, type: propose}
-        - {actor: countersign, actorRole: planner, description: Restart Deployment configmap/web (1 pod), status: success, time: '2026-12-26T09:18:51.224550Z', title: Planned, type: plan}
+        - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2026-12-26T10:35:48.000000Z', title: Proposed, type: propose}
+        - {actor: countersign, actorRole: planner, description: Restart Deployment configmap/web (1 pod), status: success, time: '2026-12-26T10:35:48.324154Z', title: Planned, type: plan}
         - actor: alice
           actorRole: signer
           description: Approved by alice.
           signers: [alice]
           status: success
-          time: '2026-12-26T09:18:53.758143Z'
+          time: '2026-12-26T10:35:50.194906Z'
           title: Approved
           type: sign
-        - {actor: countersign, actorRole: executor, description: 'Deployment/web @ configmap, 211 ms. Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available.', status: success, time: '2026-12-26T09:18:54.022441Z', title: Executed, type: exec}
-        uid: 3782b6a0-3266-4c28-a157-a71d07eba00d
+        - {actor: countersign, actorRole: executor, description: 'Deployment/web @ configmap, 172 ms. Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available.', status: success, time: '2026-12-26T10:35:50.394964Z', title: Executed, type: exec}
+        uid: f9d15e39-909b-406d-ae9e-33ccdd9844b6
     kind: List
   search --outcome failure -n configmap -o json:
   - category: general
@@ -297,16 +297,16 @@ configmap:
 
       - **Incident ID**: none
 
-      - **Approval ID**: configmap/failed (4cf83b21-4fb1-4001-af15-5b62552419c3)
+      - **Approval ID**: configmap/failed (a0fd0e2f-a06f-4875-8c83-ae8746daf0ea)
 
 
       ## Description
 
 
       Sale at noon.'
-    createdAt: '2026-12-26T09:18:58.886140Z'
+    createdAt: '2026-12-26T10:35:55.378451Z'
     createdBy: approval_execution
-    id: 4cf83b21-4fb1-4001-af15-5b62552419c3
+    id: a0fd0e2f-a06f-4875-8c83-ae8746daf0ea
     namespace: configmap
     request: failed
     source: AI_EXTRACTED
@@ -336,33 +336,33 @@ configmap:
 
       - **Incident ID**: inc-1
 
-      - **Approval ID**: configmap/repair (3782b6a0-3266-4c28-a157-a71d07eba00d)
+      - **Approval ID**: configmap/repair (f9d15e39-909b-406d-ae9e-33ccdd9844b6)
 
 
       ## Description
 
 
       Memory grows. 記憶體不足.'
-    createdAt: '2026-12-26T09:18:54.030609Z'
+    createdAt: '2026-12-26T10:35:50.399404Z'
     createdBy: approval_execution
-    id: 3782b6a0-3266-4c28-a157-a71d07eba00d
+    id: f9d15e39-909b-406d-ae9e-33ccdd9844b6
     namespace: configmap
     relatedIncident: inc-1
     request: repair
     source: AI_EXTRACTED
     tags: [human_approved, success, memory, execution]
     timeline:
-    - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2026-12-26T09:18:51.000000Z', title: Proposed, type: propose}
-    - {actor: countersign, actorRole: planner, description: Restart Deployment configmap/web (1 pod), status: success, time: '2026-12-26T09:18:51.224550Z', title: Planned, type: plan}
+    - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2026-12-26T10:35:48.000000Z', title: Proposed, type: propose}
+    - {actor: countersign, actorRole: planner, description: Restart Deployment configmap/web (1 pod), status: success, time: '2026-12-26T10:35:48.324154Z', title: Planned, type: plan}
     - actor: alice
       actorRole: signer
       description: Approved by alice.
       signers: [alice]
       status: success
-      time: '2026-12-26T09:18:53.758143Z'
+      time: '2026-12-26T10:35:50.194906Z'
       title: Approved
       type: sign
-    - {actor: countersign, actorRole: executor, description: 'Deployment/web @ configmap, 211 ms. Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available.', status: success, time: '2026-12-26T09:18:54.022441Z', title: Executed, type: exec}
+    - {actor: countersign, actorRole: executor, description: 'Deployment/web @ configmap, 172 ms. Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available.', status: success, time: '2026-12-26T10:35:50.394964Z', title: Executed, type: exec}
     title: '[Human-approved repair] KubePodOOMKilled: kubectl rollout restart deployment/web'
     type: INCIDENT_CASE
   search memroy grows -n configmap -o json:
@@ -388,16 +388,16 @@ configmap:
 
       - **Incident ID**: inc-1
 
-      - **Approval ID**: configmap/repair (3782b6a0-3266-4c28-a157-a71d07eba00d)
+      - **Approval ID**: configmap/repair (f9d15e39-909b-406d-ae9e-33ccdd9844b6)
 
 
       ## Description
 
 
       Memory grows. 記憶體不足.'
-    createdAt: '2026-12-26T09:18:54.030609Z'
+    createdAt: '2026-12-26T10:35:50.399404Z'
     createdBy: approval_execution
-    id: 3782b6a0-3266-4c28-a157-a71d07eba00d
+    id: f9d15e39-909b-406d-ae9e-33ccdd9844b6
     namespace: configmap
     relatedIncident: inc-1
     request: repair
@@ -433,9 +433,9 @@ configmap:
 
 
       kubectl rollout restart deployment/web'
-    createdAt: '2026-12-26T09:18:54.193340Z'
+    createdAt: '2026-12-26T10:35:50.582505Z'
     createdBy: approval_execution
-    id: fae1f414-2629-4b48-aa6a-b85f606bb941
+    id: adfd1c44-ad6f-4d93-8910-aa492f698a68
     namespace: configmap
     relatedIncident: inc-1
     request: repair
@@ -465,16 +465,16 @@ configmap:
 
       - **Incident ID**: inc-1
 
-      - **Approval ID**: configmap/repair (3782b6a0-3266-4c28-a157-a71d07eba00d)
+      - **Approval ID**: configmap/repair (f9d15e39-909b-406d-ae9e-33ccdd9844b6)
 
 
       ## Description
 
 
       Memory grows. 記憶體不足.'
-    createdAt: '2026-12-26T09:18:54.030609Z'
+    createdAt: '2026-12-26T10:35:50.399404Z'
     createdBy: approval_execution
-    id: 3782b6a0-3266-4c28-a157-a71d07eba00d
+    id: f9d15e39-909b-406d-ae9e-33ccdd9844b6
     namespace: configmap
     relatedIncident: inc-1
     request: repair
@@ -488,7 +488,7 @@ postgresql:
     items:
     - apiVersion: countersign.dev/v1alpha1
       kind: ApprovalRequest
-      metadata: {creationTimestamp: '2026-12-26T09:18:18Z', generation: 2, name: denied, namespace: postgresql, resourceVersion: '565', uid: 21d1176f-5d2d-4855-b6e3-33801e315efc}
+      metadata: {creationTimestamp: '2026-12-26T10:35:24Z', generation: 2, name: denied, namespace: postgresql, resourceVersion: '577', uid: 633cf1c4-62cb-4de7-8d82-a3e0027f7981}
       spec:
         action: kubectl scale deployment/web --replicas=2
         cancelled: false
@@ -500,15 +500,15 @@ postgresql:
         - comment: Not today.
           decision: Deny
           groups: [sre]
-          plan: sha256:a74f2ae410dfec3aeb361ac064728d8a71cd08303cd65a3fec7c1279914148b0
+          plan: sha256:83c35dfff07eb341cf9a5ca0d1168b0cc124e50d2853a4ddc2b6f96b13f65ad6
           signer: bob
         verify: {enabled: true, timeout: 5m}
       status:
         completedOn: '2026-12-26'
         conditions:
-        - {lastTransitionTime: '2026-12-26T09:18:18.057406Z', message: Scale Deployment postgresql/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-        - {lastTransitionTime: '2026-12-26T09:18:18.057406Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'False', type: Approved}
-        - {lastTransitionTime: '2026-12-26T09:18:20.886739Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'True', type: Finished}
+        - {lastTransitionTime: '2026-12-26T10:35:24.642690Z', message: Scale Deployment postgresql/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+        - {lastTransitionTime: '2026-12-26T10:35:24.642690Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'False', type: Approved}
+        - {lastTransitionTime: '2026-12-26T10:35:26.727597Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'True', type: Finished}
         message: 'Denied by bob: Not today.'
         missingSignatures: []
         operation: Scale
@@ -521,8 +521,8 @@ postgresql:
             pods: 0
             services: []
             workloads: []
-          digest: sha256:a74f2ae410dfec3aeb361ac064728d8a71cd08303cd65a3fec7c1279914148b0
-          plannedAt: '2026-12-26T09:18:18.057406Z'
+          digest: sha256:83c35dfff07eb341cf9a5ca0d1168b0cc124e50d2853a4ddc2b6f96b13f65ad6
+          plannedAt: '2026-12-26T10:35:24.642690Z'
           revision: 1
           riskReasons: [the number of replicas changes]
           steps:
@@ -539,7 +539,7 @@ postgresql:
             serverWarnings: []
             state: 1 of 1 replicas are ready.
             summary: Scale Deployment postgresql/web from 1 to 2 replicas
-            target: {apiVersion: apps/v1, executed: f9d5839b-fa7e-428e-a5e6-b648e85e333f, kind: Deployment, name: web, namespace: postgresql, resourceVersion: '541', uid: 795362f5-d579-4d26-8757-2a1525dc4a1d}
+            target: {apiVersion: apps/v1, executed: 85873676-1b38-406b-b191-26e6d6158877, kind: Deployment, name: web, namespace: postgresql, resourceVersion: '556', uid: e5728fcb-b871-45cb-bc5d-6f4347cba897}
             undo:
               scale: {replicas: 1}
               target: {kind: Deployment, name: web, namespace: postgresql}
@@ -553,20 +553,20 @@ postgresql:
         signed: 0/1
         target: Deployment/web
         timeline:
-        - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:18:18.000000Z', title: Proposed, type: propose}
-        - {actor: countersign, actorRole: planner, description: Scale Deployment postgresql/web from 1 to 2 replicas, status: success, time: '2026-12-26T09:18:18.057406Z', title: Planned, type: plan}
+        - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:35:24.000000Z', title: Proposed, type: propose}
+        - {actor: countersign, actorRole: planner, description: Scale Deployment postgresql/web from 1 to 2 replicas, status: success, time: '2026-12-26T10:35:24.642690Z', title: Planned, type: plan}
         - actor: bob
           actorRole: signer
           description: 'Denied by bob: Not today.'
           signers: [bob]
           status: success
-          time: '2026-12-26T09:18:20.886739Z'
+          time: '2026-12-26T10:35:26.727597Z'
           title: Denied
           type: decide
-        uid: 21d1176f-5d2d-4855-b6e3-33801e315efc
+        uid: 633cf1c4-62cb-4de7-8d82-a3e0027f7981
     - apiVersion: countersign.dev/v1alpha1
       kind: ApprovalRequest
-      metadata: {creationTimestamp: '2026-12-26T09:18:12Z', generation: 2, name: failed, namespace: postgresql, resourceVersion: '558', uid: 258c0bd4-28f0-44db-9632-4ebf25da5b4b}
+      metadata: {creationTimestamp: '2026-12-26T10:35:19Z', generation: 2, name: failed, namespace: postgresql, resourceVersion: '571', uid: 0a22fd32-9250-4e1e-a709-c12f65293da0}
       spec:
         action: kubectl scale deployment/cart --replicas=2
         cancelled: false
@@ -579,26 +579,26 @@ postgresql:
         - comment: Go ahead.
           decision: Approve
           groups: [sre]
-          plan: sha256:cca834df44500ae97eff5fa98090032c6ea51803d16efd0ea7ed748eb1530f0b
+          plan: sha256:00f7b756f416d98f69f05245cbe4df611a9a4262dd2c8e397861da978d4df28c
           signer: alice
         verify: {enabled: true, timeout: 5m}
       status:
         approval:
           mode: Signatures
           signers: [alice]
-        approvedAt: '2026-12-26T09:18:15.092231Z'
+        approvedAt: '2026-12-26T10:35:22.016967Z'
         attempts:
-        - {error: injected, finishedAt: '2026-12-26T09:18:15.145742Z', startedAt: '2026-12-26T09:18:15.124750Z', transient: false}
+        - {error: injected, finishedAt: '2026-12-26T10:35:22.121040Z', startedAt: '2026-12-26T10:35:22.079991Z', transient: false}
         completedOn: '2026-12-26'
         conditions:
-        - {lastTransitionTime: '2026-12-26T09:18:12.489516Z', message: Scale Deployment postgresql/cart from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-        - {lastTransitionTime: '2026-12-26T09:18:15.092231Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-        - {lastTransitionTime: '2026-12-26T09:18:15.155263Z', message: 'The API server rejected the change: injected', observedGeneration: 2, reason: Blocked, status: 'False', type: Executed}
-        - {lastTransitionTime: '2026-12-26T09:18:15.155263Z', message: 'The API server rejected the change: injected', observedGeneration: 2, reason: Failed, status: 'True', type: Finished}
-        - {lastTransitionTime: '2026-12-26T09:18:15.206848Z', message: 'table countersign_knowledge, id 258c0bd4-28f0-44db-9632-4ebf25da5b4b', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
+        - {lastTransitionTime: '2026-12-26T10:35:19.705801Z', message: Scale Deployment postgresql/cart from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+        - {lastTransitionTime: '2026-12-26T10:35:22.016967Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+        - {lastTransitionTime: '2026-12-26T10:35:22.138407Z', message: 'The API server rejected the change: injected', observedGeneration: 2, reason: Blocked, status: 'False', type: Executed}
+        - {lastTransitionTime: '2026-12-26T10:35:22.138407Z', message: 'The API server rejected the change: injected', observedGeneration: 2, reason: Failed, status: 'True', type: Finished}
+        - {lastTransitionTime: '2026-12-26T10:35:22.229066Z', message: 'table countersign_knowledge, id 0a22fd32-9250-4e1e-a709-c12f65293da0', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
         effects:
-          knowledge: {since: '2026-12-26T09:18:15.206848Z', state: Done}
-        knowledge: {entry: 258c0bd4-28f0-44db-9632-4ebf25da5b4b, location: 'table countersign_knowledge, id 258c0bd4-28f0-44db-9632-4ebf25da5b4b', store: sql}
+          knowledge: {since: '2026-12-26T10:35:22.229066Z', state: Done}
+        knowledge: {entry: 0a22fd32-9250-4e1e-a709-c12f65293da0, location: 'table countersign_knowledge, id 0a22fd32-9250-4e1e-a709-c12f65293da0', store: sql}
         message: 'The API server rejected the change: injected'
         missingSignatures: []
         operation: Scale
@@ -611,8 +611,8 @@ postgresql:
             pods: 0
             services: []
             workloads: []
-          digest: sha256:cca834df44500ae97eff5fa98090032c6ea51803d16efd0ea7ed748eb1530f0b
-          plannedAt: '2026-12-26T09:18:12.489516Z'
+          digest: sha256:00f7b756f416d98f69f05245cbe4df611a9a4262dd2c8e397861da978d4df28c
+          plannedAt: '2026-12-26T10:35:19.705801Z'
           revision: 1
           riskReasons: [the number of replicas changes]
           steps:
@@ -629,7 +629,7 @@ postgresql:
             serverWarnings: []
             state: 1 of 1 replicas are ready.
             summary: Scale Deployment postgresql/cart from 1 to 2 replicas
-            target: {apiVersion: apps/v1, kind: Deployment, name: cart, namespace: postgresql, resourceVersion: '507', uid: 2079078a-5a8c-4246-8d80-358b812d98af}
+            target: {apiVersion: apps/v1, kind: Deployment, name: cart, namespace: postgresql, resourceVersion: '520', uid: fcc29051-7a37-4a38-a3b2-1c5e85e5583e}
             undo:
               scale: {replicas: 1}
               target: {kind: Deployment, name: cart, namespace: postgresql}
@@ -641,28 +641,28 @@ postgresql:
         requiredSignatures: 1
         result:
           changed: false
-          durationMilliseconds: 21
+          durationMilliseconds: 41
           message: 'The API server rejected the change: injected'
           steps: []
         riskLevel: medium
         signed: 1/1
         target: Deployment/cart
         timeline:
-        - {actor: agent, actorRole: requester, description: Sale at noon., status: success, time: '2026-12-26T09:18:12.000000Z', title: Proposed, type: propose}
-        - {actor: countersign, actorRole: planner, description: Scale Deployment postgresql/cart from 1 to 2 replicas, status: success, time: '2026-12-26T09:18:12.489516Z', title: Planned, type: plan}
+        - {actor: agent, actorRole: requester, description: Sale at noon., status: success, time: '2026-12-26T10:35:19.000000Z', title: Proposed, type: propose}
+        - {actor: countersign, actorRole: planner, description: Scale Deployment postgresql/cart from 1 to 2 replicas, status: success, time: '2026-12-26T10:35:19.705801Z', title: Planned, type: plan}
         - actor: alice
           actorRole: signer
           description: Approved by alice.
           signers: [alice]
           status: success
-          time: '2026-12-26T09:18:15.092231Z'
+          time: '2026-12-26T10:35:22.016967Z'
           title: Approved
           type: sign
-        - {actor: countersign, actorRole: executor, description: 'The API server rejected the change: injected', status: error, time: '2026-12-26T09:18:15.155263Z', title: Failed, type: exec}
-        uid: 258c0bd4-28f0-44db-9632-4ebf25da5b4b
+        - {actor: countersign, actorRole: executor, description: 'The API server rejected the change: injected', status: error, time: '2026-12-26T10:35:22.138407Z', title: Failed, type: exec}
+        uid: 0a22fd32-9250-4e1e-a709-c12f65293da0
     - apiVersion: countersign.dev/v1alpha1
       kind: ApprovalRequest
-      metadata: {creationTimestamp: '2026-12-26T09:18:06Z', generation: 2, name: repair, namespace: postgresql, resourceVersion: '547', uid: f9d5839b-fa7e-428e-a5e6-b648e85e333f}
+      metadata: {creationTimestamp: '2026-12-26T10:35:15Z', generation: 2, name: repair, namespace: postgresql, resourceVersion: '562', uid: 85873676-1b38-406b-b191-26e6d6158877}
       spec:
         action: kubectl rollout restart deployment/web
         cancelled: false
@@ -676,30 +676,30 @@ postgresql:
         - comment: Go ahead.
           decision: Approve
           groups: [sre]
-          plan: sha256:345cda55ffa92ecea17b95e328f3601a64625a11f53328a62ad0c8b7bc045953
+          plan: sha256:a51337b1afbcd4c79fca00642cb378313b781b9f0e5d1d17e95cd6c5a036b0e4
           signer: alice
         verify: {enabled: true, timeout: 5m}
       status:
         approval:
           mode: Signatures
           signers: [alice]
-        approvedAt: '2026-12-26T09:18:09.374708Z'
+        approvedAt: '2026-12-26T10:35:17.397624Z'
         attempts:
-        - {finishedAt: '2026-12-26T09:18:09.633313Z', startedAt: '2026-12-26T09:18:09.422163Z'}
+        - {finishedAt: '2026-12-26T10:35:17.744116Z', startedAt: '2026-12-26T10:35:17.476991Z'}
         completedOn: '2026-12-26'
         conditions:
-        - {lastTransitionTime: '2026-12-26T09:18:06.401507Z', message: Restart Deployment postgresql/web (1 pod), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-        - {lastTransitionTime: '2026-12-26T09:18:09.374708Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-        - {lastTransitionTime: '2026-12-26T09:18:09.635537Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-        - {lastTransitionTime: '2026-12-26T09:18:09.635537Z', message: 'Restart Deployment postgresql/web (1 pod): done; 1 of 1 replicas are available.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
-        - {lastTransitionTime: '2026-12-26T09:18:09.635537Z', message: 'Restart Deployment postgresql/web (1 pod): done; 1 of 1 replicas are available.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
-        - {lastTransitionTime: '2026-12-26T09:18:10.020318Z', message: 'table countersign_knowledge, id f9d5839b-fa7e-428e-a5e6-b648e85e333f', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
+        - {lastTransitionTime: '2026-12-26T10:35:15.164324Z', message: Restart Deployment postgresql/web (1 pod), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+        - {lastTransitionTime: '2026-12-26T10:35:17.397624Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+        - {lastTransitionTime: '2026-12-26T10:35:17.747145Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+        - {lastTransitionTime: '2026-12-26T10:35:17.747145Z', message: 'Restart Deployment postgresql/web (1 pod): done; 1 of 1 replicas are available.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
+        - {lastTransitionTime: '2026-12-26T10:35:17.747145Z', message: 'Restart Deployment postgresql/web (1 pod): done; 1 of 1 replicas are available.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
+        - {lastTransitionTime: '2026-12-26T10:35:18.144201Z', message: 'table countersign_knowledge, id 85873676-1b38-406b-b191-26e6d6158877', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
         effects:
-          incident: {message: 'Incident inc-1: Resolved.', since: '2026-12-26T09:18:09.952306Z', state: Done}
-          knowledge: {since: '2026-12-26T09:18:09.834589Z', state: Done}
-          learning: {message: 'Playbook kube-pod-oom-killed-restart-rollout-0ae062d024: 1 of 1 succeeded.', since: '2026-12-26T09:18:10.020318Z', state: Done}
-          playbook: {message: 'Playbook kube-pod-oom-killed-restart-rollout-0ae062d024: created as Draft.', since: '2026-12-26T09:18:09.991705Z', state: Done}
-        knowledge: {entry: f9d5839b-fa7e-428e-a5e6-b648e85e333f, location: 'table countersign_knowledge, id f9d5839b-fa7e-428e-a5e6-b648e85e333f', store: sql}
+          incident: {message: 'Incident inc-1: Resolved.', since: '2026-12-26T10:35:18.047292Z', state: Done}
+          knowledge: {since: '2026-12-26T10:35:17.911311Z', state: Done}
+          learning: {message: 'Playbook kube-pod-oom-killed-restart-rollout-0ae062d024: 1 of 1 succeeded.', since: '2026-12-26T10:35:18.144201Z', state: Done}
+          playbook: {message: 'Playbook kube-pod-oom-killed-restart-rollout-0ae062d024: created as Draft.', since: '2026-12-26T10:35:18.103860Z', state: Done}
+        knowledge: {entry: 85873676-1b38-406b-b191-26e6d6158877, location: 'table countersign_knowledge, id 85873676-1b38-406b-b191-26e6d6158877', store: sql}
         message: 'Restart Deployment postgresql/web (1 pod): done; 1 of 1 replicas are available.'
         missingSignatures: []
         operation: RestartRollout
@@ -713,8 +713,8 @@ postgresql:
             pods: 1
             services: []
             workloads: ['Deployment postgresql/web: 1 pod']
-          digest: sha256:345cda55ffa92ecea17b95e328f3601a64625a11f53328a62ad0c8b7bc045953
-          plannedAt: '2026-12-26T09:18:06.401507Z'
+          digest: sha256:a51337b1afbcd4c79fca00642cb378313b781b9f0e5d1d17e95cd6c5a036b0e4
+          plannedAt: '2026-12-26T10:35:15.164324Z'
           revision: 1
           riskReasons: [pods may be replaced]
           steps:
@@ -730,7 +730,7 @@ postgresql:
             serverWarnings: []
             state: 1 of 1 replicas are ready.
             summary: Restart Deployment postgresql/web (1 pod)
-            target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: postgresql, resourceVersion: '503', uid: 795362f5-d579-4d26-8757-2a1525dc4a1d}
+            target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: postgresql, resourceVersion: '521', uid: e5728fcb-b871-45cb-bc5d-6f4347cba897}
           summary: Restart Deployment postgresql/web (1 pod)
           warnings: []
         policies:
@@ -738,25 +738,25 @@ postgresql:
         requiredSignatures: 1
         result:
           changed: true
-          durationMilliseconds: 211
+          durationMilliseconds: 267
           message: 'Restart Deployment postgresql/web (1 pod): done; 1 of 1 replicas are available.'
           steps: []
         riskLevel: medium
         signed: 1/1
         target: Deployment/web
         timeline:
-        - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2026-12-26T09:18:06.000000Z', title: Proposed, type: propose}
-        - {actor: countersign, actorRole: planner, description: Restart Deployment postgresql/web (1 pod), status: success, time: '2026-12-26T09:18:06.401507Z', title: Planned, type: plan}
+        - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2026-12-26T10:35:15.000000Z', title: Proposed, type: propose}
+        - {actor: countersign, actorRole: planner, description: Restart Deployment postgresql/web (1 pod), status: success, time: '2026-12-26T10:35:15.164324Z', title: Planned, type: plan}
         - actor: alice
           actorRole: signer
           description: Approved by alice.
           signers: [alice]
           status: success
-          time: '2026-12-26T09:18:09.374708Z'
+          time: '2026-12-26T10:35:17.397624Z'
           title: Approved
           type: sign
-        - {actor: countersign, actorRole: executor, description: 'Deployment/web @ postgresql, 211 ms. Restart Deployment postgresql/web (1 pod): done; 1 of 1 replicas are available.', status: success, time: '2026-12-26T09:18:09.635537Z', title: Executed, type: exec}
-        uid: f9d5839b-fa7e-428e-a5e6-b648e85e333f
+        - {actor: countersign, actorRole: executor, description: 'Deployment/web @ postgresql, 267 ms. Restart Deployment postgresql/web (1 pod): done; 1 of 1 replicas are available.', status: success, time: '2026-12-26T10:35:17.747145Z', title: Executed, type: exec}
+        uid: 85873676-1b38-406b-b191-26e6d6158877
     kind: List
   search --outcome failure -n postgresql -o json:
   - category: general
@@ -781,16 +781,16 @@ postgresql:
 
       - **Incident ID**: none
 
-      - **Approval ID**: postgresql/failed (258c0bd4-28f0-44db-9632-4ebf25da5b4b)
+      - **Approval ID**: postgresql/failed (0a22fd32-9250-4e1e-a709-c12f65293da0)
 
 
       ## Description
 
 
       Sale at noon.'
-    createdAt: '2026-12-26T09:18:15.156030Z'
+    createdAt: '2026-12-26T10:35:22.144818Z'
     createdBy: approval_execution
-    id: 258c0bd4-28f0-44db-9632-4ebf25da5b4b
+    id: 0a22fd32-9250-4e1e-a709-c12f65293da0
     namespace: postgresql
     request: failed
     source: AI_EXTRACTED
@@ -820,33 +820,33 @@ postgresql:
 
       - **Incident ID**: inc-1
 
-      - **Approval ID**: postgresql/repair (f9d5839b-fa7e-428e-a5e6-b648e85e333f)
+      - **Approval ID**: postgresql/repair (85873676-1b38-406b-b191-26e6d6158877)
 
 
       ## Description
 
 
       Memory grows. 記憶體不足.'
-    createdAt: '2026-12-26T09:18:09.643628Z'
+    createdAt: '2026-12-26T10:35:17.761808Z'
     createdBy: approval_execution
-    id: f9d5839b-fa7e-428e-a5e6-b648e85e333f
+    id: 85873676-1b38-406b-b191-26e6d6158877
     namespace: postgresql
     relatedIncident: inc-1
     request: repair
     source: AI_EXTRACTED
     tags: [human_approved, success, memory, execution]
     timeline:
-    - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2026-12-26T09:18:06.000000Z', title: Proposed, type: propose}
-    - {actor: countersign, actorRole: planner, description: Restart Deployment postgresql/web (1 pod), status: success, time: '2026-12-26T09:18:06.401507Z', title: Planned, type: plan}
+    - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2026-12-26T10:35:15.000000Z', title: Proposed, type: propose}
+    - {actor: countersign, actorRole: planner, description: Restart Deployment postgresql/web (1 pod), status: success, time: '2026-12-26T10:35:15.164324Z', title: Planned, type: plan}
     - actor: alice
       actorRole: signer
       description: Approved by alice.
       signers: [alice]
       status: success
-      time: '2026-12-26T09:18:09.374708Z'
+      time: '2026-12-26T10:35:17.397624Z'
       title: Approved
       type: sign
-    - {actor: countersign, actorRole: executor, description: 'Deployment/web @ postgresql, 211 ms. Restart Deployment postgresql/web (1 pod): done; 1 of 1 replicas are available.', status: success, time: '2026-12-26T09:18:09.635537Z', title: Executed, type: exec}
+    - {actor: countersign, actorRole: executor, description: 'Deployment/web @ postgresql, 267 ms. Restart Deployment postgresql/web (1 pod): done; 1 of 1 replicas are available.', status: success, time: '2026-12-26T10:35:17.747145Z', title: Executed, type: exec}
     title: '[Human-approved repair] KubePodOOMKilled: kubectl rollout restart deployment/web'
     type: INCIDENT_CASE
   search memroy grows -n postgresql -o json:
@@ -872,16 +872,16 @@ postgresql:
 
       - **Incident ID**: inc-1
 
-      - **Approval ID**: postgresql/repair (f9d5839b-fa7e-428e-a5e6-b648e85e333f)
+      - **Approval ID**: postgresql/repair (85873676-1b38-406b-b191-26e6d6158877)
 
 
       ## Description
 
 
       Memory grows. 記憶體不足.'
-    createdAt: '2026-12-26T09:18:09.643628Z'
+    createdAt: '2026-12-26T10:35:17.761808Z'
     createdBy: approval_execution
-    id: f9d5839b-fa7e-428e-a5e6-b648e85e333f
+    id: 85873676-1b38-406b-b191-26e6d6158877
     namespace: postgresql
     relatedIncident: inc-1
     request: repair
@@ -917,9 +917,9 @@ postgresql:
 
 
       kubectl rollout restart deployment/web'
-    createdAt: '2026-12-26T09:18:09.871713Z'
+    createdAt: '2026-12-26T10:35:17.952076Z'
     createdBy: approval_execution
-    id: 68c521ec-d83a-4529-88d7-3ce3cda0be22
+    id: 5a10aefe-bd88-42f4-9b53-585b082f37a2
     namespace: postgresql
     relatedIncident: inc-1
     request: repair
@@ -949,16 +949,16 @@ postgresql:
 
       - **Incident ID**: inc-1
 
-      - **Approval ID**: postgresql/repair (f9d5839b-fa7e-428e-a5e6-b648e85e333f)
+      - **Approval ID**: postgresql/repair (85873676-1b38-406b-b191-26e6d6158877)
 
 
       ## Description
 
 
       Memory grows. 記憶體不足.'
-    createdAt: '2026-12-26T09:18:09.643628Z'
+    createdAt: '2026-12-26T10:35:17.761808Z'
     createdBy: approval_execution
-    id: f9d5839b-fa7e-428e-a5e6-b648e85e333f
+    id: 85873676-1b38-406b-b191-26e6d6158877
     namespace: postgresql
     relatedIncident: inc-1
     request: repair
@@ -972,7 +972,7 @@ sqlite:
     items:
     - apiVersion: countersign.dev/v1alpha1
       kind: ApprovalRequest
-      metadata: {creationTimestamp: '2026-12-26T09:17:36Z', generation: 2, name: denied, namespace: sqlite, resourceVersion: '459', uid: 72328668-94ad-4146-b82e-e9b0362442b9}
+      metadata: {creationTimestamp: '2026-12-26T10:34:30Z', generation: 2, name: denied, namespace: sqlite, resourceVersion: '471', uid: 5bc0dac3-3ed8-45b9-b647-c8683e62ef03}
       spec:
         action: kubectl scale deployment/web --replicas=2
         cancelled: false
@@ -984,15 +984,15 @@ sqlite:
         - comment: Not today.
           decision: Deny
           groups: [sre]
-          plan: sha256:8f07a1ffedb49f467b961f87513f10fe769053031e43c0d17d6cbc4acbf44006
+          plan: sha256:36f6c447fd3f239226eaeb131d143daab6885f314effa66a718deb6583138599
           signer: bob
         verify: {enabled: true, timeout: 5m}
       status:
         completedOn: '2026-12-26'
         conditions:
-        - {lastTransitionTime: '2026-12-26T09:17:36.061211Z', message: Scale Deployment sqlite/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-        - {lastTransitionTime: '2026-12-26T09:17:36.061211Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'False', type: Approved}
-        - {lastTransitionTime: '2026-12-26T09:17:38.097953Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'True', type: Finished}
+        - {lastTransitionTime: '2026-12-26T10:34:30.818686Z', message: Scale Deployment sqlite/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+        - {lastTransitionTime: '2026-12-26T10:34:30.818686Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'False', type: Approved}
+        - {lastTransitionTime: '2026-12-26T10:34:32.664935Z', message: 'Denied by bob: Not today.', observedGeneration: 2, reason: Denied, status: 'True', type: Finished}
         message: 'Denied by bob: Not today.'
         missingSignatures: []
         operation: Scale
@@ -1005,8 +1005,8 @@ sqlite:
             pods: 0
             services: []
             workloads: []
-          digest: sha256:8f07a1ffedb49f467b961f87513f10fe769053031e43c0d17d6cbc4acbf44006
-          plannedAt: '2026-12-26T09:17:36.061211Z'
+          digest: sha256:36f6c447fd3f239226eaeb131d143daab6885f314effa66a718deb6583138599
+          plannedAt: '2026-12-26T10:34:30.818686Z'
           revision: 1
           riskReasons: [the number of replicas changes]
           steps:
@@ -1023,7 +1023,7 @@ sqlite:
             serverWarnings: []
             state: 1 of 1 replicas are ready.
             summary: Scale Deployment sqlite/web from 1 to 2 replicas
-            target: {apiVersion: apps/v1, executed: 8ebb6fc7-629c-44f3-ba30-00c35a141603, kind: Deployment, name: web, namespace: sqlite, resourceVersion: '437', uid: 8058eba3-ee30-4f7c-aadc-3bd98642f9a9}
+            target: {apiVersion: apps/v1, executed: 68f44cee-bf51-4a02-8450-a0da3c78b0c1, kind: Deployment, name: web, namespace: sqlite, resourceVersion: '448', uid: 1442d27d-3549-409a-a4b5-06a0938badc9}
             undo:
               scale: {replicas: 1}
               target: {kind: Deployment, name: web, namespace: sqlite}
@@ -1037,20 +1037,20 @@ sqlite:
         signed: 0/1
         target: Deployment/web
         timeline:
-        - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:17:36.000000Z', title: Proposed, type: propose}
-        - {actor: countersign, actorRole: planner, description: Scale Deployment sqlite/web from 1 to 2 replicas, status: success, time: '2026-12-26T09:17:36.061211Z', title: Planned, type: plan}
+        - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:34:30.000000Z', title: Proposed, type: propose}
+        - {actor: countersign, actorRole: planner, description: Scale Deployment sqlite/web from 1 to 2 replicas, status: success, time: '2026-12-26T10:34:30.818686Z', title: Planned, type: plan}
         - actor: bob
           actorRole: signer
           description: 'Denied by bob: Not today.'
           signers: [bob]
           status: success
-          time: '2026-12-26T09:17:38.097953Z'
+          time: '2026-12-26T10:34:32.664935Z'
           title: Denied
           type: decide
-        uid: 72328668-94ad-4146-b82e-e9b0362442b9
+        uid: 5bc0dac3-3ed8-45b9-b647-c8683e62ef03
     - apiVersion: countersign.dev/v1alpha1
       kind: ApprovalRequest
-      metadata: {creationTimestamp: '2026-12-26T09:17:32Z', generation: 2, name: failed, namespace: sqlite, resourceVersion: '454', uid: d431bf2a-89f1-44e2-9703-3712a0a644f4}
+      metadata: {creationTimestamp: '2026-12-26T10:34:26Z', generation: 2, name: failed, namespace: sqlite, resourceVersion: '464', uid: 65097b8e-a87e-4eb6-b774-6ad3fc61d3ae}
       spec:
         action: kubectl scale deployment/cart --replicas=2
         cancelled: false
@@ -1063,26 +1063,26 @@ sqlite:
         - comment: Go ahead.
           decision: Approve
           groups: [sre]
-          plan: sha256:fe953866c85dd9b3072bbbb0032178b6fe5a0b04f0ef96e55aeae1a5b5aa226a
+          plan: sha256:779fbd879d31a4447eac0512e3a4c50d4fd3e092ae6befd89f641b19789bc378
           signer: alice
         verify: {enabled: true, timeout: 5m}
       status:
         approval:
           mode: Signatures
           signers: [alice]
-        approvedAt: '2026-12-26T09:17:34.186436Z'
+        approvedAt: '2026-12-26T10:34:28.424150Z'
         attempts:
-        - {error: injected, finishedAt: '2026-12-26T09:17:34.254122Z', startedAt: '2026-12-26T09:17:34.229549Z', transient: false}
+        - {error: injected, finishedAt: '2026-12-26T10:34:28.463314Z', startedAt: '2026-12-26T10:34:28.445836Z', transient: false}
         completedOn: '2026-12-26'
         conditions:
-        - {lastTransitionTime: '2026-12-26T09:17:32.074016Z', message: Scale Deployment sqlite/cart from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-        - {lastTransitionTime: '2026-12-26T09:17:34.186436Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-        - {lastTransitionTime: '2026-12-26T09:17:34.262363Z', message: 'The API server rejected the change: injected', observedGeneration: 2, reason: Blocked, status: 'False', type: Executed}
-        - {lastTransitionTime: '2026-12-26T09:17:34.262363Z', message: 'The API server rejected the change: injected', observedGeneration: 2, reason: Failed, status: 'True', type: Finished}
-        - {lastTransitionTime: '2026-12-26T09:17:34.312008Z', message: 'table countersign_knowledge, id d431bf2a-89f1-44e2-9703-3712a0a644f4', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
+        - {lastTransitionTime: '2026-12-26T10:34:26.045672Z', message: Scale Deployment sqlite/cart from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+        - {lastTransitionTime: '2026-12-26T10:34:28.424150Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+        - {lastTransitionTime: '2026-12-26T10:34:28.469793Z', message: 'The API server rejected the change: injected', observedGeneration: 2, reason: Blocked, status: 'False', type: Executed}
+        - {lastTransitionTime: '2026-12-26T10:34:28.469793Z', message: 'The API server rejected the change: injected', observedGeneration: 2, reason: Failed, status: 'True', type: Finished}
+        - {lastTransitionTime: '2026-12-26T10:34:28.493589Z', message: 'table countersign_knowledge, id 65097b8e-a87e-4eb6-b774-6ad3fc61d3ae', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
         effects:
-          knowledge: {since: '2026-12-26T09:17:34.312008Z', state: Done}
-        knowledge: {entry: d431bf2a-89f1-44e2-9703-3712a0a644f4, location: 'table countersign_knowledge, id d431bf2a-89f1-44e2-9703-3712a0a644f4', store: sql}
+          knowledge: {since: '2026-12-26T10:34:28.493589Z', state: Done}
+        knowledge: {entry: 65097b8e-a87e-4eb6-b774-6ad3fc61d3ae, location: 'table countersign_knowledge, id 65097b8e-a87e-4eb6-b774-6ad3fc61d3ae', store: sql}
         message: 'The API server rejected the change: injected'
         missingSignatures: []
         operation: Scale
@@ -1095,8 +1095,8 @@ sqlite:
             pods: 0
             services: []
             workloads: []
-          digest: sha256:fe953866c85dd9b3072bbbb0032178b6fe5a0b04f0ef96e55aeae1a5b5aa226a
-          plannedAt: '2026-12-26T09:17:32.074016Z'
+          digest: sha256:779fbd879d31a4447eac0512e3a4c50d4fd3e092ae6befd89f641b19789bc378
+          plannedAt: '2026-12-26T10:34:26.045672Z'
           revision: 1
           riskReasons: [the number of replicas changes]
           steps:
@@ -1113,7 +1113,7 @@ sqlite:
             serverWarnings: []
             state: 1 of 1 replicas are ready.
             summary: Scale Deployment sqlite/cart from 1 to 2 replicas
-            target: {apiVersion: apps/v1, kind: Deployment, name: cart, namespace: sqlite, resourceVersion: '402', uid: 1239982f-850a-4dd2-bcb3-df45ac77c1c4}
+            target: {apiVersion: apps/v1, kind: Deployment, name: cart, namespace: sqlite, resourceVersion: '409', uid: 63464d9a-84f4-439c-987a-38c32896ac98}
             undo:
               scale: {replicas: 1}
               target: {kind: Deployment, name: cart, namespace: sqlite}
@@ -1125,28 +1125,28 @@ sqlite:
         requiredSignatures: 1
         result:
           changed: false
-          durationMilliseconds: 25
+          durationMilliseconds: 17
           message: 'The API server rejected the change: injected'
           steps: []
         riskLevel: medium
         signed: 1/1
         target: Deployment/cart
         timeline:
-        - {actor: agent, actorRole: requester, description: Sale at noon., status: success, time: '2026-12-26T09:17:32.000000Z', title: Proposed, type: propose}
-        - {actor: countersign, actorRole: planner, description: Scale Deployment sqlite/cart from 1 to 2 replicas, status: success, time: '2026-12-26T09:17:32.074016Z', title: Planned, type: plan}
+        - {actor: agent, actorRole: requester, description: Sale at noon., status: success, time: '2026-12-26T10:34:26.000000Z', title: Proposed, type: propose}
+        - {actor: countersign, actorRole: planner, description: Scale Deployment sqlite/cart from 1 to 2 replicas, status: success, time: '2026-12-26T10:34:26.045672Z', title: Planned, type: plan}
         - actor: alice
           actorRole: signer
           description: Approved by alice.
           signers: [alice]
           status: success
-          time: '2026-12-26T09:17:34.186436Z'
+          time: '2026-12-26T10:34:28.424150Z'
           title: Approved
           type: sign
-        - {actor: countersign, actorRole: executor, description: 'The API server rejected the change: injected', status: error, time: '2026-12-26T09:17:34.262363Z', title: Failed, type: exec}
-        uid: d431bf2a-89f1-44e2-9703-3712a0a644f4
+        - {actor: countersign, actorRole: executor, description: 'The API server rejected the change: injected', status: error, time: '2026-12-26T10:34:28.469793Z', title: Failed, type: exec}
+        uid: 65097b8e-a87e-4eb6-b774-6ad3fc61d3ae
     - apiVersion: countersign.dev/v1alpha1
       kind: ApprovalRequest
-      metadata: {creationTimestamp: '2026-12-26T09:17:26Z', generation: 2, name: repair, namespace: sqlite, resourceVersion: '443', uid: 8ebb6fc7-629c-44f3-ba30-00c35a141603}
+      metadata: {creationTimestamp: '2026-12-26T10:34:16Z', generation: 2, name: repair, namespace: sqlite, resourceVersion: '456', uid: 68f44cee-bf51-4a02-8450-a0da3c78b0c1}
       spec:
         action: kubectl rollout restart deployment/web
         cancelled: false
@@ -1160,30 +1160,30 @@ sqlite:
         - comment: Go ahead.
           decision: Approve
           groups: [sre]
-          plan: sha256:2e0f54543f4720fa812fe70f5be27a031007b2092922fd7e401858d0264debe4
+          plan: sha256:2d28bedd8f97b67392d90324ee21226bea0da186cf7c2bdc6f3c3b335640953b
           signer: alice
         verify: {enabled: true, timeout: 5m}
       status:
         approval:
           mode: Signatures
           signers: [alice]
-        approvedAt: '2026-12-26T09:17:29.158595Z'
+        approvedAt: '2026-12-26T10:34:21.861574Z'
         attempts:
-        - {finishedAt: '2026-12-26T09:17:29.479344Z', startedAt: '2026-12-26T09:17:29.202335Z'}
+        - {finishedAt: '2026-12-26T10:34:22.646166Z', startedAt: '2026-12-26T10:34:22.025425Z'}
         completedOn: '2026-12-26'
         conditions:
-        - {lastTransitionTime: '2026-12-26T09:17:26.577770Z', message: Restart Deployment sqlite/web (1 pod), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-        - {lastTransitionTime: '2026-12-26T09:17:29.158595Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-        - {lastTransitionTime: '2026-12-26T09:17:29.484723Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-        - {lastTransitionTime: '2026-12-26T09:17:29.484723Z', message: 'Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
-        - {lastTransitionTime: '2026-12-26T09:17:29.484723Z', message: 'Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
-        - {lastTransitionTime: '2026-12-26T09:17:29.713343Z', message: 'table countersign_knowledge, id 8ebb6fc7-629c-44f3-ba30-00c35a141603', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
+        - {lastTransitionTime: '2026-12-26T10:34:16.515597Z', message: Restart Deployment sqlite/web (1 pod), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+        - {lastTransitionTime: '2026-12-26T10:34:21.861574Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+        - {lastTransitionTime: '2026-12-26T10:34:22.661214Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+        - {lastTransitionTime: '2026-12-26T10:34:22.661214Z', message: 'Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
+        - {lastTransitionTime: '2026-12-26T10:34:22.661214Z', message: 'Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
+        - {lastTransitionTime: '2026-12-26T10:34:23.375253Z', message: 'table countersign_knowledge, id 68f44cee-bf51-4a02-8450-a0da3c78b0c1', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
         effects:
-          incident: {message: 'Incident inc-1: Resolved.', since: '2026-12-26T09:17:29.654077Z', state: Done}
-          knowledge: {since: '2026-12-26T09:17:29.566832Z', state: Done}
-          learning: {message: 'Playbook kube-pod-oom-killed-restart-rollout-d7b497e676: 1 of 1 succeeded.', since: '2026-12-26T09:17:29.713343Z', state: Done}
-          playbook: {message: 'Playbook kube-pod-oom-killed-restart-rollout-d7b497e676: created as Draft.', since: '2026-12-26T09:17:29.685781Z', state: Done}
-        knowledge: {entry: 8ebb6fc7-629c-44f3-ba30-00c35a141603, location: 'table countersign_knowledge, id 8ebb6fc7-629c-44f3-ba30-00c35a141603', store: sql}
+          incident: {message: 'Incident inc-1: Resolved.', since: '2026-12-26T10:34:23.232316Z', state: Done}
+          knowledge: {since: '2026-12-26T10:34:23.008174Z', state: Done}
+          learning: {message: 'Playbook kube-pod-oom-killed-restart-rollout-d7b497e676: 1 of 1 succeeded.', since: '2026-12-26T10:34:23.375253Z', state: Done}
+          playbook: {message: 'Playbook kube-pod-oom-killed-restart-rollout-d7b497e676: created as Draft.', since: '2026-12-26T10:34:23.303226Z', state: Done}
+        knowledge: {entry: 68f44cee-bf51-4a02-8450-a0da3c78b0c1, location: 'table countersign_knowledge, id 68f44cee-bf51-4a02-8450-a0da3c78b0c1', store: sql}
         message: 'Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.'
         missingSignatures: []
         operation: RestartRollout
@@ -1197,8 +1197,8 @@ sqlite:
             pods: 1
             services: []
             workloads: ['Deployment sqlite/web: 1 pod']
-          digest: sha256:2e0f54543f4720fa812fe70f5be27a031007b2092922fd7e401858d0264debe4
-          plannedAt: '2026-12-26T09:17:26.577770Z'
+          digest: sha256:2d28bedd8f97b67392d90324ee21226bea0da186cf7c2bdc6f3c3b335640953b
+          plannedAt: '2026-12-26T10:34:16.515597Z'
           revision: 1
           riskReasons: [pods may be replaced]
           steps:
@@ -1214,7 +1214,7 @@ sqlite:
             serverWarnings: []
             state: 1 of 1 replicas are ready.
             summary: Restart Deployment sqlite/web (1 pod)
-            target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: sqlite, resourceVersion: '403', uid: 8058eba3-ee30-4f7c-aadc-3bd98642f9a9}
+            target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: sqlite, resourceVersion: '408', uid: 1442d27d-3549-409a-a4b5-06a0938badc9}
           summary: Restart Deployment sqlite/web (1 pod)
           warnings: []
         policies:
@@ -1222,25 +1222,25 @@ sqlite:
         requiredSignatures: 1
         result:
           changed: true
-          durationMilliseconds: 277
+          durationMilliseconds: 621
           message: 'Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.'
           steps: []
         riskLevel: medium
         signed: 1/1
         target: Deployment/web
         timeline:
-        - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2026-12-26T09:17:26.000000Z', title: Proposed, type: propose}
-        - {actor: countersign, actorRole: planner, description: Restart Deployment sqlite/web (1 pod), status: success, time: '2026-12-26T09:17:26.577770Z', title: Planned, type: plan}
+        - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2026-12-26T10:34:16.000000Z', title: Proposed, type: propose}
+        - {actor: countersign, actorRole: planner, description: Restart Deployment sqlite/web (1 pod), status: success, time: '2026-12-26T10:34:16.515597Z', title: Planned, type: plan}
         - actor: alice
           actorRole: signer
           description: Approved by alice.
           signers: [alice]
           status: success
-          time: '2026-12-26T09:17:29.158595Z'
+          time: '2026-12-26T10:34:21.861574Z'
           title: Approved
           type: sign
-        - {actor: countersign, actorRole: executor, description: 'Deployment/web @ sqlite, 277 ms. Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.', status: success, time: '2026-12-26T09:17:29.484723Z', title: Executed, type: exec}
-        uid: 8ebb6fc7-629c-44f3-ba30-00c35a141603
+        - {actor: countersign, actorRole: executor, description: 'Deployment/web @ sqlite, 621 ms. Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.', status: success, time: '2026-12-26T10:34:22.661214Z', title: Executed, type: exec}
+        uid: 68f44cee-bf51-4a02-8450-a0da3c78b0c1
     kind: List
   search --outcome failure -n sqlite -o json:
   - category: general
@@ -1265,16 +1265,16 @@ sqlite:
 
       - **Incident ID**: none
 
-      - **Approval ID**: sqlite/failed (d431bf2a-89f1-44e2-9703-3712a0a644f4)
+      - **Approval ID**: sqlite/failed (65097b8e-a87e-4eb6-b774-6ad3fc61d3ae)
 
 
       ## Description
 
 
       Sale at noon.'
-    createdAt: '2026-12-26T09:17:34.262923Z'
+    createdAt: '2026-12-26T10:34:28.470467Z'
     createdBy: approval_execution
-    id: d431bf2a-89f1-44e2-9703-3712a0a644f4
+    id: 65097b8e-a87e-4eb6-b774-6ad3fc61d3ae
     namespace: sqlite
     request: failed
     source: AI_EXTRACTED
@@ -1304,33 +1304,33 @@ sqlite:
 
       - **Incident ID**: inc-1
 
-      - **Approval ID**: sqlite/repair (8ebb6fc7-629c-44f3-ba30-00c35a141603)
+      - **Approval ID**: sqlite/repair (68f44cee-bf51-4a02-8450-a0da3c78b0c1)
 
 
       ## Description
 
 
       Memory grows. 記憶體不足.'
-    createdAt: '2026-12-26T09:17:29.488171Z'
+    createdAt: '2026-12-26T10:34:22.689773Z'
     createdBy: approval_execution
-    id: 8ebb6fc7-629c-44f3-ba30-00c35a141603
+    id: 68f44cee-bf51-4a02-8450-a0da3c78b0c1
     namespace: sqlite
     relatedIncident: inc-1
     request: repair
     source: AI_EXTRACTED
     tags: [human_approved, success, memory, execution]
     timeline:
-    - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2026-12-26T09:17:26.000000Z', title: Proposed, type: propose}
-    - {actor: countersign, actorRole: planner, description: Restart Deployment sqlite/web (1 pod), status: success, time: '2026-12-26T09:17:26.577770Z', title: Planned, type: plan}
+    - {actor: agent, actorRole: requester, description: Memory grows. 記憶體不足., status: success, time: '2026-12-26T10:34:16.000000Z', title: Proposed, type: propose}
+    - {actor: countersign, actorRole: planner, description: Restart Deployment sqlite/web (1 pod), status: success, time: '2026-12-26T10:34:16.515597Z', title: Planned, type: plan}
     - actor: alice
       actorRole: signer
       description: Approved by alice.
       signers: [alice]
       status: success
-      time: '2026-12-26T09:17:29.158595Z'
+      time: '2026-12-26T10:34:21.861574Z'
       title: Approved
       type: sign
-    - {actor: countersign, actorRole: executor, description: 'Deployment/web @ sqlite, 277 ms. Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.', status: success, time: '2026-12-26T09:17:29.484723Z', title: Executed, type: exec}
+    - {actor: countersign, actorRole: executor, description: 'Deployment/web @ sqlite, 621 ms. Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.', status: success, time: '2026-12-26T10:34:22.661214Z', title: Executed, type: exec}
     title: '[Human-approved repair] KubePodOOMKilled: kubectl rollout restart deployment/web'
     type: INCIDENT_CASE
   search memroy grows -n sqlite -o json:
@@ -1356,16 +1356,16 @@ sqlite:
 
       - **Incident ID**: inc-1
 
-      - **Approval ID**: sqlite/repair (8ebb6fc7-629c-44f3-ba30-00c35a141603)
+      - **Approval ID**: sqlite/repair (68f44cee-bf51-4a02-8450-a0da3c78b0c1)
 
 
       ## Description
 
 
       Memory grows. 記憶體不足.'
-    createdAt: '2026-12-26T09:17:29.488171Z'
+    createdAt: '2026-12-26T10:34:22.689773Z'
     createdBy: approval_execution
-    id: 8ebb6fc7-629c-44f3-ba30-00c35a141603
+    id: 68f44cee-bf51-4a02-8450-a0da3c78b0c1
     namespace: sqlite
     relatedIncident: inc-1
     request: repair
@@ -1401,9 +1401,9 @@ sqlite:
 
 
       kubectl rollout restart deployment/web'
-    createdAt: '2026-12-26T09:17:29.597797Z'
+    createdAt: '2026-12-26T10:34:23.122978Z'
     createdBy: approval_execution
-    id: 96c90c8c-37d8-44b5-b471-5af5698c762c
+    id: 2d7deb4c-bf6e-4360-bd5f-12170b102c62
     namespace: sqlite
     relatedIncident: inc-1
     request: repair
@@ -1433,16 +1433,16 @@ sqlite:
 
       - **Incident ID**: inc-1
 
-      - **Approval ID**: sqlite/repair (8ebb6fc7-629c-44f3-ba30-00c35a141603)
+      - **Approval ID**: sqlite/repair (68f44cee-bf51-4a02-8450-a0da3c78b0c1)
 
 
       ## Description
 
 
       Memory grows. 記憶體不足.'
-    createdAt: '2026-12-26T09:17:29.488171Z'
+    createdAt: '2026-12-26T10:34:22.689773Z'
     createdBy: approval_execution
-    id: 8ebb6fc7-629c-44f3-ba30-00c35a141603
+    id: 68f44cee-bf51-4a02-8450-a0da3c78b0c1
     namespace: sqlite
     relatedIncident: inc-1
     request: repair

@@ -1,10 +1,10 @@
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2026-12-26T09:19:18Z'
+  creationTimestamp: '2026-12-26T10:36:10Z'
   labels: {kubernetes.io/metadata.name: done}
   name: done
-  uid: d0aa7563-ca55-4299-9ed3-0e8c413ab4ab
+  uid: abb3a4be-dbaf-4434-9014-9ad233a5b1c7
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -12,10 +12,10 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2026-12-26T09:19:41Z'
+  creationTimestamp: '2026-12-26T10:36:33Z'
   labels: {kubernetes.io/metadata.name: open, pod-security.kubernetes.io/warn: restricted}
   name: open
-  uid: edb43b7d-991a-48ea-bb5d-ec6fbb69c79d
+  uid: 702ce16d-1f64-4863-8013-50c7e783c101
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -24,10 +24,10 @@ apiVersion: v1
 kind: Namespace
 metadata:
   annotations: {countersign.dev/writers: programs/writer}
-  creationTimestamp: '2026-12-26T09:19:56Z'
+  creationTimestamp: '2026-12-26T10:36:50Z'
   labels: {countersign.dev/protection: refuse, kubernetes.io/metadata.name: protected}
   name: protected
-  uid: e59f0644-3ca4-4de2-9bad-a14aac56cb63
+  uid: f60c51a0-f6cd-4e01-a206-0f673a6b32fe
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -35,10 +35,10 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2026-12-26T09:19:58Z'
+  creationTimestamp: '2026-12-26T10:36:51Z'
   labels: {countersign.dev/protection: warn, kubernetes.io/metadata.name: warned}
   name: warned
-  uid: 4ce4e7c8-22e1-49e7-a4a4-0aff626224e0
+  uid: b6f059d3-5be0-4c98-8b3f-162edba9e932
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -46,10 +46,10 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2026-12-26T09:20:00Z'
+  creationTimestamp: '2026-12-26T10:36:53Z'
   labels: {kubernetes.io/metadata.name: programs}
   name: programs
-  uid: 71429afa-1696-4416-bb76-ba7970c5d910
+  uid: 78c078b5-7f3f-4d47-a469-08d89975e3cc
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -57,10 +57,10 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2026-12-26T09:21:32Z'
+  creationTimestamp: '2026-12-26T10:38:08Z'
   labels: {kubernetes.io/metadata.name: moving}
   name: moving
-  uid: ca652fc8-b057-489a-8555-283bdcd39e07
+  uid: a5c1965a-f817-472a-8a2c-1fef3a375dd7
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -68,10 +68,10 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2026-12-26T09:18:47Z'
+  creationTimestamp: '2026-12-26T10:35:45Z'
   labels: {kubernetes.io/metadata.name: configmap}
   name: configmap
-  uid: f60cd7c0-36ba-46e5-a0cb-b179500bcaa1
+  uid: b9d78777-0274-4015-86eb-ca6c800ce2de
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -79,10 +79,10 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2026-12-26T09:20:46Z'
+  creationTimestamp: '2026-12-26T10:37:36Z'
   labels: {kubernetes.io/metadata.name: steps}
   name: steps
-  uid: 71eb850a-23d3-4db0-afd9-ddf43270155a
+  uid: 8416c9a9-273a-4d50-a47d-fb95f27012de
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -90,10 +90,10 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2026-12-26T09:20:06Z'
+  creationTimestamp: '2026-12-26T10:37:01Z'
   labels: {kubernetes.io/metadata.name: held}
   name: held
-  uid: c5d5b125-554d-496d-8af5-5dd114aadc64
+  uid: b7494fca-bfa2-4da3-9791-548840317d3c
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
@@ -101,17 +101,17 @@ status: {phase: Active}
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2026-12-26T09:20:33Z'
+  creationTimestamp: '2026-12-26T10:37:26Z'
   labels: {kubernetes.io/metadata.name: chat}
   name: chat
-  uid: 5b3ae835-464b-48ac-8da6-64621d528c04
+  uid: c106444b-eeda-462e-9bfc-6836d7ba7183
 spec:
   finalizers: [kubernetes]
 status: {phase: Active}
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalPolicy
-metadata: {creationTimestamp: '2026-12-26T09:19:21Z', generation: 1, name: done-undo-alone, uid: 824a0b82-f528-464f-b241-68c334a3b6f8}
+metadata: {creationTimestamp: '2026-12-26T10:36:13Z', generation: 1, name: done-undo-alone, uid: e3f690e6-1e43-46f4-a72a-716a002a0785}
 spec:
   match:
     namespaceSelector:
@@ -122,12 +122,12 @@ spec:
 status:
   automatic: undos
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:21.286251Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
+  - {lastTransitionTime: '2026-12-26T10:36:13.463351Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
   namespaces: '1'
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalPolicy
-metadata: {creationTimestamp: '2026-12-26T09:19:44Z', generation: 1, name: open-day, uid: c3bc956b-f959-4836-a920-14a063610a0f}
+metadata: {creationTimestamp: '2026-12-26T10:36:37Z', generation: 1, name: open-day, uid: b69419da-f2d9-4d57-a048-63b29b50299c}
 spec:
   match:
     namespaceSelector:
@@ -143,12 +143,12 @@ spec:
 status:
   automatic: everything up to medium risk
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:44.199065Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
+  - {lastTransitionTime: '2026-12-26T10:36:37.682985Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
   namespaces: '1'
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalPolicy
-metadata: {creationTimestamp: '2026-12-26T09:19:44Z', generation: 1, name: open-night, uid: a0f42923-b4c4-4087-888c-287b9f601d14}
+metadata: {creationTimestamp: '2026-12-26T10:36:37Z', generation: 1, name: open-night, uid: 0c71304a-87df-4391-ad63-583ae5f90cd8}
 spec:
   match:
     namespaceSelector:
@@ -164,12 +164,12 @@ spec:
 status:
   automatic: everything up to medium risk
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:44.271470Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
+  - {lastTransitionTime: '2026-12-26T10:36:37.777996Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
   namespaces: '1'
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalPolicy
-metadata: {creationTimestamp: '2026-12-26T09:19:44Z', generation: 1, name: open-two, uid: 0c7b85bd-e6b7-43ee-b183-9961290cdc0e}
+metadata: {creationTimestamp: '2026-12-26T10:36:37Z', generation: 1, name: open-two, uid: dc89438f-700f-457f-9e6d-f1460b0d7580}
 spec:
   match:
     namespaceSelector:
@@ -179,12 +179,12 @@ spec:
 status:
   automatic: nothing
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:44.109348Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
+  - {lastTransitionTime: '2026-12-26T10:36:37.562098Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
   namespaces: '1'
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalPolicy
-metadata: {creationTimestamp: '2026-12-26T09:20:53Z', generation: 1, name: steps-steps, uid: 342ced23-cff0-4a06-9aa5-73f891b7ec60}
+metadata: {creationTimestamp: '2026-12-26T10:37:42Z', generation: 1, name: steps-steps, uid: d92a606e-4a8d-4905-b2c2-c761be53efcb}
 spec:
   match:
     namespaceSelector:
@@ -194,14 +194,14 @@ spec:
 status:
   automatic: nothing
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:53.302384Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
+  - {lastTransitionTime: '2026-12-26T10:37:42.743011Z', message: '', observedGeneration: 1, reason: Accepted, status: 'True', type: Accepted}
   namespaces: '1'
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ChatLink
-metadata: {creationTimestamp: '2026-12-26T09:20:44Z', generateName: slack-, generation: 1, name: slack-h6h4j, uid: 25d6f6ed-89ae-43af-8204-529d582f0d6b}
+metadata: {creationTimestamp: '2026-12-26T10:37:35Z', generateName: slack-, generation: 1, name: slack-4wm62, uid: 59f33d34-ed57-4325-b6f6-1263a66465aa}
 spec:
-  codeHash: 0fc0f7992c3889c993f88acda44bfeef99360b8b64ab424cb3aa5284bfe012ee
+  codeHash: 3412cfc7d4d551352f667aeb971dab7a5bdcabb2e612045237f91dad2657d5ea
   groups: [sre]
   service: slack
   user: alice
@@ -209,168 +209,139 @@ status: {account: UALICE}
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ChatLink
-metadata: {creationTimestamp: '2026-12-26T09:20:45Z', generateName: telegram-, generation: 1, name: telegram-vsl9j, uid: 2cbf03f5-3ad5-441e-99b8-c59f68834212}
+metadata: {creationTimestamp: '2026-12-26T10:37:36Z', generateName: telegram-, generation: 1, name: telegram-swqnp, uid: ca0e2786-05c8-4f26-9015-708232f9299e}
 spec:
-  codeHash: b457c0ff412ed043c025cf4e4c8562527eda84fea57fe037591839942b3de4b7
+  codeHash: 8d654580f06026ff7a3dbf7247d47762346482e094de42d212dd7cb5a604db33
   groups: [sre]
   service: telegram
   user: bob
 ---
 apiVersion: v1
-data: {fae1f414-2629-4b48-aa6a-b85f606bb941: '{"anomaly": "KubePodOOMKilled/9ea1363f15d4", "at": "2026-12-26T09:18:49.000000Z", "id": "fae1f414-2629-4b48-aa6a-b85f606bb941", "namespace": "configmap"}'}
+data: {adfd1c44-ad6f-4d93-8910-aa492f698a68: '{"anomaly": "KubePodOOMKilled/9ea1363f15d4", "at": "2026-12-26T10:35:47.000000Z", "id": "adfd1c44-ad6f-4d93-8910-aa492f698a68", "namespace": "configmap"}'}
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2026-12-26T09:18:49Z'
+  creationTimestamp: '2026-12-26T10:35:47Z'
+  labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: anomalies}
+  name: countersign-anomalies-00
+  namespace: countersign-system
+  uid: 058ee929-8e05-431f-a707-855e4c258133
+---
+apiVersion: v1
+data: {3a87341c-84ce-4c3a-982e-5df97fd1b127: '{"anomaly": "HighLatency/54aaa365f5e3", "at": "2026-12-26T10:36:33.000000Z", "id": "3a87341c-84ce-4c3a-982e-5df97fd1b127", "namespace": "done"}'}
+kind: ConfigMap
+metadata:
+  creationTimestamp: '2026-12-26T10:36:33Z'
   labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: anomalies}
   name: countersign-anomalies-02
   namespace: countersign-system
-  uid: 8d4a15ba-120e-4abd-825f-83fe763f00a4
+  uid: 688f0c9c-b6d3-4370-a21c-a1ce2904a547
 ---
 apiVersion: v1
-data: {621d7a3b-fa9c-47c4-b3b7-31360b23c7fb: '{"anomaly": "HighLatency/54aaa365f5e3", "at": "2026-12-26T09:19:40.000000Z", "id": "621d7a3b-fa9c-47c4-b3b7-31360b23c7fb", "namespace": "done"}'}
+data: {784f3049-9dae-4209-85b4-fa47d42c89e2: '{"category": "general", "content": "# ❌ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/back-1 --replicas=2 kubectl scale deployment/back-2 --replicas=2 kubectl scale deployment/back-3 --replicas=2`\n- **Result**: failed: Step 3 of 3 failed. Rolled back: step 1, step 2. Error: The API server rejected the change: injected.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: steps/back (784f3049-9dae-4209-85b4-fa47d42c89e2)\n\n## Steps\n\n- Step 1 (Rolled back): Scale back-1 from 1 to 2 replicas\n- Step 2 (Rolled back): Scale back-2 from 1 to 2 replicas\n- Step 3 (Failed, changed nothing): Scale back-3 from 1 to 2 replicas\n\n## Rollback\n\n- All changes were rolled back.\n\n## Description\n\nno description", "createdAt": "2026-12-26T10:37:50.479636Z", "createdBy": "approval_execution",
+    "id": "784f3049-9dae-4209-85b4-fa47d42c89e2", "namespace": "steps", "request": "back", "source": "AI_EXTRACTED", "tags": ["human_approved", "failure", "general", "execution", "execution_failed"], "title": "[Human-approved repair] kubectl scale deployment/back-1 --replicas=2 kubec", "type": "INCIDENT_CASE"}', 784f3049-9dae-4209-85b4-fa47d42c89e2.execution: '{"disposition": "human_approved", "durationSeconds": 1.05, "error": "Step 3 of 3 failed. Rolled back: step 1, step 2. Error: The API server rejected the change: injected.", "finishedAt": "2026-12-26T10:37:50.475764Z", "id": "784f3049-9dae-4209-85b4-fa47d42c89e2", "namespace": "steps", "operation": "Steps", "request": "back", "success": false, "targets": ["steps/Deployment/back-1", "steps/Deployment/back-2", "steps/Deployment/back-3"]}', 784f3049-9dae-4209-85b4-fa47d42c89e2.timeline-91ad1e657b1e7daa8d303f88: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2026-12-26T10:37:47.000000Z",
+    "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "3 steps: Scale Deployment steps/back-1 from 1 to 2 replicas; Scale Deployment steps/back-2 from 1 to 2 replicas; Scale Deployment steps/back-3 from 1 to 2 replicas; rolls back on failure", "status": "success", "time": "2026-12-26T10:37:47.393009Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2026-12-26T10:37:49.373395Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Step 3 of 3 failed. Rolled back: step 1, step 2. Error: The API server rejected the change: injected.", "status": "error", "time": "2026-12-26T10:37:50.475945Z", "title": "Failed", "type": "exec"}]}', a89a8047-7bf6-4cc7-803c-7bda44cc3f31: '{"category": "general", "content": "# ✅ Human-approved repair\n\n- **Alert name**: none\n- **Category**:
+    general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/web --replicas=2`\n- **Result**: Scale Deployment held/web from 1 to 2 replicas: done. Observed for 20s: Deployment held/web is available, without new restarts.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: held/hold (a89a8047-7bf6-4cc7-803c-7bda44cc3f31)\n\n## Steps\n\n- Step 1 (Succeeded): Scale web from 1 to 2 replicas\n\n## Hold\n\n- Argo CD and Flux cannot revert the held fields for up to 24h.\n\n## Description\n\nno description", "createdAt": "2026-12-26T10:37:26.440513Z", "createdBy": "approval_execution", "id": "a89a8047-7bf6-4cc7-803c-7bda44cc3f31", "namespace": "held", "request": "hold", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "execution"], "title": "[Human-approved repair] kubectl scale deployment/web --replicas=2", "type": "INCIDENT_CASE"}', a89a8047-7bf6-4cc7-803c-7bda44cc3f31.execution: '{"disposition":
+    "human_approved", "durationSeconds": 20.28, "finishedAt": "2026-12-26T10:37:26.439505Z", "id": "a89a8047-7bf6-4cc7-803c-7bda44cc3f31", "inconclusive": true, "namespace": "held", "operation": "Scale", "request": "hold", "success": true, "targets": ["held/Deployment/web"]}', a89a8047-7bf6-4cc7-803c-7bda44cc3f31.timeline-a0086f2b5ff347041e84ce5e: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2026-12-26T10:37:04.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "With a hold of 24h: Scale Deployment held/web from 1 to 2 replicas", "status": "success", "time": "2026-12-26T10:37:04.302355Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2026-12-26T10:37:06.139224Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor",
+    "description": "Deployment/web @ held, 20280 ms. Scale Deployment held/web from 1 to 2 replicas: done. Observed for 20s: Deployment held/web is available, without new restarts.", "status": "success", "time": "2026-12-26T10:37:26.439625Z", "title": "Executed", "type": "exec"}]}'}
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2026-12-26T09:19:40Z'
-  labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: anomalies}
-  name: countersign-anomalies-03
-  namespace: countersign-system
-  uid: 9bb29071-8c3f-4b4e-a28c-2b5d6adbf550
----
-apiVersion: v1
-data: {e59ffd01-bb25-48e9-a658-f962c2730f7d: '{"category": "general", "content": "# ✅ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/cart deployment/tills --replicas=2`\n- **Result**: 2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas: done; 2 of 2 replicas are available.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: done/several (e59ffd01-bb25-48e9-a658-f962c2730f7d)\n\n## Description\n\nno description", "createdAt": "2026-12-26T09:19:31.103132Z", "createdBy": "approval_execution", "id": "e59ffd01-bb25-48e9-a658-f962c2730f7d", "namespace": "done", "request": "several", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "execution"], "title": "[Human-approved repair] kubectl scale deployment/cart deployment/tills --r", "type":
-    "INCIDENT_CASE"}', e59ffd01-bb25-48e9-a658-f962c2730f7d.execution: '{"disposition": "human_approved", "durationSeconds": 0.317, "finishedAt": "2026-12-26T09:19:31.096694Z", "id": "e59ffd01-bb25-48e9-a658-f962c2730f7d", "namespace": "done", "operation": "Scale", "request": "several", "success": true, "targets": ["done/Deployment/cart", "done/Deployment/tills"]}', e59ffd01-bb25-48e9-a658-f962c2730f7d.timeline-79cbfdbcb963e784ec573ef1: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2026-12-26T09:19:28.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas", "status": "success", "time": "2026-12-26T09:19:28.233860Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status":
-    "success", "time": "2026-12-26T09:19:30.715486Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Deployment/cart, tills @ done, 317 ms. 2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas: done; 2 of 2 replicas are available.", "status": "success", "time": "2026-12-26T09:19:31.102117Z", "title": "Executed", "type": "exec"}]}'}
-kind: ConfigMap
-metadata:
-  creationTimestamp: '2026-12-26T09:19:31Z'
+  creationTimestamp: '2026-12-26T10:37:26Z'
   labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
-  name: countersign-knowledge-02
+  name: countersign-knowledge-05
   namespace: countersign-system
-  uid: 94769e60-3e90-4fa2-885f-3930b3eaf424
+  uid: 3fc637e1-6d4e-4dab-b001-0c0515cc2975
 ---
 apiVersion: v1
-data: {6153225f-f732-416c-a611-b456c3b8be8d: '{"category": "general", "content": "# ✅ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/stock --replicas=2`\n- **Result**: Scale Deployment done/stock from 1 to 2 replicas: done; 2 of 2 replicas are available.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: done/scaled (6153225f-f732-416c-a611-b456c3b8be8d)\n\n## Description\n\nno description", "createdAt": "2026-12-26T09:19:35.961004Z", "createdBy": "approval_execution", "id": "6153225f-f732-416c-a611-b456c3b8be8d", "namespace": "done", "request": "scaled", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "execution"], "title": "[Human-approved repair] kubectl scale deployment/stock --replicas=2", "type": "INCIDENT_CASE"}', 6153225f-f732-416c-a611-b456c3b8be8d.execution: '{"disposition":
-    "human_approved", "durationSeconds": 0.173, "finishedAt": "2026-12-26T09:19:35.954979Z", "id": "6153225f-f732-416c-a611-b456c3b8be8d", "namespace": "done", "operation": "Scale", "request": "scaled", "success": true, "targets": ["done/Deployment/stock"]}', 6153225f-f732-416c-a611-b456c3b8be8d.timeline-54aae4f29d383a5a818b70db: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2026-12-26T09:19:33.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Scale Deployment done/stock from 1 to 2 replicas", "status": "success", "time": "2026-12-26T09:19:33.729745Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2026-12-26T09:19:35.742105Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Deployment/stock
-    @ done, 173 ms. Scale Deployment done/stock from 1 to 2 replicas: done; 2 of 2 replicas are available.", "status": "success", "time": "2026-12-26T09:19:35.955295Z", "title": "Executed", "type": "exec"}]}'}
+data: {3a87341c-84ce-4c3a-982e-5df97fd1b127: '{"category": "general", "content": "# ✅ Resolved incident: HighLatency\n\n- **Alert name**: HighLatency\n- **Category**: general\n- **Affected services**: not linked\n- **Repaired by**: nobody\n- **Effectiveness**: 4/5\n- **Incident ID**: done/inc-2\n\n## Description\n\nweb 記憶體不足. It began at noon.\n\n## What repaired it\n\nkubectl rollout restart deployment/web\nkubectl scale deployment/web --replicas=2", "createdAt": "2026-12-26T10:36:33.628175Z", "createdBy": "approval_execution", "id": "3a87341c-84ce-4c3a-982e-5df97fd1b127", "namespace": "done", "relatedIncident": "inc-2", "request": "", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "incident"], "title": "[Resolved incident] HighLatency: web 記憶體不足. It began at noon.", "type": "INCIDENT_CASE"}'}
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2026-12-26T09:19:36Z'
-  labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
-  name: countersign-knowledge-03
-  namespace: countersign-system
-  uid: 58858757-3561-467b-a405-1e475f39bde1
----
-apiVersion: v1
-data: {4cf83b21-4fb1-4001-af15-5b62552419c3: '{"category": "general", "content": "# ❌ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/cart --replicas=2`\n- **Result**: failed: The API server rejected the change: injected\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: configmap/failed (4cf83b21-4fb1-4001-af15-5b62552419c3)\n\n## Description\n\nSale at noon.", "createdAt": "2026-12-26T09:18:58.886140Z", "createdBy": "approval_execution", "id": "4cf83b21-4fb1-4001-af15-5b62552419c3", "namespace": "configmap", "request": "failed", "source": "AI_EXTRACTED", "tags": ["human_approved", "failure", "general", "execution", "execution_failed"], "title": "[Human-approved repair] kubectl scale deployment/cart --replicas=2", "type": "INCIDENT_CASE"}', 4cf83b21-4fb1-4001-af15-5b62552419c3.execution: '{"disposition": "human_approved",
-    "durationSeconds": 0.024, "error": "The API server rejected the change: injected", "finishedAt": "2026-12-26T09:18:58.875770Z", "id": "4cf83b21-4fb1-4001-af15-5b62552419c3", "namespace": "configmap", "operation": "Scale", "request": "failed", "success": false, "targets": ["configmap/Deployment/cart"]}', 4cf83b21-4fb1-4001-af15-5b62552419c3.timeline-c298877e01d0b8943fea9bfd: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "Sale at noon.", "status": "success", "time": "2026-12-26T09:18:56.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Scale Deployment configmap/cart from 1 to 2 replicas", "status": "success", "time": "2026-12-26T09:18:56.288625Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2026-12-26T09:18:58.777287Z", "title": "Approved", "type": "sign"}, {"actor": "countersign",
-    "actorRole": "executor", "description": "The API server rejected the change: injected", "status": "error", "time": "2026-12-26T09:18:58.885156Z", "title": "Failed", "type": "exec"}]}'}
-kind: ConfigMap
-metadata:
-  creationTimestamp: '2026-12-26T09:18:58Z'
+  creationTimestamp: '2026-12-26T10:36:33Z'
   labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
   name: countersign-knowledge-06
   namespace: countersign-system
-  uid: 046e5455-4693-4db5-9097-b99176ce347d
+  uid: 05c40937-3cc2-4303-a8db-afbd1579cf31
 ---
 apiVersion: v1
-data: {5e01a66d-545b-4764-bf5f-36c338bef709: '{"category": "general", "content": "# ✅ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/web --replicas=2`\n- **Result**: Scale Deployment held/web from 1 to 2 replicas: done. Observed for 20s: Deployment held/web is available, without new restarts.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: held/hold (5e01a66d-545b-4764-bf5f-36c338bef709)\n\n## Steps\n\n- Step 1 (Succeeded): Scale web from 1 to 2 replicas\n\n## Hold\n\n- Argo CD and Flux cannot revert the held fields for up to 24h.\n\n## Description\n\nno description", "createdAt": "2026-12-26T09:20:33.137508Z", "createdBy": "approval_execution", "id": "5e01a66d-545b-4764-bf5f-36c338bef709", "namespace": "held", "request": "hold", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "execution"],
-    "title": "[Human-approved repair] kubectl scale deployment/web --replicas=2", "type": "INCIDENT_CASE"}', 5e01a66d-545b-4764-bf5f-36c338bef709.execution: '{"disposition": "human_approved", "durationSeconds": 20.29, "finishedAt": "2026-12-26T09:20:33.136606Z", "id": "5e01a66d-545b-4764-bf5f-36c338bef709", "inconclusive": true, "namespace": "held", "operation": "Scale", "request": "hold", "success": true, "targets": ["held/Deployment/web"]}', 5e01a66d-545b-4764-bf5f-36c338bef709.timeline-ffc5b89bfb96910f4c03cc6b: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2026-12-26T09:20:10.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "With a hold of 24h: Scale Deployment held/web from 1 to 2 replicas", "status": "success", "time": "2026-12-26T09:20:10.525397Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.",
-    "signers": ["alice"], "status": "success", "time": "2026-12-26T09:20:12.818821Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Deployment/web @ held, 20290 ms. Scale Deployment held/web from 1 to 2 replicas: done. Observed for 20s: Deployment held/web is available, without new restarts.", "status": "success", "time": "2026-12-26T09:20:33.136726Z", "title": "Executed", "type": "exec"}]}'}
+data: {adfd1c44-ad6f-4d93-8910-aa492f698a68: '{"category": "memory", "content": "# ✅ Resolved incident: KubePodOOMKilled\n\n- **Alert name**: KubePodOOMKilled\n- **Category**: memory\n- **Affected services**: not linked\n- **Repaired by**: repair (human_approved)\n- **Effectiveness**: 4/5\n- **Incident ID**: configmap/inc-1\n\n## Description\n\nweb 記憶體不足. It began at noon.\n\n## What repaired it\n\nkubectl rollout restart deployment/web", "createdAt": "2026-12-26T10:35:50.582505Z", "createdBy": "approval_execution", "id": "adfd1c44-ad6f-4d93-8910-aa492f698a68", "namespace": "configmap", "relatedIncident": "inc-1", "request": "repair", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "memory", "incident"], "title": "[Resolved incident] KubePodOOMKilled: web 記憶體不足. It began at noon.", "type": "INCIDENT_CASE"}'}
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2026-12-26T09:20:33Z'
-  labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
-  name: countersign-knowledge-07
-  namespace: countersign-system
-  uid: c69723f5-3afc-465f-a19b-8ea0b1192314
----
-apiVersion: v1
-data: {183a9938-c12e-48b7-9bbb-56590b633ffe: '{"category": "general", "content": "# ✅ Automatic repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/web --replicas=1 --namespace=done`\n- **Result**: Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available.\n- **Risk level**: medium\n- **Path**: automatic: undoAlone of done-undo-alone\n- **Approved by**: nobody\n- **Incident ID**: none\n- **Approval ID**: done/undo (183a9938-c12e-48b7-9bbb-56590b633ffe)\n\n## Description\n\nUndoes done/undone.", "createdAt": "2026-12-26T09:19:39.065311Z", "createdBy": "auto_execute", "id": "183a9938-c12e-48b7-9bbb-56590b633ffe", "namespace": "done", "request": "undo", "source": "AI_EXTRACTED", "tags": ["auto_executed", "success", "general", "execution"], "title": "[Automatic repair] kubectl scale deployment/web --replicas=1 --namesp", "type": "INCIDENT_CASE"}', 183a9938-c12e-48b7-9bbb-56590b633ffe.execution: '{"disposition":
-    "auto_executed", "durationSeconds": 0.155, "finishedAt": "2026-12-26T09:19:39.064258Z", "id": "183a9938-c12e-48b7-9bbb-56590b633ffe", "namespace": "done", "operation": "Scale", "request": "undo", "success": true, "targets": ["done/Deployment/web"]}', 183a9938-c12e-48b7-9bbb-56590b633ffe.timeline-78737b34bcb8794b80c9bacd: '{"events": [{"actor": "alice", "actorRole": "requester", "description": "Undoes done/undone.", "status": "success", "time": "2026-12-26T09:19:38.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Scale Deployment done/web from 2 to 1 replicas", "status": "success", "time": "2026-12-26T09:19:38.701152Z", "title": "Planned", "type": "plan"}, {"actor": "countersign", "actorRole": "policy", "description": "undoAlone of done-undo-alone.", "status": "success", "time": "2026-12-26T09:19:38.839832Z", "title": "Approved automatically", "type": "decide"}, {"actor": "countersign", "actorRole": "executor", "description":
-    "Deployment/web @ done, 155 ms. Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available.", "status": "success", "time": "2026-12-26T09:19:39.064497Z", "title": "Executed", "type": "exec"}]}'}
-kind: ConfigMap
-metadata:
-  creationTimestamp: '2026-12-26T09:19:39Z'
+  creationTimestamp: '2026-12-26T10:35:50Z'
   labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
   name: countersign-knowledge-12
   namespace: countersign-system
-  uid: 9ba6dbbb-7897-42cc-a7c2-cffa1c3d0c1b
+  uid: c8f8441c-d95a-424f-afac-f5baa439c5ed
 ---
 apiVersion: v1
-data: {3782b6a0-3266-4c28-a157-a71d07eba00d: '{"category": "memory", "content": "# ✅ Human-approved repair: KubePodOOMKilled\n\n- **Alert name**: KubePodOOMKilled\n- **Category**: memory\n- **Affected services**: not linked\n- **Command**: `kubectl rollout restart deployment/web`\n- **Result**: Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: inc-1\n- **Approval ID**: configmap/repair (3782b6a0-3266-4c28-a157-a71d07eba00d)\n\n## Description\n\nMemory grows. 記憶體不足.", "createdAt": "2026-12-26T09:18:54.030609Z", "createdBy": "approval_execution", "id": "3782b6a0-3266-4c28-a157-a71d07eba00d", "namespace": "configmap", "relatedIncident": "inc-1", "request": "repair", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "memory", "execution"], "title": "[Human-approved repair] KubePodOOMKilled: kubectl rollout restart deployment/web", "type": "INCIDENT_CASE"}',
-  3782b6a0-3266-4c28-a157-a71d07eba00d.execution: '{"anomaly": "KubePodOOMKilled/9ea1363f15d4", "disposition": "human_approved", "durationSeconds": 0.211, "finishedAt": "2026-12-26T09:18:54.018486Z", "id": "3782b6a0-3266-4c28-a157-a71d07eba00d", "incident": "inc-1", "namespace": "configmap", "operation": "RestartRollout", "playbook": "kube-pod-oom-killed-restart-rollout-d5a02bf22c", "request": "repair", "success": true, "targets": ["configmap/Deployment/web"]}', 3782b6a0-3266-4c28-a157-a71d07eba00d.timeline-98b264eb5162788d13291871: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "Memory grows. 記憶體不足.", "status": "success", "time": "2026-12-26T09:18:51.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Restart Deployment configmap/web (1 pod)", "status": "success", "time": "2026-12-26T09:18:51.224550Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved
-    by alice.", "signers": ["alice"], "status": "success", "time": "2026-12-26T09:18:53.758143Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Deployment/web @ configmap, 211 ms. Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available.", "status": "success", "time": "2026-12-26T09:18:54.022441Z", "title": "Executed", "type": "exec"}]}'}
+data: {61023174-be0a-46b8-a9a7-2eb5cfc7a6e3: '{"category": "general", "content": "# ✅ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/stock --replicas=2`\n- **Result**: Scale Deployment done/stock from 1 to 2 replicas: done; 2 of 2 replicas are available.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: done/scaled (61023174-be0a-46b8-a9a7-2eb5cfc7a6e3)\n\n## Description\n\nno description", "createdAt": "2026-12-26T10:36:27.314319Z", "createdBy": "approval_execution", "id": "61023174-be0a-46b8-a9a7-2eb5cfc7a6e3", "namespace": "done", "request": "scaled", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "execution"], "title": "[Human-approved repair] kubectl scale deployment/stock --replicas=2", "type": "INCIDENT_CASE"}', 61023174-be0a-46b8-a9a7-2eb5cfc7a6e3.execution: '{"disposition":
+    "human_approved", "durationSeconds": 0.234, "finishedAt": "2026-12-26T10:36:27.310102Z", "id": "61023174-be0a-46b8-a9a7-2eb5cfc7a6e3", "namespace": "done", "operation": "Scale", "request": "scaled", "success": true, "targets": ["done/Deployment/stock"]}', 61023174-be0a-46b8-a9a7-2eb5cfc7a6e3.timeline-b6cc746bf5ac0d314e559453: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2026-12-26T10:36:25.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Scale Deployment done/stock from 1 to 2 replicas", "status": "success", "time": "2026-12-26T10:36:25.294545Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2026-12-26T10:36:27.037925Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Deployment/stock
+    @ done, 234 ms. Scale Deployment done/stock from 1 to 2 replicas: done; 2 of 2 replicas are available.", "status": "success", "time": "2026-12-26T10:36:27.310383Z", "title": "Executed", "type": "exec"}]}', a0fd0e2f-a06f-4875-8c83-ae8746daf0ea: '{"category": "general", "content": "# ❌ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/cart --replicas=2`\n- **Result**: failed: The API server rejected the change: injected\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: configmap/failed (a0fd0e2f-a06f-4875-8c83-ae8746daf0ea)\n\n## Description\n\nSale at noon.", "createdAt": "2026-12-26T10:35:55.378451Z", "createdBy": "approval_execution", "id": "a0fd0e2f-a06f-4875-8c83-ae8746daf0ea", "namespace": "configmap", "request": "failed", "source": "AI_EXTRACTED", "tags": ["human_approved", "failure", "general", "execution",
+    "execution_failed"], "title": "[Human-approved repair] kubectl scale deployment/cart --replicas=2", "type": "INCIDENT_CASE"}', a0fd0e2f-a06f-4875-8c83-ae8746daf0ea.execution: '{"disposition": "human_approved", "durationSeconds": 0.023, "error": "The API server rejected the change: injected", "finishedAt": "2026-12-26T10:35:55.361500Z", "id": "a0fd0e2f-a06f-4875-8c83-ae8746daf0ea", "namespace": "configmap", "operation": "Scale", "request": "failed", "success": false, "targets": ["configmap/Deployment/cart"]}', a0fd0e2f-a06f-4875-8c83-ae8746daf0ea.timeline-1abfcc3717d1001964c3497b: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "Sale at noon.", "status": "success", "time": "2026-12-26T10:35:52.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Scale Deployment configmap/cart from 1 to 2 replicas", "status": "success", "time": "2026-12-26T10:35:52.846064Z", "title": "Planned", "type": "plan"}, {"actor":
+    "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2026-12-26T10:35:55.311145Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "The API server rejected the change: injected", "status": "error", "time": "2026-12-26T10:35:55.377729Z", "title": "Failed", "type": "exec"}]}'}
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2026-12-26T09:18:54Z'
-  labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
-  name: countersign-knowledge-15
-  namespace: countersign-system
-  uid: 14373cca-7155-44a0-9cc6-e1cdfbec764d
----
-apiVersion: v1
-data: {eee26e88-d891-4920-b06a-7f65d3a3c82c: '{"category": "general", "content": "# ✅ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/web --replicas=2`\n- **Result**: Scale Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: done/undone (eee26e88-d891-4920-b06a-7f65d3a3c82c)\n\n## Description\n\nno description", "createdAt": "2026-12-26T09:19:25.972191Z", "createdBy": "approval_execution", "id": "eee26e88-d891-4920-b06a-7f65d3a3c82c", "namespace": "done", "request": "undone", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "execution"], "title": "[Human-approved repair] kubectl scale deployment/web --replicas=2", "type": "INCIDENT_CASE"}', eee26e88-d891-4920-b06a-7f65d3a3c82c.execution: '{"disposition": "human_approved",
-    "durationSeconds": 0.155, "finishedAt": "2026-12-26T09:19:25.970840Z", "id": "eee26e88-d891-4920-b06a-7f65d3a3c82c", "namespace": "done", "operation": "Scale", "request": "undone", "success": true, "targets": ["done/Deployment/web"]}', eee26e88-d891-4920-b06a-7f65d3a3c82c.timeline-7541954ea34b72c61477c2be: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2026-12-26T09:19:23.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Scale Deployment done/web from 1 to 2 replicas", "status": "success", "time": "2026-12-26T09:19:23.597985Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2026-12-26T09:19:25.779708Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Deployment/web @ done, 155 ms. Scale
-    Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available.", "status": "success", "time": "2026-12-26T09:19:25.971106Z", "title": "Executed", "type": "exec"}]}'}
-kind: ConfigMap
-metadata:
-  creationTimestamp: '2026-12-26T09:19:26Z'
+  creationTimestamp: '2026-12-26T10:35:55Z'
   labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
   name: countersign-knowledge-16
   namespace: countersign-system
-  uid: 66922f18-885e-4c54-a224-fa2e4f0ba3e4
+  uid: cd026215-804f-4aaf-9072-3cc3722e2027
 ---
 apiVersion: v1
-data: {fae1f414-2629-4b48-aa6a-b85f606bb941: '{"category": "memory", "content": "# ✅ Resolved incident: KubePodOOMKilled\n\n- **Alert name**: KubePodOOMKilled\n- **Category**: memory\n- **Affected services**: not linked\n- **Repaired by**: repair (human_approved)\n- **Effectiveness**: 4/5\n- **Incident ID**: configmap/inc-1\n\n## Description\n\nweb 記憶體不足. It began at noon.\n\n## What repaired it\n\nkubectl rollout restart deployment/web", "createdAt": "2026-12-26T09:18:54.193340Z", "createdBy": "approval_execution", "id": "fae1f414-2629-4b48-aa6a-b85f606bb941", "namespace": "configmap", "relatedIncident": "inc-1", "request": "repair", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "memory", "incident"], "title": "[Resolved incident] KubePodOOMKilled: web 記憶體不足. It began at noon.", "type": "INCIDENT_CASE"}'}
+data: {755a30ba-4012-4ace-a0de-a227ea4462b3: '{"category": "general", "content": "# ✅ Automatic repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/web --replicas=1 --namespace=done`\n- **Result**: Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available.\n- **Risk level**: medium\n- **Path**: automatic: undoAlone of done-undo-alone\n- **Approved by**: nobody\n- **Incident ID**: none\n- **Approval ID**: done/undo (755a30ba-4012-4ace-a0de-a227ea4462b3)\n\n## Description\n\nUndoes done/undone.", "createdAt": "2026-12-26T10:36:31.070297Z", "createdBy": "auto_execute", "id": "755a30ba-4012-4ace-a0de-a227ea4462b3", "namespace": "done", "request": "undo", "source": "AI_EXTRACTED", "tags": ["auto_executed", "success", "general", "execution"], "title": "[Automatic repair] kubectl scale deployment/web --replicas=1 --namesp", "type": "INCIDENT_CASE"}', 755a30ba-4012-4ace-a0de-a227ea4462b3.execution: '{"disposition":
+    "auto_executed", "durationSeconds": 0.287, "finishedAt": "2026-12-26T10:36:31.052152Z", "id": "755a30ba-4012-4ace-a0de-a227ea4462b3", "namespace": "done", "operation": "Scale", "request": "undo", "success": true, "targets": ["done/Deployment/web"]}', 755a30ba-4012-4ace-a0de-a227ea4462b3.timeline-5d8a8b71927b703c6a0986bf: '{"events": [{"actor": "alice", "actorRole": "requester", "description": "Undoes done/undone.", "status": "success", "time": "2026-12-26T10:36:30.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Scale Deployment done/web from 2 to 1 replicas", "status": "success", "time": "2026-12-26T10:36:30.235747Z", "title": "Planned", "type": "plan"}, {"actor": "countersign", "actorRole": "policy", "description": "undoAlone of done-undo-alone.", "status": "success", "time": "2026-12-26T10:36:30.614829Z", "title": "Approved automatically", "type": "decide"}, {"actor": "countersign", "actorRole": "executor", "description":
+    "Deployment/web @ done, 287 ms. Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available.", "status": "success", "time": "2026-12-26T10:36:31.058953Z", "title": "Executed", "type": "exec"}]}'}
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2026-12-26T09:18:54Z'
+  creationTimestamp: '2026-12-26T10:36:31Z'
   labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
-  name: countersign-knowledge-22
+  name: countersign-knowledge-24
   namespace: countersign-system
-  uid: c48b0e30-35c7-446f-bb70-c902aa93b4f3
+  uid: dea7e67d-6cba-4ef0-9d8e-a1832fb934a1
 ---
 apiVersion: v1
-data: {8d88a2e9-f5d5-413e-8191-5922057cc188: '{"category": "general", "content": "# ❌ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/back-1 --replicas=2 kubectl scale deployment/back-2 --replicas=2 kubectl scale deployment/back-3 --replicas=2`\n- **Result**: failed: Step 3 of 3 failed. Rolled back: step 1, step 2. Error: The API server rejected the change: injected.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: steps/back (8d88a2e9-f5d5-413e-8191-5922057cc188)\n\n## Steps\n\n- Step 1 (Rolled back): Scale back-1 from 1 to 2 replicas\n- Step 2 (Rolled back): Scale back-2 from 1 to 2 replicas\n- Step 3 (Failed, changed nothing): Scale back-3 from 1 to 2 replicas\n\n## Rollback\n\n- All changes were rolled back.\n\n## Description\n\nno description", "createdAt": "2026-12-26T09:21:04.396983Z", "createdBy": "approval_execution",
-    "id": "8d88a2e9-f5d5-413e-8191-5922057cc188", "namespace": "steps", "request": "back", "source": "AI_EXTRACTED", "tags": ["human_approved", "failure", "general", "execution", "execution_failed"], "title": "[Human-approved repair] kubectl scale deployment/back-1 --replicas=2 kubec", "type": "INCIDENT_CASE"}', 8d88a2e9-f5d5-413e-8191-5922057cc188.execution: '{"disposition": "human_approved", "durationSeconds": 1.154, "error": "Step 3 of 3 failed. Rolled back: step 1, step 2. Error: The API server rejected the change: injected.", "finishedAt": "2026-12-26T09:21:04.395767Z", "id": "8d88a2e9-f5d5-413e-8191-5922057cc188", "namespace": "steps", "operation": "Steps", "request": "back", "success": false, "targets": ["steps/Deployment/back-1", "steps/Deployment/back-2", "steps/Deployment/back-3"]}', 8d88a2e9-f5d5-413e-8191-5922057cc188.timeline-fbd88fc1ecbd4dbabc46c419: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2026-12-26T09:21:00.000000Z",
-    "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "3 steps: Scale Deployment steps/back-1 from 1 to 2 replicas; Scale Deployment steps/back-2 from 1 to 2 replicas; Scale Deployment steps/back-3 from 1 to 2 replicas; rolls back on failure", "status": "success", "time": "2026-12-26T09:21:00.646836Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2026-12-26T09:21:03.200362Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Step 3 of 3 failed. Rolled back: step 1, step 2. Error: The API server rejected the change: injected.", "status": "error", "time": "2026-12-26T09:21:04.395993Z", "title": "Failed", "type": "exec"}]}'}
+data: {382a9c0b-88e1-4e37-aaea-19a2d59d2e77: '{"category": "general", "content": "# ✅ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/web --replicas=2`\n- **Result**: Scale Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: done/undone (382a9c0b-88e1-4e37-aaea-19a2d59d2e77)\n\n## Description\n\nno description", "createdAt": "2026-12-26T10:36:17.399122Z", "createdBy": "approval_execution", "id": "382a9c0b-88e1-4e37-aaea-19a2d59d2e77", "namespace": "done", "request": "undone", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "execution"], "title": "[Human-approved repair] kubectl scale deployment/web --replicas=2", "type": "INCIDENT_CASE"}', 382a9c0b-88e1-4e37-aaea-19a2d59d2e77.execution: '{"disposition": "human_approved",
+    "durationSeconds": 0.248, "finishedAt": "2026-12-26T10:36:17.397938Z", "id": "382a9c0b-88e1-4e37-aaea-19a2d59d2e77", "namespace": "done", "operation": "Scale", "request": "undone", "success": true, "targets": ["done/Deployment/web"]}', 382a9c0b-88e1-4e37-aaea-19a2d59d2e77.timeline-4058e722cf5a8d2db399b936: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2026-12-26T10:36:15.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Scale Deployment done/web from 1 to 2 replicas", "status": "success", "time": "2026-12-26T10:36:15.428744Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2026-12-26T10:36:17.049572Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Deployment/web @ done, 248 ms. Scale
+    Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available.", "status": "success", "time": "2026-12-26T10:36:17.398191Z", "title": "Executed", "type": "exec"}]}', f9d15e39-909b-406d-ae9e-33ccdd9844b6: '{"category": "memory", "content": "# ✅ Human-approved repair: KubePodOOMKilled\n\n- **Alert name**: KubePodOOMKilled\n- **Category**: memory\n- **Affected services**: not linked\n- **Command**: `kubectl rollout restart deployment/web`\n- **Result**: Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: inc-1\n- **Approval ID**: configmap/repair (f9d15e39-909b-406d-ae9e-33ccdd9844b6)\n\n## Description\n\nMemory grows. 記憶體不足.", "createdAt": "2026-12-26T10:35:50.399404Z", "createdBy": "approval_execution", "id": "f9d15e39-909b-406d-ae9e-33ccdd9844b6", "namespace": "configmap", "relatedIncident": "inc-1", "request": "repair", "source": "AI_EXTRACTED",
+    "tags": ["human_approved", "success", "memory", "execution"], "title": "[Human-approved repair] KubePodOOMKilled: kubectl rollout restart deployment/web", "type": "INCIDENT_CASE"}', f9d15e39-909b-406d-ae9e-33ccdd9844b6.execution: '{"anomaly": "KubePodOOMKilled/9ea1363f15d4", "disposition": "human_approved", "durationSeconds": 0.172, "finishedAt": "2026-12-26T10:35:50.392614Z", "id": "f9d15e39-909b-406d-ae9e-33ccdd9844b6", "incident": "inc-1", "namespace": "configmap", "operation": "RestartRollout", "playbook": "kube-pod-oom-killed-restart-rollout-d5a02bf22c", "request": "repair", "success": true, "targets": ["configmap/Deployment/web"]}', f9d15e39-909b-406d-ae9e-33ccdd9844b6.timeline-569bd9da147c8ced3f8e9275: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "Memory grows. 記憶體不足.", "status": "success", "time": "2026-12-26T10:35:48.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "Restart Deployment
+    configmap/web (1 pod)", "status": "success", "time": "2026-12-26T10:35:48.324154Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2026-12-26T10:35:50.194906Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Deployment/web @ configmap, 172 ms. Restart Deployment configmap/web (1 pod): done; 1 of 1 replicas are available.", "status": "success", "time": "2026-12-26T10:35:50.394964Z", "title": "Executed", "type": "exec"}]}'}
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2026-12-26T09:21:04Z'
+  creationTimestamp: '2026-12-26T10:35:50Z'
   labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
-  name: countersign-knowledge-30
+  name: countersign-knowledge-26
   namespace: countersign-system
-  uid: 28aa8f8e-4077-411e-82d5-46e7fb973d83
+  uid: 149dd422-396a-4953-9294-110402d13efb
 ---
 apiVersion: v1
-data: {621d7a3b-fa9c-47c4-b3b7-31360b23c7fb: '{"category": "general", "content": "# ✅ Resolved incident: HighLatency\n\n- **Alert name**: HighLatency\n- **Category**: general\n- **Affected services**: not linked\n- **Repaired by**: nobody\n- **Effectiveness**: 4/5\n- **Incident ID**: done/inc-2\n\n## Description\n\nweb 記憶體不足. It began at noon.\n\n## What repaired it\n\nkubectl rollout restart deployment/web\nkubectl scale deployment/web --replicas=2", "createdAt": "2026-12-26T09:19:40.918880Z", "createdBy": "approval_execution", "id": "621d7a3b-fa9c-47c4-b3b7-31360b23c7fb", "namespace": "done", "relatedIncident": "inc-2", "request": "", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "incident"], "title": "[Resolved incident] HighLatency: web 記憶體不足. It began at noon.", "type": "INCIDENT_CASE"}'}
+data: {00649335-8697-481e-aa4d-356c5675d325: '{"category": "general", "content": "# ✅ Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/cart deployment/tills --replicas=2`\n- **Result**: 2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas: done; 2 of 2 replicas are available.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: done/several (00649335-8697-481e-aa4d-356c5675d325)\n\n## Description\n\nno description", "createdAt": "2026-12-26T10:36:23.151989Z", "createdBy": "approval_execution", "id": "00649335-8697-481e-aa4d-356c5675d325", "namespace": "done", "request": "several", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "general", "execution"], "title": "[Human-approved repair] kubectl scale deployment/cart deployment/tills --r", "type":
+    "INCIDENT_CASE"}', 00649335-8697-481e-aa4d-356c5675d325.execution: '{"disposition": "human_approved", "durationSeconds": 0.459, "finishedAt": "2026-12-26T10:36:23.146323Z", "id": "00649335-8697-481e-aa4d-356c5675d325", "namespace": "done", "operation": "Scale", "request": "several", "success": true, "targets": ["done/Deployment/cart", "done/Deployment/tills"]}', 00649335-8697-481e-aa4d-356c5675d325.timeline-3457ce5e7b62b14528a558f2: '{"events": [{"actor": "agent", "actorRole": "requester", "description": "", "status": "success", "time": "2026-12-26T10:36:20.000000Z", "title": "Proposed", "type": "propose"}, {"actor": "countersign", "actorRole": "planner", "description": "2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas", "status": "success", "time": "2026-12-26T10:36:20.210015Z", "title": "Planned", "type": "plan"}, {"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status":
+    "success", "time": "2026-12-26T10:36:22.631411Z", "title": "Approved", "type": "sign"}, {"actor": "countersign", "actorRole": "executor", "description": "Deployment/cart, tills @ done, 459 ms. 2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas: done; 2 of 2 replicas are available.", "status": "success", "time": "2026-12-26T10:36:23.149287Z", "title": "Executed", "type": "exec"}]}'}
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2026-12-26T09:19:40Z'
+  creationTimestamp: '2026-12-26T10:36:23Z'
   labels: {app.kubernetes.io/part-of: countersign, countersign.dev/store: knowledge}
   name: countersign-knowledge-31
   namespace: countersign-system
-  uid: 9d52d9c9-3492-4fac-8dbb-f1a0d5a87301
+  uid: 1d7093ec-d818-48cd-9189-84ed3d3b7029
 ---
 apiVersion: v1
 automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv'}
-  creationTimestamp: '2026-12-26T09:19:20Z'
+  creationTimestamp: '2026-12-26T10:36:12Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: done
-  uid: 486444d9-4949-4ca2-848b-05bcdf6bfcbb
+  uid: 9e84688a-681a-4f08-9e81-b3adfe121f75
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2026-12-26T09:19:20Z'
+  creationTimestamp: '2026-12-26T10:36:12Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: done
-  uid: 52f169a3-a8f2-4d4e-a2ca-7ab5a5afa7c6
+  uid: 7fba3ea6-100f-41d6-920b-44ab33b6a75b
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: done}
@@ -378,11 +349,11 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2026-12-26T09:19:20Z'
+  creationTimestamp: '2026-12-26T10:36:12Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: done
-  uid: 27044df8-ac1b-4719-894b-30244d4e9c18
+  uid: 466d307e-d7ef-4104-987a-035bf3c083a2
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: done}
@@ -390,13 +361,13 @@ subjects:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: e59ffd01-bb25-48e9-a658-f962c2730f7d, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:19:18Z'
+  annotations: {countersign.dev/executed: 00649335-8697-481e-aa4d-356c5675d325, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2026-12-26T10:36:10Z'
   generation: 2
   labels: {app: cart}
   name: cart
   namespace: done
-  uid: 233506cb-70a8-4dd5-9302-85b95d690380
+  uid: d1cf6efa-3a60-428d-8aad-d6076fe7a5cb
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -425,8 +396,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:18Z', lastUpdateTime: '2026-12-26T09:19:18Z', message: ReplicaSet "cart-5b57b9898b" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2026-12-26T09:19:30Z', lastUpdateTime: '2026-12-26T09:19:30Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:36:10Z', lastUpdateTime: '2026-12-26T10:36:10Z', message: ReplicaSet "cart-5b57b9898b" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:36:22Z', lastUpdateTime: '2026-12-26T10:36:22Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -436,13 +407,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 6153225f-f732-416c-a611-b456c3b8be8d, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:19:18Z'
+  annotations: {countersign.dev/executed: 61023174-be0a-46b8-a9a7-2eb5cfc7a6e3, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2026-12-26T10:36:10Z'
   generation: 2
   labels: {app: stock}
   name: stock
   namespace: done
-  uid: 8e6d6773-de1f-422a-b812-f7d7d7682d89
+  uid: f837b0ea-7c0d-4a90-a9a1-05329a25e114
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -471,8 +442,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:18Z', lastUpdateTime: '2026-12-26T09:19:18Z', message: ReplicaSet "stock-59fc764c78" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2026-12-26T09:19:35Z', lastUpdateTime: '2026-12-26T09:19:35Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:36:10Z', lastUpdateTime: '2026-12-26T10:36:10Z', message: ReplicaSet "stock-59fc764c78" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:36:27Z', lastUpdateTime: '2026-12-26T10:36:27Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -482,13 +453,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: e59ffd01-bb25-48e9-a658-f962c2730f7d, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:19:18Z'
+  annotations: {countersign.dev/executed: 00649335-8697-481e-aa4d-356c5675d325, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2026-12-26T10:36:10Z'
   generation: 2
   labels: {app: tills}
   name: tills
   namespace: done
-  uid: 2d071d02-9db4-4fc8-875b-04a9693d16fa
+  uid: 394e40ed-09f4-4ff4-aa49-e2feaab3f14e
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -517,8 +488,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:18Z', lastUpdateTime: '2026-12-26T09:19:18Z', message: ReplicaSet "tills-94d9747d4" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2026-12-26T09:19:31Z', lastUpdateTime: '2026-12-26T09:19:31Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:36:10Z', lastUpdateTime: '2026-12-26T10:36:10Z', message: ReplicaSet "tills-94d9747d4" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:36:23Z', lastUpdateTime: '2026-12-26T10:36:23Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -528,13 +499,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: '183a9938-c12e-48b7-9bbb-56590b633ffe,eee26e88-d891-4920-b06a-7f65d3a3c82c', deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:19:18Z'
+  annotations: {countersign.dev/executed: '755a30ba-4012-4ace-a0de-a227ea4462b3,382a9c0b-88e1-4e37-aaea-19a2d59d2e77', deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2026-12-26T10:36:10Z'
   generation: 3
   labels: {app: web}
   name: web
   namespace: done
-  uid: 2a1458d5-7cdc-434b-b48b-33dceb9a151c
+  uid: 071a26a2-e5b8-4502-bfbc-e73d731727bd
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -563,8 +534,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:18Z', lastUpdateTime: '2026-12-26T09:19:18Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2026-12-26T09:19:25Z', lastUpdateTime: '2026-12-26T09:19:25Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:36:10Z', lastUpdateTime: '2026-12-26T10:36:10Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:36:17Z', lastUpdateTime: '2026-12-26T10:36:17Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 3
   readyReplicas: 1
   replicas: 1
@@ -573,7 +544,7 @@ status:
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: Incident
-metadata: {creationTimestamp: '2026-12-26T09:19:40Z', generation: 1, name: inc-2, namespace: done, uid: 621d7a3b-fa9c-47c4-b3b7-31360b23c7fb}
+metadata: {creationTimestamp: '2026-12-26T10:36:33Z', generation: 1, name: inc-2, namespace: done, uid: 3a87341c-84ce-4c3a-982e-5df97fd1b127}
 spec:
   closed: true
   learningNotes: 'kubectl rollout restart deployment/web
@@ -585,17 +556,17 @@ spec:
 
     It began at noon.'
 status:
-  anomaly: {autoExecuted: 0, countedAt: '2026-12-26T09:19:40.930298Z', humanApproved: 0, key: HighLatency/54aaa365f5e3, lastDay: 1, lastHour: 1, lastWeek: 1}
-  knowledge: {entry: 621d7a3b-fa9c-47c4-b3b7-31360b23c7fb, location: 'ConfigMap countersign-system/countersign-knowledge-31, key 621d7a3b-fa9c-47c4-b3b7-31360b23c7fb', store: configmap}
+  anomaly: {autoExecuted: 0, countedAt: '2026-12-26T10:36:33.642767Z', humanApproved: 0, key: HighLatency/54aaa365f5e3, lastDay: 1, lastHour: 1, lastWeek: 1}
+  knowledge: {entry: 3a87341c-84ce-4c3a-982e-5df97fd1b127, location: 'ConfigMap countersign-system/countersign-knowledge-06, key 3a87341c-84ce-4c3a-982e-5df97fd1b127', store: configmap}
   outcome: {effectivenessScore: 4, executionSuccess: true, learningNotes: 'kubectl rollout restart deployment/web
 
       kubectl scale deployment/web --replicas=2'}
   phase: Closed
-  uid: 621d7a3b-fa9c-47c4-b3b7-31360b23c7fb
+  uid: 3a87341c-84ce-4c3a-982e-5df97fd1b127
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: Playbook
-metadata: {creationTimestamp: '2026-12-26T09:19:40Z', generation: 1, name: high-latency-restart-rollout-9188827a65, namespace: done, uid: d4f4a2a2-bcb0-45b2-a702-52f78a7fbf90}
+metadata: {creationTimestamp: '2026-12-26T10:36:33Z', generation: 1, name: high-latency-restart-rollout-9188827a65, namespace: done, uid: 15dfb9f3-eeab-45d9-804c-b1d056477629}
 spec:
   description: 'web 記憶體不足.
 
@@ -619,7 +590,7 @@ spec:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2026-12-26T09:19:40Z'
+  creationTimestamp: '2026-12-26T10:36:33Z'
   generation: 1
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -629,7 +600,7 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2026-12-26T09:19:40Z'
+    time: '2026-12-26T10:36:33Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -657,10 +628,10 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2026-12-26T09:19:40Z'
+    time: '2026-12-26T10:36:33Z'
   name: open-undo
   namespace: done
-  uid: 6d352b49-6df2-49ef-8978-6d20db3c2522
+  uid: dff619e5-0479-4b5c-a0d7-2b1ac195d796
 spec:
   cancelled: false
   description: Undoes done/several.
@@ -682,8 +653,8 @@ status:
     groups: [sre]
     names: sre
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:40.508603Z', message: '2 objects: Scale Deployment done/tills from 2 to 1 replicas; Scale Deployment done/cart from 2 to 1 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:19:40.508603Z', message: Waiting for approval (0 of 1)., observedGeneration: 1, reason: SignaturesMissing, status: 'False', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:36:33.264945Z', message: '2 objects: Scale Deployment done/tills from 2 to 1 replicas; Scale Deployment done/cart from 2 to 1 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:36:33.264945Z', message: Waiting for approval (0 of 1)., observedGeneration: 1, reason: SignaturesMissing, status: 'False', type: Approved}
   message: '2 objects: Scale Deployment done/tills from 2 to 1 replicas; Scale Deployment done/cart from 2 to 1 replicas. Waiting for approval (0 of 1).'
   missingSignatures:
   - {count: 1, what: any approver}
@@ -699,8 +670,8 @@ status:
       pods: 2
       services: []
       workloads: ['Deployment done/cart: 1 pod', 'Deployment done/tills: 1 pod']
-    digest: sha256:43318a71b353e74fc4b5fa7975985014c4f72d9572cf5c1d6a9355c52437faa6
-    plannedAt: '2026-12-26T09:19:40.508603Z'
+    digest: sha256:6e45e3c499d3054b11d37be389f9123c2c7bcadff56225fe00c8ce65b65489e3
+    plannedAt: '2026-12-26T10:36:33.264945Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -717,7 +688,7 @@ status:
       serverWarnings: []
       state: 2 of 2 replicas are ready.
       summary: Scale Deployment done/tills from 2 to 1 replicas
-      target: {apiVersion: apps/v1, executed: e59ffd01-bb25-48e9-a658-f962c2730f7d, kind: Deployment, name: tills, namespace: done, resourceVersion: '821', uid: 2d071d02-9db4-4fc8-875b-04a9693d16fa}
+      target: {apiVersion: apps/v1, executed: 00649335-8697-481e-aa4d-356c5675d325, kind: Deployment, name: tills, namespace: done, resourceVersion: '825', uid: 394e40ed-09f4-4ff4-aa49-e2feaab3f14e}
       undo:
         scale: {replicas: 2}
         target: {kind: Deployment, name: tills, namespace: done}
@@ -735,7 +706,7 @@ status:
       serverWarnings: []
       state: 2 of 2 replicas are ready.
       summary: Scale Deployment done/cart from 2 to 1 replicas
-      target: {apiVersion: apps/v1, executed: e59ffd01-bb25-48e9-a658-f962c2730f7d, kind: Deployment, name: cart, namespace: done, resourceVersion: '804', uid: 233506cb-70a8-4dd5-9302-85b95d690380}
+      target: {apiVersion: apps/v1, executed: 00649335-8697-481e-aa4d-356c5675d325, kind: Deployment, name: cart, namespace: done, resourceVersion: '810', uid: d1cf6efa-3a60-428d-8aad-d6076fe7a5cb}
       undo:
         scale: {replicas: 2}
         target: {kind: Deployment, name: cart, namespace: done}
@@ -749,14 +720,14 @@ status:
   signed: 0/1
   target: Deployment/tills, cart
   timeline:
-  - {actor: agent, actorRole: requester, description: Undoes done/several., status: success, time: '2026-12-26T09:19:40.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '2 objects: Scale Deployment done/tills from 2 to 1 replicas; Scale Deployment done/cart from 2 to 1 replicas', status: success, time: '2026-12-26T09:19:40.508603Z', title: Planned, type: plan}
-  uid: 6d352b49-6df2-49ef-8978-6d20db3c2522
+  - {actor: agent, actorRole: requester, description: Undoes done/several., status: success, time: '2026-12-26T10:36:33.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '2 objects: Scale Deployment done/tills from 2 to 1 replicas; Scale Deployment done/cart from 2 to 1 replicas', status: success, time: '2026-12-26T10:36:33.264945Z', title: Planned, type: plan}
+  uid: dff619e5-0479-4b5c-a0d7-2b1ac195d796
   undoneOperation: Scale
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
-metadata: {creationTimestamp: '2026-12-26T09:19:33Z', generation: 2, name: scaled, namespace: done, uid: 6153225f-f732-416c-a611-b456c3b8be8d}
+metadata: {creationTimestamp: '2026-12-26T10:36:25Z', generation: 2, name: scaled, namespace: done, uid: 61023174-be0a-46b8-a9a7-2eb5cfc7a6e3}
 spec:
   action: kubectl scale deployment/stock --replicas=2
   cancelled: false
@@ -768,28 +739,28 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:0d3cc88c68b5ca443e533d46c583fb304c9986086792342a9c05ab3c03cd33d8
+    plan: sha256:5943dc4ec889cac48b1129ad2441b83cfaf27ef5a1b83d6bc4752bf76bb8dbdd
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2026-12-26T09:19:35.742105Z'
+  approvedAt: '2026-12-26T10:36:27.037925Z'
   attempts:
-  - {finishedAt: '2026-12-26T09:19:35.954979Z', startedAt: '2026-12-26T09:19:35.782392Z'}
+  - {finishedAt: '2026-12-26T10:36:27.310102Z', startedAt: '2026-12-26T10:36:27.075722Z'}
   completedOn: '2026-12-26'
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:33.729745Z', message: Scale Deployment done/stock from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:19:35.742105Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2026-12-26T09:19:35.955295Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2026-12-26T09:19:35.955295Z', message: 'Scale Deployment done/stock from 1 to 2 replicas: done; 2 of 2 replicas are available.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
-  - {lastTransitionTime: '2026-12-26T09:19:35.955295Z', message: 'Scale Deployment done/stock from 1 to 2 replicas: done; 2 of 2 replicas are available.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
-  - {lastTransitionTime: '2026-12-26T09:19:36.025255Z', message: 'ConfigMap countersign-system/countersign-knowledge-03, key 6153225f-f732-416c-a611-b456c3b8be8d', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
+  - {lastTransitionTime: '2026-12-26T10:36:25.294545Z', message: Scale Deployment done/stock from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:36:27.037925Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:36:27.310383Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2026-12-26T10:36:27.310383Z', message: 'Scale Deployment done/stock from 1 to 2 replicas: done; 2 of 2 replicas are available.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
+  - {lastTransitionTime: '2026-12-26T10:36:27.310383Z', message: 'Scale Deployment done/stock from 1 to 2 replicas: done; 2 of 2 replicas are available.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
+  - {lastTransitionTime: '2026-12-26T10:36:27.378288Z', message: 'ConfigMap countersign-system/countersign-knowledge-16, key 61023174-be0a-46b8-a9a7-2eb5cfc7a6e3', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
   effects:
-    knowledge: {since: '2026-12-26T09:19:36.025255Z', state: Done}
-    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2026-12-26T09:19:35.955295Z', state: Skipped}
-  knowledge: {entry: 6153225f-f732-416c-a611-b456c3b8be8d, location: 'ConfigMap countersign-system/countersign-knowledge-03, key 6153225f-f732-416c-a611-b456c3b8be8d', store: configmap}
+    knowledge: {since: '2026-12-26T10:36:27.378288Z', state: Done}
+    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2026-12-26T10:36:27.310383Z', state: Skipped}
+  knowledge: {entry: 61023174-be0a-46b8-a9a7-2eb5cfc7a6e3, location: 'ConfigMap countersign-system/countersign-knowledge-16, key 61023174-be0a-46b8-a9a7-2eb5cfc7a6e3', store: configmap}
   message: 'Scale Deployment done/stock from 1 to 2 replicas: done; 2 of 2 replicas are available.'
   missingSignatures: []
   operation: Scale
@@ -802,8 +773,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:0d3cc88c68b5ca443e533d46c583fb304c9986086792342a9c05ab3c03cd33d8
-    plannedAt: '2026-12-26T09:19:33.729745Z'
+    digest: sha256:5943dc4ec889cac48b1129ad2441b83cfaf27ef5a1b83d6bc4752bf76bb8dbdd
+    plannedAt: '2026-12-26T10:36:25.294545Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -820,7 +791,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment done/stock from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: stock, namespace: done, resourceVersion: '747', uid: 8e6d6773-de1f-422a-b812-f7d7d7682d89}
+      target: {apiVersion: apps/v1, kind: Deployment, name: stock, namespace: done, resourceVersion: '753', uid: f837b0ea-7c0d-4a90-a9a1-05329a25e114}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: stock, namespace: done}
@@ -832,25 +803,25 @@ status:
   requiredSignatures: 1
   result:
     changed: true
-    durationMilliseconds: 173
+    durationMilliseconds: 234
     message: 'Scale Deployment done/stock from 1 to 2 replicas: done; 2 of 2 replicas are available.'
     steps: []
   riskLevel: medium
   signed: 1/1
   target: Deployment/stock
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:19:33.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment done/stock from 1 to 2 replicas, status: success, time: '2026-12-26T09:19:33.729745Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:36:25.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment done/stock from 1 to 2 replicas, status: success, time: '2026-12-26T10:36:25.294545Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2026-12-26T09:19:35.742105Z'
+    time: '2026-12-26T10:36:27.037925Z'
     title: Approved
     type: sign
-  - {actor: countersign, actorRole: executor, description: 'Deployment/stock @ done, 173 ms. Scale Deployment done/stock from 1 to 2 replicas: done; 2 of 2 replicas are available.', status: success, time: '2026-12-26T09:19:35.955295Z', title: Executed, type: exec}
-  uid: 6153225f-f732-416c-a611-b456c3b8be8d
+  - {actor: countersign, actorRole: executor, description: 'Deployment/stock @ done, 234 ms. Scale Deployment done/stock from 1 to 2 replicas: done; 2 of 2 replicas are available.', status: success, time: '2026-12-26T10:36:27.310383Z', title: Executed, type: exec}
+  uid: 61023174-be0a-46b8-a9a7-2eb5cfc7a6e3
   undo:
     scale: {replicas: 1}
     target: {kind: Deployment, name: stock, namespace: done}
@@ -858,7 +829,7 @@ status:
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
-metadata: {creationTimestamp: '2026-12-26T09:19:28Z', generation: 2, name: several, namespace: done, uid: e59ffd01-bb25-48e9-a658-f962c2730f7d}
+metadata: {creationTimestamp: '2026-12-26T10:36:20Z', generation: 2, name: several, namespace: done, uid: 00649335-8697-481e-aa4d-356c5675d325}
 spec:
   action: kubectl scale deployment/cart deployment/tills --replicas=2
   cancelled: false
@@ -870,28 +841,28 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:952832e99ccf467c522a92eb4b90e12ccc76bf0cda42612345dc41045444e28e
+    plan: sha256:e1981f9da5a0a8c3a8bf5fd1fa012e4089f28e2b0591ad627ee15d7607c60255
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2026-12-26T09:19:30.715486Z'
+  approvedAt: '2026-12-26T10:36:22.631411Z'
   attempts:
-  - {finishedAt: '2026-12-26T09:19:31.096694Z', startedAt: '2026-12-26T09:19:30.779229Z'}
+  - {finishedAt: '2026-12-26T10:36:23.146323Z', startedAt: '2026-12-26T10:36:22.687303Z'}
   completedOn: '2026-12-26'
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:28.233860Z', message: '2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:19:30.715486Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2026-12-26T09:19:31.102117Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2026-12-26T09:19:31.102117Z', message: '2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas: done; 2 of 2 replicas are available.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
-  - {lastTransitionTime: '2026-12-26T09:19:31.102117Z', message: '2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas: done; 2 of 2 replicas are available.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
-  - {lastTransitionTime: '2026-12-26T09:19:31.184527Z', message: 'ConfigMap countersign-system/countersign-knowledge-02, key e59ffd01-bb25-48e9-a658-f962c2730f7d', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
+  - {lastTransitionTime: '2026-12-26T10:36:20.210015Z', message: '2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:36:22.631411Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:36:23.149287Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2026-12-26T10:36:23.149287Z', message: '2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas: done; 2 of 2 replicas are available.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
+  - {lastTransitionTime: '2026-12-26T10:36:23.149287Z', message: '2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas: done; 2 of 2 replicas are available.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
+  - {lastTransitionTime: '2026-12-26T10:36:23.216270Z', message: 'ConfigMap countersign-system/countersign-knowledge-31, key 00649335-8697-481e-aa4d-356c5675d325', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
   effects:
-    knowledge: {since: '2026-12-26T09:19:31.184527Z', state: Done}
-    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2026-12-26T09:19:31.102117Z', state: Skipped}
-  knowledge: {entry: e59ffd01-bb25-48e9-a658-f962c2730f7d, location: 'ConfigMap countersign-system/countersign-knowledge-02, key e59ffd01-bb25-48e9-a658-f962c2730f7d', store: configmap}
+    knowledge: {since: '2026-12-26T10:36:23.216270Z', state: Done}
+    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2026-12-26T10:36:23.149287Z', state: Skipped}
+  knowledge: {entry: 00649335-8697-481e-aa4d-356c5675d325, location: 'ConfigMap countersign-system/countersign-knowledge-31, key 00649335-8697-481e-aa4d-356c5675d325', store: configmap}
   message: '2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas: done; 2 of 2 replicas are available.'
   missingSignatures: []
   operation: Scale
@@ -904,8 +875,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:952832e99ccf467c522a92eb4b90e12ccc76bf0cda42612345dc41045444e28e
-    plannedAt: '2026-12-26T09:19:28.233860Z'
+    digest: sha256:e1981f9da5a0a8c3a8bf5fd1fa012e4089f28e2b0591ad627ee15d7607c60255
+    plannedAt: '2026-12-26T10:36:20.210015Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -922,7 +893,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment done/cart from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: cart, namespace: done, resourceVersion: '743', uid: 233506cb-70a8-4dd5-9302-85b95d690380}
+      target: {apiVersion: apps/v1, kind: Deployment, name: cart, namespace: done, resourceVersion: '741', uid: d1cf6efa-3a60-428d-8aad-d6076fe7a5cb}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: cart, namespace: done}
@@ -940,7 +911,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment done/tills from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: tills, namespace: done, resourceVersion: '748', uid: 2d071d02-9db4-4fc8-875b-04a9693d16fa}
+      target: {apiVersion: apps/v1, kind: Deployment, name: tills, namespace: done, resourceVersion: '752', uid: 394e40ed-09f4-4ff4-aa49-e2feaab3f14e}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: tills, namespace: done}
@@ -952,7 +923,7 @@ status:
   requiredSignatures: 1
   result:
     changed: true
-    durationMilliseconds: 317
+    durationMilliseconds: 459
     message: '2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas: done; 2 of 2 replicas are available.'
     steps:
     - {changed: true, message: 2 of 2 replicas are available, outcome: Succeeded, target: Deployment/cart}
@@ -961,28 +932,28 @@ status:
   signed: 1/1
   target: Deployment/cart, tills
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:19:28.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas', status: success, time: '2026-12-26T09:19:28.233860Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:36:20.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas', status: success, time: '2026-12-26T10:36:20.210015Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2026-12-26T09:19:30.715486Z'
+    time: '2026-12-26T10:36:22.631411Z'
     title: Approved
     type: sign
-  - {actor: countersign, actorRole: executor, description: 'Deployment/cart, tills @ done, 317 ms. 2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas: done; 2 of 2 replicas are available.', status: success, time: '2026-12-26T09:19:31.102117Z', title: Executed, type: exec}
-  uid: e59ffd01-bb25-48e9-a658-f962c2730f7d
+  - {actor: countersign, actorRole: executor, description: 'Deployment/cart, tills @ done, 459 ms. 2 objects: Scale Deployment done/cart from 1 to 2 replicas; Scale Deployment done/tills from 1 to 2 replicas: done; 2 of 2 replicas are available.', status: success, time: '2026-12-26T10:36:23.149287Z', title: Executed, type: exec}
+  uid: 00649335-8697-481e-aa4d-356c5675d325
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  annotations: {countersign.dev/original: 183a9938-c12e-48b7-9bbb-56590b633ffe}
-  creationTimestamp: '2026-12-26T09:19:38Z'
+  annotations: {countersign.dev/original: 755a30ba-4012-4ace-a0de-a227ea4462b3}
+  creationTimestamp: '2026-12-26T10:36:30Z'
   generation: 1
   name: undo
   namespace: done
-  uid: 183a9938-c12e-48b7-9bbb-56590b633ffe
+  uid: 755a30ba-4012-4ace-a0de-a227ea4462b3
 spec:
   cancelled: false
   description: Undoes done/undone.
@@ -1002,22 +973,22 @@ status:
     mode: Automatic
     reason: undoAlone of done-undo-alone
     signers: []
-  approvedAt: '2026-12-26T09:19:38.839832Z'
+  approvedAt: '2026-12-26T10:36:30.614829Z'
   attempts:
-  - {finishedAt: '2026-12-26T09:19:39.064258Z', startedAt: '2026-12-26T09:19:38.908813Z'}
+  - {finishedAt: '2026-12-26T10:36:31.052152Z', startedAt: '2026-12-26T10:36:30.764779Z'}
   completedOn: '2026-12-26'
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:38.701152Z', message: Scale Deployment done/web from 2 to 1 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:19:38.839832Z', message: Approved automatically (undoAlone of done-undo-alone)., observedGeneration: 1, reason: AutoApproved, status: 'True', type: Approved}
-  - {lastTransitionTime: '2026-12-26T09:19:39.064497Z', message: The change has been applied., observedGeneration: 1, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2026-12-26T09:19:39.064497Z', message: 'Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available.', observedGeneration: 1, reason: Done, status: 'True', type: Verified}
-  - {lastTransitionTime: '2026-12-26T09:19:39.064497Z', message: 'Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available.', observedGeneration: 1, reason: Succeeded, status: 'True', type: Finished}
-  - {lastTransitionTime: '2026-12-26T09:19:39.195394Z', message: 'ConfigMap countersign-system/countersign-knowledge-12, key 183a9938-c12e-48b7-9bbb-56590b633ffe', observedGeneration: 1, reason: Recorded, status: 'True', type: Recorded}
+  - {lastTransitionTime: '2026-12-26T10:36:30.235747Z', message: Scale Deployment done/web from 2 to 1 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:36:30.614829Z', message: Approved automatically (undoAlone of done-undo-alone)., observedGeneration: 1, reason: AutoApproved, status: 'True', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:36:31.058953Z', message: The change has been applied., observedGeneration: 1, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2026-12-26T10:36:31.058953Z', message: 'Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available.', observedGeneration: 1, reason: Done, status: 'True', type: Verified}
+  - {lastTransitionTime: '2026-12-26T10:36:31.058953Z', message: 'Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available.', observedGeneration: 1, reason: Succeeded, status: 'True', type: Finished}
+  - {lastTransitionTime: '2026-12-26T10:36:31.369492Z', message: 'ConfigMap countersign-system/countersign-knowledge-24, key 755a30ba-4012-4ace-a0de-a227ea4462b3', observedGeneration: 1, reason: Recorded, status: 'True', type: Recorded}
   effects:
-    knowledge: {since: '2026-12-26T09:19:39.105211Z', state: Done}
-    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2026-12-26T09:19:39.064497Z', state: Skipped}
-    undo: {message: Request undone was marked as undone., since: '2026-12-26T09:19:39.195394Z', state: Done}
-  knowledge: {entry: 183a9938-c12e-48b7-9bbb-56590b633ffe, location: 'ConfigMap countersign-system/countersign-knowledge-12, key 183a9938-c12e-48b7-9bbb-56590b633ffe', store: configmap}
+    knowledge: {since: '2026-12-26T10:36:31.192447Z', state: Done}
+    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2026-12-26T10:36:31.058953Z', state: Skipped}
+    undo: {message: Request undone was marked as undone., since: '2026-12-26T10:36:31.369492Z', state: Done}
+  knowledge: {entry: 755a30ba-4012-4ace-a0de-a227ea4462b3, location: 'ConfigMap countersign-system/countersign-knowledge-24, key 755a30ba-4012-4ace-a0de-a227ea4462b3', store: configmap}
   message: 'Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available.'
   operation: Scale
   phase: Succeeded
@@ -1030,8 +1001,8 @@ status:
       pods: 1
       services: []
       workloads: ['Deployment done/web: 1 pod']
-    digest: sha256:f8d6a8c510a5ab00779bf9ba6ea050c67fdb6fb3a7b2a6724f158c867d99f9a1
-    plannedAt: '2026-12-26T09:19:38.701152Z'
+    digest: sha256:c33d0810cbe8e357810cf8d6dc0990a5b8c6ece97aa104b9e0ab916256fd8fe3
+    plannedAt: '2026-12-26T10:36:30.235747Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -1048,7 +1019,7 @@ status:
       serverWarnings: []
       state: 2 of 2 replicas are ready.
       summary: Scale Deployment done/web from 2 to 1 replicas
-      target: {apiVersion: apps/v1, executed: eee26e88-d891-4920-b06a-7f65d3a3c82c, kind: Deployment, name: web, namespace: done, resourceVersion: '779', uid: 2a1458d5-7cdc-434b-b48b-33dceb9a151c}
+      target: {apiVersion: apps/v1, executed: 382a9c0b-88e1-4e37-aaea-19a2d59d2e77, kind: Deployment, name: web, namespace: done, resourceVersion: '783', uid: 071a26a2-e5b8-4502-bfbc-e73d731727bd}
       undo:
         scale: {replicas: 2}
         target: {kind: Deployment, name: web, namespace: done}
@@ -1061,18 +1032,18 @@ status:
   requiredSignatures: 1
   result:
     changed: true
-    durationMilliseconds: 155
+    durationMilliseconds: 287
     message: 'Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available.'
     steps: []
   riskLevel: medium
   signed: automatic
   target: Deployment/web
   timeline:
-  - {actor: alice, actorRole: requester, description: Undoes done/undone., status: success, time: '2026-12-26T09:19:38.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment done/web from 2 to 1 replicas, status: success, time: '2026-12-26T09:19:38.701152Z', title: Planned, type: plan}
-  - {actor: countersign, actorRole: policy, description: undoAlone of done-undo-alone., status: success, time: '2026-12-26T09:19:38.839832Z', title: Approved automatically, type: decide}
-  - {actor: countersign, actorRole: executor, description: 'Deployment/web @ done, 155 ms. Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available.', status: success, time: '2026-12-26T09:19:39.064497Z', title: Executed, type: exec}
-  uid: 183a9938-c12e-48b7-9bbb-56590b633ffe
+  - {actor: alice, actorRole: requester, description: Undoes done/undone., status: success, time: '2026-12-26T10:36:30.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment done/web from 2 to 1 replicas, status: success, time: '2026-12-26T10:36:30.235747Z', title: Planned, type: plan}
+  - {actor: countersign, actorRole: policy, description: undoAlone of done-undo-alone., status: success, time: '2026-12-26T10:36:30.614829Z', title: Approved automatically, type: decide}
+  - {actor: countersign, actorRole: executor, description: 'Deployment/web @ done, 287 ms. Scale Deployment done/web from 2 to 1 replicas: done; 1 of 1 replicas are available.', status: success, time: '2026-12-26T10:36:31.058953Z', title: Executed, type: exec}
+  uid: 755a30ba-4012-4ace-a0de-a227ea4462b3
   undo:
     scale: {replicas: 2}
     target: {kind: Deployment, name: web, namespace: done}
@@ -1081,7 +1052,7 @@ status:
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
-metadata: {creationTimestamp: '2026-12-26T09:19:23Z', generation: 2, name: undone, namespace: done, uid: eee26e88-d891-4920-b06a-7f65d3a3c82c}
+metadata: {creationTimestamp: '2026-12-26T10:36:15Z', generation: 2, name: undone, namespace: done, uid: 382a9c0b-88e1-4e37-aaea-19a2d59d2e77}
 spec:
   action: kubectl scale deployment/web --replicas=2
   cancelled: false
@@ -1093,28 +1064,28 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:2495c1f31416e6d1dd8a048e0d05c5fd716cc58a014aed24808b018c64746d1e
+    plan: sha256:10977aaf0a15de502de4f6c57979becf76324ab368259146f7afe2d3c730e8b0
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2026-12-26T09:19:25.779708Z'
+  approvedAt: '2026-12-26T10:36:17.049572Z'
   attempts:
-  - {finishedAt: '2026-12-26T09:19:25.970840Z', startedAt: '2026-12-26T09:19:25.815402Z'}
+  - {finishedAt: '2026-12-26T10:36:17.397938Z', startedAt: '2026-12-26T10:36:17.149575Z'}
   completedOn: '2026-12-26'
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:23.597985Z', message: Scale Deployment done/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:19:25.779708Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2026-12-26T09:19:25.971106Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2026-12-26T09:19:25.971106Z', message: 'Scale Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
-  - {lastTransitionTime: '2026-12-26T09:19:25.971106Z', message: 'Scale Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
-  - {lastTransitionTime: '2026-12-26T09:19:26.048769Z', message: 'ConfigMap countersign-system/countersign-knowledge-16, key eee26e88-d891-4920-b06a-7f65d3a3c82c', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
+  - {lastTransitionTime: '2026-12-26T10:36:15.428744Z', message: Scale Deployment done/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:36:17.049572Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:36:17.398191Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2026-12-26T10:36:17.398191Z', message: 'Scale Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
+  - {lastTransitionTime: '2026-12-26T10:36:17.398191Z', message: 'Scale Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
+  - {lastTransitionTime: '2026-12-26T10:36:17.587594Z', message: 'ConfigMap countersign-system/countersign-knowledge-26, key 382a9c0b-88e1-4e37-aaea-19a2d59d2e77', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
   effects:
-    knowledge: {since: '2026-12-26T09:19:26.048769Z', state: Done}
-    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2026-12-26T09:19:25.971106Z', state: Skipped}
-  knowledge: {entry: eee26e88-d891-4920-b06a-7f65d3a3c82c, location: 'ConfigMap countersign-system/countersign-knowledge-16, key eee26e88-d891-4920-b06a-7f65d3a3c82c', store: configmap}
+    knowledge: {since: '2026-12-26T10:36:17.587594Z', state: Done}
+    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2026-12-26T10:36:17.398191Z', state: Skipped}
+  knowledge: {entry: 382a9c0b-88e1-4e37-aaea-19a2d59d2e77, location: 'ConfigMap countersign-system/countersign-knowledge-26, key 382a9c0b-88e1-4e37-aaea-19a2d59d2e77', store: configmap}
   message: 'Scale Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available.'
   missingSignatures: []
   operation: Scale
@@ -1127,8 +1098,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:2495c1f31416e6d1dd8a048e0d05c5fd716cc58a014aed24808b018c64746d1e
-    plannedAt: '2026-12-26T09:19:23.597985Z'
+    digest: sha256:10977aaf0a15de502de4f6c57979becf76324ab368259146f7afe2d3c730e8b0
+    plannedAt: '2026-12-26T10:36:15.428744Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -1145,7 +1116,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment done/web from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: done, resourceVersion: '738', uid: 2a1458d5-7cdc-434b-b48b-33dceb9a151c}
+      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: done, resourceVersion: '744', uid: 071a26a2-e5b8-4502-bfbc-e73d731727bd}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: web, namespace: done}
@@ -1158,25 +1129,25 @@ status:
   requiredSignatures: 1
   result:
     changed: true
-    durationMilliseconds: 155
+    durationMilliseconds: 248
     message: 'Scale Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available.'
     steps: []
   riskLevel: medium
   signed: 1/1
   target: Deployment/web
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:19:23.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment done/web from 1 to 2 replicas, status: success, time: '2026-12-26T09:19:23.597985Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:36:15.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment done/web from 1 to 2 replicas, status: success, time: '2026-12-26T10:36:15.428744Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2026-12-26T09:19:25.779708Z'
+    time: '2026-12-26T10:36:17.049572Z'
     title: Approved
     type: sign
-  - {actor: countersign, actorRole: executor, description: 'Deployment/web @ done, 155 ms. Scale Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available.', status: success, time: '2026-12-26T09:19:25.971106Z', title: Executed, type: exec}
-  uid: eee26e88-d891-4920-b06a-7f65d3a3c82c
+  - {actor: countersign, actorRole: executor, description: 'Deployment/web @ done, 248 ms. Scale Deployment done/web from 1 to 2 replicas: done; 2 of 2 replicas are available.', status: success, time: '2026-12-26T10:36:17.398191Z', title: Executed, type: exec}
+  uid: 382a9c0b-88e1-4e37-aaea-19a2d59d2e77
   undo:
     scale: {replicas: 1}
     target: {kind: Deployment, name: web, namespace: done}
@@ -1190,20 +1161,20 @@ automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv'}
-  creationTimestamp: '2026-12-26T09:19:42Z'
+  creationTimestamp: '2026-12-26T10:36:35Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: open
-  uid: c6df328a-7f90-4fee-b82d-857814c84740
+  uid: fb6fc8d2-242a-48d8-9e57-c50071a6d6a7
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2026-12-26T09:19:42Z'
+  creationTimestamp: '2026-12-26T10:36:35Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: open
-  uid: a2e3cfce-a6ce-492b-9fa2-6df8945ed64a
+  uid: 91ea398c-0fe9-486b-9ac7-62858bf19452
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: open}
@@ -1211,11 +1182,11 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2026-12-26T09:19:42Z'
+  creationTimestamp: '2026-12-26T10:36:35Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: open
-  uid: 874cd287-0d99-44c6-b788-4df2eded0bf2
+  uid: f7dcf6da-ddd9-4f6e-aa43-d04a14027b4d
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: open}
@@ -1224,12 +1195,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:19:41Z'
+  creationTimestamp: '2026-12-26T10:36:33Z'
   generation: 1
   labels: {app: cart}
   name: cart
   namespace: open
-  uid: 8eb5b73c-b46f-4ede-a82e-6fa8bdd5fec2
+  uid: 70592f89-3cdc-4743-b0a2-dd95e8f07c7e
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -1258,8 +1229,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:41Z', lastUpdateTime: '2026-12-26T09:19:41Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:19:41Z', lastUpdateTime: '2026-12-26T09:19:41Z', message: ReplicaSet "cart-5b57b9898b" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:36:34Z', lastUpdateTime: '2026-12-26T10:36:34Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:36:33Z', lastUpdateTime: '2026-12-26T10:36:34Z', message: ReplicaSet "cart-5b57b9898b" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -1270,12 +1241,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:19:41Z'
+  creationTimestamp: '2026-12-26T10:36:33Z'
   generation: 1
   labels: {app: day}
   name: day
   namespace: open
-  uid: acadca03-4093-4a7f-b18e-27a483e3720f
+  uid: e5060cc9-6230-4de7-b56d-76d679159d39
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -1304,8 +1275,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:41Z', lastUpdateTime: '2026-12-26T09:19:41Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:19:41Z', lastUpdateTime: '2026-12-26T09:19:41Z', message: ReplicaSet "day-6b7997d974" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:36:34Z', lastUpdateTime: '2026-12-26T10:36:34Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:36:34Z', lastUpdateTime: '2026-12-26T10:36:34Z', message: ReplicaSet "day-6b7997d974" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -1316,12 +1287,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:19:41Z'
+  creationTimestamp: '2026-12-26T10:36:33Z'
   generation: 1
   labels: {app: night}
   name: night
   namespace: open
-  uid: 8b5c7461-e153-4181-b58a-7ccbd7a78448
+  uid: c0d02db7-85d4-41f5-bf86-960f5a4779fe
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -1350,8 +1321,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:41Z', lastUpdateTime: '2026-12-26T09:19:41Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:19:41Z', lastUpdateTime: '2026-12-26T09:19:41Z', message: ReplicaSet "night-7bbd65cc5d" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:36:34Z', lastUpdateTime: '2026-12-26T10:36:34Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:36:34Z', lastUpdateTime: '2026-12-26T10:36:34Z', message: ReplicaSet "night-7bbd65cc5d" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -1362,12 +1333,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:19:41Z'
+  creationTimestamp: '2026-12-26T10:36:33Z'
   generation: 1
   labels: {app: search}
   name: search
   namespace: open
-  uid: 32d9a6d0-0d23-456b-b990-40bb1814e2fe
+  uid: b51b16c2-4fac-4197-8bfb-2f7d495d8771
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -1396,8 +1367,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:41Z', lastUpdateTime: '2026-12-26T09:19:41Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:19:41Z', lastUpdateTime: '2026-12-26T09:19:41Z', message: ReplicaSet "search-75b884b9d8" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:36:34Z', lastUpdateTime: '2026-12-26T10:36:34Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:36:33Z', lastUpdateTime: '2026-12-26T10:36:34Z', message: ReplicaSet "search-75b884b9d8" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -1408,12 +1379,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:19:41Z'
+  creationTimestamp: '2026-12-26T10:36:33Z'
   generation: 1
   labels: {app: stock}
   name: stock
   namespace: open
-  uid: 3c01d56d-a20e-4ef8-9465-218edba107df
+  uid: 627b4e63-7a8c-4e21-aaec-1aa963cb6ad6
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -1442,8 +1413,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:41Z', lastUpdateTime: '2026-12-26T09:19:41Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:19:41Z', lastUpdateTime: '2026-12-26T09:19:41Z', message: ReplicaSet "stock-59fc764c78" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:36:34Z', lastUpdateTime: '2026-12-26T10:36:34Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:36:33Z', lastUpdateTime: '2026-12-26T10:36:34Z', message: ReplicaSet "stock-59fc764c78" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -1454,12 +1425,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:19:41Z'
+  creationTimestamp: '2026-12-26T10:36:33Z'
   generation: 1
   labels: {app: tills}
   name: tills
   namespace: open
-  uid: c661af2e-5f3c-4258-8881-d00b8625f89d
+  uid: 21aa4daa-f110-4040-b53e-04b3a906012d
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -1488,8 +1459,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:41Z', lastUpdateTime: '2026-12-26T09:19:41Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:19:41Z', lastUpdateTime: '2026-12-26T09:19:41Z', message: ReplicaSet "tills-94d9747d4" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:36:34Z', lastUpdateTime: '2026-12-26T10:36:34Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:36:33Z', lastUpdateTime: '2026-12-26T10:36:34Z', message: ReplicaSet "tills-94d9747d4" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -1500,12 +1471,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:19:41Z'
+  creationTimestamp: '2026-12-26T10:36:33Z'
   generation: 1
   labels: {app: web}
   name: web
   namespace: open
-  uid: d6d19dd2-eeac-43ff-a12d-194c568843f1
+  uid: 882a4917-279e-4d5e-a14b-d952ef0d7663
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -1534,8 +1505,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:41Z', lastUpdateTime: '2026-12-26T09:19:41Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:19:41Z', lastUpdateTime: '2026-12-26T09:19:41Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:36:34Z', lastUpdateTime: '2026-12-26T10:36:34Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:36:33Z', lastUpdateTime: '2026-12-26T10:36:34Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -1545,7 +1516,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2026-12-26T09:19:46Z'
+  creationTimestamp: '2026-12-26T10:36:39Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -1562,7 +1533,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2026-12-26T09:19:48Z'
+    time: '2026-12-26T10:36:41Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -1582,7 +1553,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2026-12-26T09:19:46Z'
+    time: '2026-12-26T10:36:39Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -1590,10 +1561,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2026-12-26T09:19:48Z'
+    time: '2026-12-26T10:36:41Z'
   name: half-approved
   namespace: open
-  uid: 4a52263d-7606-48f8-bd0e-a182743ea09a
+  uid: fc2d0484-5ad5-4b30-afd4-ea145a8edb9f
 spec:
   action: kubectl rollout restart deployment/web
   cancelled: false
@@ -1605,7 +1576,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:2964e8cd0820ed4cc47fe0f1b637e62ec16d29199287dd00534be27d438b6c3a
+    plan: sha256:79c991f94dac075abcc8de64de9fa234c298dab65547b9f999bc82501e1df475
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
@@ -1613,8 +1584,8 @@ status:
     groups: [sre]
     names: sre
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:46.450047Z', message: Restart Deployment open/web (1 pod), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:19:46.450047Z', message: 'Waiting for approval (1 of 2, approved by alice).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:36:39.731277Z', message: Restart Deployment open/web (1 pod), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:36:39.731277Z', message: 'Waiting for approval (1 of 2, approved by alice).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
   message: Waiting for approval (1 of 2, approved by alice).
   missingSignatures:
   - {comment: true, count: 1, what: any approver}
@@ -1629,8 +1600,8 @@ status:
       pods: 1
       services: []
       workloads: ['Deployment open/web: 1 pod']
-    digest: sha256:2964e8cd0820ed4cc47fe0f1b637e62ec16d29199287dd00534be27d438b6c3a
-    plannedAt: '2026-12-26T09:19:46.450047Z'
+    digest: sha256:79c991f94dac075abcc8de64de9fa234c298dab65547b9f999bc82501e1df475
+    plannedAt: '2026-12-26T10:36:39.731277Z'
     revision: 1
     riskReasons: [pods may be replaced]
     steps:
@@ -1646,7 +1617,7 @@ status:
       serverWarnings: ['would violate PodSecurity "restricted:latest": allowPrivilegeEscalation != false (container "main" must set securityContext.allowPrivilegeEscalation=false), unrestricted capabilities (container "main" must set securityContext.capabilities.drop=["ALL"]), runAsNonRoot != true (pod or container "main" must set securityContext.runAsNonRoot=true), seccompProfile (pod or container "main" must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost")']
       state: 1 of 1 replicas are ready.
       summary: Restart Deployment open/web (1 pod)
-      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: open, resourceVersion: '969', uid: d6d19dd2-eeac-43ff-a12d-194c568843f1}
+      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: open, resourceVersion: '953', uid: 882a4917-279e-4d5e-a14b-d952ef0d7663}
     summary: Restart Deployment open/web (1 pod)
     warnings: []
   policies:
@@ -1657,22 +1628,22 @@ status:
   signed: 1/2
   target: Deployment/web
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:19:46.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Restart Deployment open/web (1 pod), status: success, time: '2026-12-26T09:19:46.450047Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:36:39.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Restart Deployment open/web (1 pod), status: success, time: '2026-12-26T10:36:39.731277Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Waiting for approval (1 of 2, approved by alice).
     signers: [alice]
     status: success
-    time: '2026-12-26T09:19:48.060157Z'
+    time: '2026-12-26T10:36:41.275494Z'
     title: Approvals 1/2
     type: sign
-  uid: 4a52263d-7606-48f8-bd0e-a182743ea09a
+  uid: fc2d0484-5ad5-4b30-afd4-ea145a8edb9f
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2026-12-26T09:19:50Z'
+  creationTimestamp: '2026-12-26T10:36:43Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -1689,7 +1660,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2026-12-26T09:19:52Z'
+    time: '2026-12-26T10:36:45Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -1709,7 +1680,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2026-12-26T09:19:50Z'
+    time: '2026-12-26T10:36:43Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -1717,10 +1688,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2026-12-26T09:19:52Z'
+    time: '2026-12-26T10:36:45Z'
   name: half-approved-several
   namespace: open
-  uid: abd7d0b1-e2b2-4fb3-9732-f6e2117667e0
+  uid: 6425c5e9-f205-4fed-8053-0660ed79ea10
 spec:
   action: kubectl scale deployment/cart deployment/tills --replicas=2
   cancelled: false
@@ -1732,7 +1703,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:cf91e40c8e80a897f70d8020bb998a04f199091f1756a96faaaf7a2eabfaeea2
+    plan: sha256:c7dc7f9215e3f13dc5e9bfbbd539b9d9a5b3d25d56ae9fc651bbf7919e3e4b93
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
@@ -1740,8 +1711,8 @@ status:
     groups: [sre]
     names: sre
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:50.149670Z', message: '2 objects: Scale Deployment open/cart from 1 to 2 replicas; Scale Deployment open/tills from 1 to 2 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:19:50.149670Z', message: 'Waiting for approval (1 of 2, approved by alice).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:36:43.340886Z', message: '2 objects: Scale Deployment open/cart from 1 to 2 replicas; Scale Deployment open/tills from 1 to 2 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:36:43.340886Z', message: 'Waiting for approval (1 of 2, approved by alice).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
   message: Waiting for approval (1 of 2, approved by alice).
   missingSignatures:
   - {comment: true, count: 1, what: any approver}
@@ -1755,8 +1726,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:cf91e40c8e80a897f70d8020bb998a04f199091f1756a96faaaf7a2eabfaeea2
-    plannedAt: '2026-12-26T09:19:50.149670Z'
+    digest: sha256:c7dc7f9215e3f13dc5e9bfbbd539b9d9a5b3d25d56ae9fc651bbf7919e3e4b93
+    plannedAt: '2026-12-26T10:36:43.340886Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -1773,7 +1744,7 @@ status:
       serverWarnings: ['would violate PodSecurity "restricted:latest": allowPrivilegeEscalation != false (container "main" must set securityContext.allowPrivilegeEscalation=false), unrestricted capabilities (container "main" must set securityContext.capabilities.drop=["ALL"]), runAsNonRoot != true (pod or container "main" must set securityContext.runAsNonRoot=true), seccompProfile (pod or container "main" must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost")']
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment open/cart from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: cart, namespace: open, resourceVersion: '947', uid: 8eb5b73c-b46f-4ede-a82e-6fa8bdd5fec2}
+      target: {apiVersion: apps/v1, kind: Deployment, name: cart, namespace: open, resourceVersion: '954', uid: 70592f89-3cdc-4743-b0a2-dd95e8f07c7e}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: cart, namespace: open}
@@ -1791,7 +1762,7 @@ status:
       serverWarnings: ['would violate PodSecurity "restricted:latest": allowPrivilegeEscalation != false (container "main" must set securityContext.allowPrivilegeEscalation=false), unrestricted capabilities (container "main" must set securityContext.capabilities.drop=["ALL"]), runAsNonRoot != true (pod or container "main" must set securityContext.runAsNonRoot=true), seccompProfile (pod or container "main" must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost")']
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment open/tills from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: tills, namespace: open, resourceVersion: '978', uid: c661af2e-5f3c-4258-8881-d00b8625f89d}
+      target: {apiVersion: apps/v1, kind: Deployment, name: tills, namespace: open, resourceVersion: '964', uid: 21aa4daa-f110-4040-b53e-04b3a906012d}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: tills, namespace: open}
@@ -1806,32 +1777,24 @@ status:
   signed: 1/2
   target: Deployment/cart, tills
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:19:50.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '2 objects: Scale Deployment open/cart from 1 to 2 replicas; Scale Deployment open/tills from 1 to 2 replicas', status: success, time: '2026-12-26T09:19:50.149670Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:36:43.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '2 objects: Scale Deployment open/cart from 1 to 2 replicas; Scale Deployment open/tills from 1 to 2 replicas', status: success, time: '2026-12-26T10:36:43.340886Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Waiting for approval (1 of 2, approved by alice).
     signers: [alice]
     status: success
-    time: '2026-12-26T09:19:52.367037Z'
+    time: '2026-12-26T10:36:45.371315Z'
     title: Approvals 1/2
     type: sign
-  uid: abd7d0b1-e2b2-4fb3-9732-f6e2117667e0
+  uid: 6425c5e9-f205-4fed-8053-0660ed79ea10
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2026-12-26T09:19:56Z'
+  creationTimestamp: '2026-12-26T10:36:49Z'
   generation: 1
   managedFields:
-  - apiVersion: countersign.dev/v1alpha1
-    fieldsType: FieldsV1
-    fieldsV1:
-      f:status: {}
-    manager: countersign
-    operation: Update
-    subresource: status
-    time: '2026-12-26T09:19:56Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -1851,10 +1814,18 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2026-12-26T09:19:56Z'
+    time: '2026-12-26T10:36:49Z'
+  - apiVersion: countersign.dev/v1alpha1
+    fieldsType: FieldsV1
+    fieldsV1:
+      f:status: {}
+    manager: countersign
+    operation: Update
+    subresource: status
+    time: '2026-12-26T10:36:50Z'
   name: long
   namespace: open
-  uid: 4d5e1d56-d555-423a-bf4f-ed35c49173b8
+  uid: 651b0686-c95b-43c8-93c0-37c262c554d5
 spec:
   action: kubectl set env deployment/search 'BANNER=A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is
     too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan. A value that is too long for the changes of a plan.'
@@ -1869,8 +1840,8 @@ status:
     groups: [sre]
     names: sre
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:56.715354Z', message: Set BANNER in all containers of Deployment open/search (1 pod), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:19:56.715354Z', message: Waiting for approval (0 of 1)., observedGeneration: 1, reason: SignaturesMissing, status: 'False', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:36:49.922349Z', message: Set BANNER in all containers of Deployment open/search (1 pod), observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:36:49.922349Z', message: Waiting for approval (0 of 1)., observedGeneration: 1, reason: SignaturesMissing, status: 'False', type: Approved}
   message: Set BANNER in all containers of Deployment open/search (1 pod). Waiting for approval (0 of 1).
   missingSignatures:
   - {count: 1, what: any approver}
@@ -1885,8 +1856,8 @@ status:
       pods: 1
       services: []
       workloads: ['Deployment open/search: 1 pod']
-    digest: sha256:11cbcd3c3899749aa60e4a8f63fcbb8718a90d9cd23d3461453dadfcbef06536
-    plannedAt: '2026-12-26T09:19:56.715354Z'
+    digest: sha256:5af24f5a454179769ff6063a1222c41500f04a15f39c1b352ee064aec3a6a12b
+    plannedAt: '2026-12-26T10:36:49.922349Z'
     revision: 1
     riskReasons: [pods may be replaced]
     steps:
@@ -1908,7 +1879,7 @@ status:
       serverWarnings: ['would violate PodSecurity "restricted:latest": allowPrivilegeEscalation != false (container "main" must set securityContext.allowPrivilegeEscalation=false), unrestricted capabilities (container "main" must set securityContext.capabilities.drop=["ALL"]), runAsNonRoot != true (pod or container "main" must set securityContext.runAsNonRoot=true), seccompProfile (pod or container "main" must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost")']
       state: 1 of 1 replicas are ready.
       summary: Set BANNER in all containers of Deployment open/search (1 pod)
-      target: {apiVersion: apps/v1, kind: Deployment, name: search, namespace: open, resourceVersion: '981', uid: 32d9a6d0-0d23-456b-b990-40bb1814e2fe}
+      target: {apiVersion: apps/v1, kind: Deployment, name: search, namespace: open, resourceVersion: '979', uid: b51b16c2-4fac-4197-8bfb-2f7d495d8771}
       undo:
         setEnv:
           container: main
@@ -1924,9 +1895,9 @@ status:
   signed: 0/1
   target: Deployment/search
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:19:56.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Set BANNER in all containers of Deployment open/search (1 pod), status: success, time: '2026-12-26T09:19:56.715354Z', title: Planned, type: plan}
-  uid: 4d5e1d56-d555-423a-bf4f-ed35c49173b8
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:36:49.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Set BANNER in all containers of Deployment open/search (1 pod), status: success, time: '2026-12-26T10:36:49.922349Z', title: Planned, type: plan}
+  uid: 651b0686-c95b-43c8-93c0-37c262c554d5
   undo:
     setEnv:
       container: main
@@ -1937,7 +1908,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2026-12-26T09:19:54Z'
+  creationTimestamp: '2026-12-26T10:36:47Z'
   generation: 1
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -1947,7 +1918,7 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2026-12-26T09:19:54Z'
+    time: '2026-12-26T10:36:47Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -1967,10 +1938,10 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2026-12-26T09:19:54Z'
+    time: '2026-12-26T10:36:47Z'
   name: unsigned
   namespace: open
-  uid: 14aacd9b-1c23-41cc-9957-8219fb92b348
+  uid: f81652d8-c888-4168-b6f5-090bd0d72be9
 spec:
   action: kubectl scale deployment/stock --replicas=2
   cancelled: false
@@ -1984,8 +1955,8 @@ status:
     groups: [sre]
     names: sre
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:54.730188Z', message: Scale Deployment open/stock from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:19:54.730188Z', message: Waiting for approval (0 of 1)., observedGeneration: 1, reason: SignaturesMissing, status: 'False', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:36:47.696039Z', message: Scale Deployment open/stock from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:36:47.696039Z', message: Waiting for approval (0 of 1)., observedGeneration: 1, reason: SignaturesMissing, status: 'False', type: Approved}
   message: Scale Deployment open/stock from 1 to 2 replicas. Waiting for approval (0 of 1).
   missingSignatures:
   - {count: 1, what: any approver}
@@ -1999,8 +1970,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:5da02aae383770e7b4668f6511052bfae52eaa7509a10f94d54f317c5b4613b9
-    plannedAt: '2026-12-26T09:19:54.730188Z'
+    digest: sha256:6c7b1f4bbdbb9a7141fb77b71112931f9fadcda318ca1bbfb644a1905a8543ee
+    plannedAt: '2026-12-26T10:36:47.696039Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -2017,7 +1988,7 @@ status:
       serverWarnings: ['would violate PodSecurity "restricted:latest": allowPrivilegeEscalation != false (container "main" must set securityContext.allowPrivilegeEscalation=false), unrestricted capabilities (container "main" must set securityContext.capabilities.drop=["ALL"]), runAsNonRoot != true (pod or container "main" must set securityContext.runAsNonRoot=true), seccompProfile (pod or container "main" must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost")']
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment open/stock from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: stock, namespace: open, resourceVersion: '977', uid: 3c01d56d-a20e-4ef8-9465-218edba107df}
+      target: {apiVersion: apps/v1, kind: Deployment, name: stock, namespace: open, resourceVersion: '976', uid: 627b4e63-7a8c-4e21-aaec-1aa963cb6ad6}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: stock, namespace: open}
@@ -2031,9 +2002,9 @@ status:
   signed: 0/1
   target: Deployment/stock
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:19:54.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment open/stock from 1 to 2 replicas, status: success, time: '2026-12-26T09:19:54.730188Z', title: Planned, type: plan}
-  uid: 14aacd9b-1c23-41cc-9957-8219fb92b348
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:36:47.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment open/stock from 1 to 2 replicas, status: success, time: '2026-12-26T10:36:47.696039Z', title: Planned, type: plan}
+  uid: f81652d8-c888-4168-b6f5-090bd0d72be9
   undo:
     scale: {replicas: 1}
     target: {kind: Deployment, name: stock, namespace: open}
@@ -2044,20 +2015,20 @@ automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv'}
-  creationTimestamp: '2026-12-26T09:19:58Z'
+  creationTimestamp: '2026-12-26T10:36:51Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: protected
-  uid: bcc594f5-d3a2-493b-a3c2-bd6541f78780
+  uid: ce1a38f6-3e02-4633-916a-1b1eaecd1279
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2026-12-26T09:19:58Z'
+  creationTimestamp: '2026-12-26T10:36:51Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: protected
-  uid: 0788cb92-75e6-4a24-b86b-c15df5bd3ef4
+  uid: f4aeda86-efbb-4fa6-9b1c-c7ccc8f93d3e
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: protected}
@@ -2065,25 +2036,25 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2026-12-26T09:19:58Z'
+  creationTimestamp: '2026-12-26T10:36:51Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: protected
-  uid: c8066190-4a96-4074-a724-bc2b8a859686
+  uid: 8fb9ae5c-e5bb-40b9-b73d-ff8eb7d17e65
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: protected}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2026-12-26T09:20:00Z', name: other-edits, namespace: protected, uid: bde5abed-6f16-4687-9796-512eca98adb7}
+metadata: {creationTimestamp: '2026-12-26T10:36:53Z', name: other-edits, namespace: protected, uid: 27862e07-4d7b-41bb-9a78-8d4b9ec9f51d}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit}
 subjects:
 - {kind: ServiceAccount, name: other, namespace: programs}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2026-12-26T09:20:00Z', name: writer-edits, namespace: protected, uid: 3908c9cd-1a49-487b-b044-5b718afaf476}
+metadata: {creationTimestamp: '2026-12-26T10:36:53Z', name: writer-edits, namespace: protected, uid: 43672902-183a-4eac-ac94-77586806582b}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit}
 subjects:
 - {kind: ServiceAccount, name: writer, namespace: programs}
@@ -2092,12 +2063,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:19:56Z'
+  creationTimestamp: '2026-12-26T10:36:50Z'
   generation: 1
   labels: {app: web}
   name: web
   namespace: protected
-  uid: f77d4610-a575-4c0c-b2cf-4699dc68a27f
+  uid: 656baa25-9040-4ebd-97ee-2fec78e72395
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -2126,8 +2097,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:57Z', lastUpdateTime: '2026-12-26T09:19:57Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:19:56Z', lastUpdateTime: '2026-12-26T09:19:57Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:36:50Z', lastUpdateTime: '2026-12-26T10:36:50Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:36:50Z', lastUpdateTime: '2026-12-26T10:36:50Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -2137,7 +2108,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2026-12-26T09:20:06Z'
+  creationTimestamp: '2026-12-26T10:37:01Z'
   generation: 1
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -2147,7 +2118,7 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2026-12-26T09:20:06Z'
+    time: '2026-12-26T10:37:01Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -2167,10 +2138,10 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2026-12-26T09:20:06Z'
+    time: '2026-12-26T10:37:01Z'
   name: unsigned
   namespace: protected
-  uid: 6bdb21b3-205e-4431-b499-00356275aa52
+  uid: 692bf182-aaaa-4ec4-83d4-bcecad75d670
 spec:
   action: kubectl scale deployment/web --replicas=2
   cancelled: false
@@ -2184,8 +2155,8 @@ status:
     groups: [sre]
     names: sre
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:06.232068Z', message: Scale Deployment protected/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:20:06.232068Z', message: Waiting for approval (0 of 1)., observedGeneration: 1, reason: SignaturesMissing, status: 'False', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:37:01.165603Z', message: Scale Deployment protected/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:37:01.165603Z', message: Waiting for approval (0 of 1)., observedGeneration: 1, reason: SignaturesMissing, status: 'False', type: Approved}
   message: Scale Deployment protected/web from 1 to 2 replicas. Waiting for approval (0 of 1).
   missingSignatures:
   - {count: 1, what: any approver}
@@ -2199,8 +2170,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:6aa034b9737ed71577c7e34df3857203e30069758f7c0f11334f3eb3d724f9d9
-    plannedAt: '2026-12-26T09:20:06.232068Z'
+    digest: sha256:7881f9c6fc26bc766ae07ed081e6a720c6b0f14b550e6bba175b01e181d0f727
+    plannedAt: '2026-12-26T10:37:01.165603Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -2217,7 +2188,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment protected/web from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: protected, resourceVersion: '1032', uid: f77d4610-a575-4c0c-b2cf-4699dc68a27f}
+      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: protected, resourceVersion: '1031', uid: 656baa25-9040-4ebd-97ee-2fec78e72395}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: web, namespace: protected}
@@ -2231,9 +2202,9 @@ status:
   signed: 0/1
   target: Deployment/web
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:20:06.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment protected/web from 1 to 2 replicas, status: success, time: '2026-12-26T09:20:06.232068Z', title: Planned, type: plan}
-  uid: 6bdb21b3-205e-4431-b499-00356275aa52
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:37:01.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment protected/web from 1 to 2 replicas, status: success, time: '2026-12-26T10:37:01.165603Z', title: Planned, type: plan}
+  uid: 692bf182-aaaa-4ec4-83d4-bcecad75d670
   undo:
     scale: {replicas: 1}
     target: {kind: Deployment, name: web, namespace: protected}
@@ -2244,20 +2215,20 @@ automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv'}
-  creationTimestamp: '2026-12-26T09:20:00Z'
+  creationTimestamp: '2026-12-26T10:36:53Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: warned
-  uid: 1fe9ad43-8f5c-4845-b8fd-46c50a5dc653
+  uid: 1d59db80-2f6d-4f74-9688-195043a8b978
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2026-12-26T09:20:00Z'
+  creationTimestamp: '2026-12-26T10:36:53Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: warned
-  uid: 3c866286-fb45-4c98-b04b-700892051ec3
+  uid: 51a31069-cbc1-4a75-b3a8-a8a5f02dd43a
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: warned}
@@ -2265,11 +2236,11 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2026-12-26T09:20:00Z'
+  creationTimestamp: '2026-12-26T10:36:53Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: warned
-  uid: ee2fe345-98f9-47eb-a0b0-3e1c03b8f062
+  uid: 3d2eaf5d-5759-4cee-8fbb-5f52081a18d7
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: warned}
@@ -2278,12 +2249,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:19:58Z'
+  creationTimestamp: '2026-12-26T10:36:51Z'
   generation: 1
   labels: {app: web}
   name: web
   namespace: warned
-  uid: b979811d-1c2b-4eed-ae6f-348b65693e38
+  uid: 40bc9205-fe13-42ca-a5fd-e34599803979
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -2312,8 +2283,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:19:58Z', lastUpdateTime: '2026-12-26T09:19:58Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:19:58Z', lastUpdateTime: '2026-12-26T09:19:58Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:36:51Z', lastUpdateTime: '2026-12-26T10:36:51Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:36:51Z', lastUpdateTime: '2026-12-26T10:36:51Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -2322,31 +2293,31 @@ status:
 ---
 apiVersion: v1
 kind: ServiceAccount
-metadata: {creationTimestamp: '2026-12-26T09:20:00Z', name: other, namespace: programs, uid: 26314679-739d-4ff1-ae15-7034f0ca4ce2}
+metadata: {creationTimestamp: '2026-12-26T10:36:53Z', name: other, namespace: programs, uid: b9165d3c-95e9-4d8d-ac10-54408007eb27}
 ---
 apiVersion: v1
 kind: ServiceAccount
-metadata: {creationTimestamp: '2026-12-26T09:20:00Z', name: writer, namespace: programs, uid: ad54491f-307b-46aa-bd14-0f5b5038656e}
+metadata: {creationTimestamp: '2026-12-26T10:36:53Z', name: writer, namespace: programs, uid: 390dda1b-3a73-4e49-b6b3-aac1491877f7}
 ---
 apiVersion: v1
 automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv'}
-  creationTimestamp: '2026-12-26T09:21:35Z'
+  creationTimestamp: '2026-12-26T10:38:10Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: moving
-  uid: 29d8e0f0-c5ab-4447-bcd2-574c79ccc2ab
+  uid: 82f1d1b0-a183-4a2d-926d-1bcd6a369cda
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2026-12-26T09:21:35Z'
+  creationTimestamp: '2026-12-26T10:38:10Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: moving
-  uid: 7a955a0e-c7c1-47b0-8c0e-0b92071a190c
+  uid: d1883a2b-5dd3-40ea-b262-72e9eb77dd13
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: moving}
@@ -2354,11 +2325,11 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2026-12-26T09:21:35Z'
+  creationTimestamp: '2026-12-26T10:38:10Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: moving
-  uid: d2a67bb9-8a34-4a78-8507-e6ac3b825d17
+  uid: d6c21c46-ad06-4f62-85d4-9594b0486f1f
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: moving}
@@ -2366,13 +2337,13 @@ subjects:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 6975db68-10b9-44f4-85c0-8ba45d22cba7, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:21:33Z'
+  annotations: {countersign.dev/executed: baa4b4f2-6a19-462c-88bd-3fd011c26653, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2026-12-26T10:38:08Z'
   generation: 2
   labels: {app: changed}
   name: changed
   namespace: moving
-  uid: 6aa31f9d-dd0a-4189-8a5c-8d2534d6bc4c
+  uid: ef6ac2e7-7050-4fd5-a266-d46861f154f9
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -2401,8 +2372,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:21:33Z', lastUpdateTime: '2026-12-26T09:21:33Z', message: ReplicaSet "changed-5796c78496" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2026-12-26T09:22:14Z', lastUpdateTime: '2026-12-26T09:22:14Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:38:08Z', lastUpdateTime: '2026-12-26T10:38:09Z', message: ReplicaSet "changed-5796c78496" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:38:39Z', lastUpdateTime: '2026-12-26T10:38:39Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -2413,12 +2384,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:21:32Z'
+  creationTimestamp: '2026-12-26T10:38:08Z'
   generation: 1
   labels: {app: claimed}
   name: claimed
   namespace: moving
-  uid: cd54f298-b4a5-425b-9ec1-3675be67ef0d
+  uid: 6f07f67c-28df-4041-85de-fd4d5adb66ab
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -2447,8 +2418,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:21:33Z', lastUpdateTime: '2026-12-26T09:21:33Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:21:33Z', lastUpdateTime: '2026-12-26T09:21:33Z', message: ReplicaSet "claimed-979db76b5" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:38:09Z', lastUpdateTime: '2026-12-26T10:38:09Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:38:08Z', lastUpdateTime: '2026-12-26T10:38:09Z', message: ReplicaSet "claimed-979db76b5" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -2458,13 +2429,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: b32c16fd-153e-44f4-aa7f-9a7565abdc6c, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:21:33Z'
+  annotations: {countersign.dev/executed: 5a19411a-51a8-4fea-b10d-fe662cb05203, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2026-12-26T10:38:08Z'
   generation: 2
   labels: {app: executing}
   name: executing
   namespace: moving
-  uid: 208579a2-e73e-4858-b234-83923275977d
+  uid: 90db742c-0830-4021-bf9f-8b9c8aacf227
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -2493,8 +2464,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:21:33Z', lastUpdateTime: '2026-12-26T09:21:33Z', message: ReplicaSet "executing-7c474487bd" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2026-12-26T09:22:22Z', lastUpdateTime: '2026-12-26T09:22:22Z', message: Deployment does not have minimum availability., reason: MinimumReplicasUnavailable, status: 'False', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:38:09Z', lastUpdateTime: '2026-12-26T10:38:09Z', message: ReplicaSet "executing-7c474487bd" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:38:46Z', lastUpdateTime: '2026-12-26T10:38:46Z', message: Deployment does not have minimum availability., reason: MinimumReplicasUnavailable, status: 'False', type: Available}
   observedGeneration: 2
   readyReplicas: 1
   replicas: 2
@@ -2505,13 +2476,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: a5496da7-72bf-476a-81ba-1b22a893cfc7, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:21:33Z'
+  annotations: {countersign.dev/executed: 4fa9068c-e005-46da-894b-20ed9f542950, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2026-12-26T10:38:09Z'
   generation: 2
   labels: {app: first}
   name: first
   namespace: moving
-  uid: 85ce6f92-0036-4315-8c58-fb996b493d8e
+  uid: 41864278-827d-4ce1-873a-8d7b2ba75fc9
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -2540,8 +2511,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:21:33Z', lastUpdateTime: '2026-12-26T09:21:33Z', message: ReplicaSet "first-6bb88d7df4" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2026-12-26T09:22:06Z', lastUpdateTime: '2026-12-26T09:22:06Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:38:09Z', lastUpdateTime: '2026-12-26T10:38:09Z', message: ReplicaSet "first-6bb88d7df4" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:38:32Z', lastUpdateTime: '2026-12-26T10:38:32Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -2552,12 +2523,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:21:33Z'
+  creationTimestamp: '2026-12-26T10:38:09Z'
   generation: 1
   labels: {app: retrying}
   name: retrying
   namespace: moving
-  uid: f213242b-f6b5-4178-a34c-ca9c9e27dc97
+  uid: f3fd974d-2bdc-4250-8a5e-f4d1e856c7cc
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -2586,8 +2557,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:21:33Z', lastUpdateTime: '2026-12-26T09:21:33Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:21:33Z', lastUpdateTime: '2026-12-26T09:21:33Z', message: ReplicaSet "retrying-5d5cc48fc4" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:38:09Z', lastUpdateTime: '2026-12-26T10:38:09Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:38:09Z', lastUpdateTime: '2026-12-26T10:38:09Z', message: ReplicaSet "retrying-5d5cc48fc4" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -2598,12 +2569,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:21:33Z'
+  creationTimestamp: '2026-12-26T10:38:09Z'
   generation: 1
   labels: {app: second}
   name: second
   namespace: moving
-  uid: 66562f22-6260-478e-b48d-66566d47a52f
+  uid: d349e1d0-e9ee-499a-946a-811aee0e71f3
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -2632,8 +2603,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:21:33Z', lastUpdateTime: '2026-12-26T09:21:33Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:21:33Z', lastUpdateTime: '2026-12-26T09:21:33Z', message: ReplicaSet "second-845db44fb8" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:38:09Z', lastUpdateTime: '2026-12-26T10:38:09Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:38:09Z', lastUpdateTime: '2026-12-26T10:38:09Z', message: ReplicaSet "second-845db44fb8" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -2643,13 +2614,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: f9ebad93-324b-480d-8515-0e73dad71934, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:21:33Z'
+  annotations: {countersign.dev/executed: 9297a81f-1fad-4747-b723-59d1a2eac9c8, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2026-12-26T10:38:09Z'
   generation: 2
   labels: {app: unrecorded}
   name: unrecorded
   namespace: moving
-  uid: 4342131a-9f6e-40a3-bea3-31ad0cd5debb
+  uid: 9f2fcf6d-2ff8-4bbb-ac8a-2ba1d47b909c
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -2678,8 +2649,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:21:33Z', lastUpdateTime: '2026-12-26T09:21:33Z', message: ReplicaSet "unrecorded-65f75f59c5" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2026-12-26T09:21:56Z', lastUpdateTime: '2026-12-26T09:21:56Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:38:09Z', lastUpdateTime: '2026-12-26T10:38:09Z', message: ReplicaSet "unrecorded-65f75f59c5" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:38:23Z', lastUpdateTime: '2026-12-26T10:38:23Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -2689,7 +2660,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2026-12-26T09:21:52Z'
+  creationTimestamp: '2026-12-26T10:38:21Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -2705,7 +2676,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2026-12-26T09:22:06Z'
+    time: '2026-12-26T10:38:32Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -2725,7 +2696,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2026-12-26T09:21:52Z'
+    time: '2026-12-26T10:38:21Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -2733,10 +2704,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2026-12-26T09:22:06Z'
+    time: '2026-12-26T10:38:32Z'
   name: between
   namespace: moving
-  uid: a5496da7-72bf-476a-81ba-1b22a893cfc7
+  uid: 4fa9068c-e005-46da-894b-20ed9f542950
 spec:
   action: kubectl scale deployment/first deployment/second --replicas=2
   cancelled: false
@@ -2747,17 +2718,17 @@ spec:
   signatures:
   - decision: Approve
     groups: [sre]
-    plan: sha256:1e419b0fc4caee0fca1a7662350e17ac46e9cf7455f780d14ceb3cfc55c08644
+    plan: sha256:4970942ef6f5f72f1eb97d0f53d371bf06deae6583fac4b3ae218ad2f85f9618
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2026-12-26T09:22:06.719740Z'
+  approvedAt: '2026-12-26T10:38:32.110117Z'
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:21:52.732355Z', message: '2 objects: Scale Deployment moving/first from 1 to 2 replicas; Scale Deployment moving/second from 1 to 2 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:22:06.719740Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:38:21.464546Z', message: '2 objects: Scale Deployment moving/first from 1 to 2 replicas; Scale Deployment moving/second from 1 to 2 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:38:32.110117Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
   message: Approved by alice.
   missingSignatures: []
   operation: Scale
@@ -2770,8 +2741,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:1e419b0fc4caee0fca1a7662350e17ac46e9cf7455f780d14ceb3cfc55c08644
-    plannedAt: '2026-12-26T09:21:52.732355Z'
+    digest: sha256:4970942ef6f5f72f1eb97d0f53d371bf06deae6583fac4b3ae218ad2f85f9618
+    plannedAt: '2026-12-26T10:38:21.464546Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -2788,7 +2759,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment moving/first from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: first, namespace: moving, resourceVersion: '1914', uid: 85ce6f92-0036-4315-8c58-fb996b493d8e}
+      target: {apiVersion: apps/v1, kind: Deployment, name: first, namespace: moving, resourceVersion: '1884', uid: 41864278-827d-4ce1-873a-8d7b2ba75fc9}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: first, namespace: moving}
@@ -2806,7 +2777,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment moving/second from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: second, namespace: moving, resourceVersion: '1915', uid: 66562f22-6260-478e-b48d-66566d47a52f}
+      target: {apiVersion: apps/v1, kind: Deployment, name: second, namespace: moving, resourceVersion: '1889', uid: d349e1d0-e9ee-499a-946a-811aee0e71f3}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: second, namespace: moving}
@@ -2820,22 +2791,22 @@ status:
   signed: 1/1
   target: Deployment/first, second
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:21:52.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '2 objects: Scale Deployment moving/first from 1 to 2 replicas; Scale Deployment moving/second from 1 to 2 replicas', status: success, time: '2026-12-26T09:21:52.732355Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:38:21.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '2 objects: Scale Deployment moving/first from 1 to 2 replicas; Scale Deployment moving/second from 1 to 2 replicas', status: success, time: '2026-12-26T10:38:21.464546Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2026-12-26T09:22:06.719740Z'
+    time: '2026-12-26T10:38:32.110117Z'
     title: Approved
     type: sign
-  uid: a5496da7-72bf-476a-81ba-1b22a893cfc7
+  uid: 4fa9068c-e005-46da-894b-20ed9f542950
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2026-12-26T09:21:41Z'
+  creationTimestamp: '2026-12-26T10:38:14Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -2851,7 +2822,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2026-12-26T09:22:14Z'
+    time: '2026-12-26T10:38:39Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -2871,7 +2842,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2026-12-26T09:21:41Z'
+    time: '2026-12-26T10:38:14Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -2879,10 +2850,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2026-12-26T09:22:14Z'
+    time: '2026-12-26T10:38:39Z'
   name: changed
   namespace: moving
-  uid: 6975db68-10b9-44f4-85c0-8ba45d22cba7
+  uid: baa4b4f2-6a19-462c-88bd-3fd011c26653
 spec:
   action: kubectl scale deployment/changed --replicas=2
   cancelled: false
@@ -2893,17 +2864,17 @@ spec:
   signatures:
   - decision: Approve
     groups: [sre]
-    plan: sha256:86a6298e195099ae5327dadf7e9c9a20839bd34d7bebc26568e6ec201ee985b7
+    plan: sha256:d68ce0f575b134199177b131099e06d48a910b217f8f7e05696208b7c682aa55
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2026-12-26T09:22:14.686524Z'
+  approvedAt: '2026-12-26T10:38:39.038687Z'
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:21:41.895145Z', message: Scale Deployment moving/changed from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:22:14.686524Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:38:14.233578Z', message: Scale Deployment moving/changed from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:38:39.038687Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
   message: Approved by alice.
   missingSignatures: []
   operation: Scale
@@ -2916,8 +2887,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:86a6298e195099ae5327dadf7e9c9a20839bd34d7bebc26568e6ec201ee985b7
-    plannedAt: '2026-12-26T09:21:41.895145Z'
+    digest: sha256:d68ce0f575b134199177b131099e06d48a910b217f8f7e05696208b7c682aa55
+    plannedAt: '2026-12-26T10:38:14.233578Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -2934,7 +2905,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment moving/changed from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: changed, namespace: moving, resourceVersion: '1903', uid: 6aa31f9d-dd0a-4189-8a5c-8d2534d6bc4c}
+      target: {apiVersion: apps/v1, kind: Deployment, name: changed, namespace: moving, resourceVersion: '1869', uid: ef6ac2e7-7050-4fd5-a266-d46861f154f9}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: changed, namespace: moving}
@@ -2948,17 +2919,17 @@ status:
   signed: 1/1
   target: Deployment/changed
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:21:41.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment moving/changed from 1 to 2 replicas, status: success, time: '2026-12-26T09:21:41.895145Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:38:14.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment moving/changed from 1 to 2 replicas, status: success, time: '2026-12-26T10:38:14.233578Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2026-12-26T09:22:14.686524Z'
+    time: '2026-12-26T10:38:39.038687Z'
     title: Approved
     type: sign
-  uid: 6975db68-10b9-44f4-85c0-8ba45d22cba7
+  uid: baa4b4f2-6a19-462c-88bd-3fd011c26653
   undo:
     scale: {replicas: 1}
     target: {kind: Deployment, name: changed, namespace: moving}
@@ -2967,7 +2938,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2026-12-26T09:21:39Z'
+  creationTimestamp: '2026-12-26T10:38:12Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -2983,7 +2954,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2026-12-26T09:21:59Z'
+    time: '2026-12-26T10:38:24Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -3003,7 +2974,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2026-12-26T09:21:39Z'
+    time: '2026-12-26T10:38:12Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -3011,10 +2982,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2026-12-26T09:21:59Z'
+    time: '2026-12-26T10:38:25Z'
   name: claimed
   namespace: moving
-  uid: 9a1a668a-ac9e-4488-b1c9-d67fd6b786ab
+  uid: f33870ec-b31b-4a1f-afc3-3b83284a32c4
 spec:
   action: kubectl scale deployment/claimed --replicas=2
   cancelled: false
@@ -3025,17 +2996,17 @@ spec:
   signatures:
   - decision: Approve
     groups: [sre]
-    plan: sha256:26d0f94379f6969b4436d66d48a0d714dd682fd65d451cc73b4f8db2484e4781
+    plan: sha256:60d029d2805a32c20c0d69280349c59e8c0d6f23ab035f90759a25614a87a174
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2026-12-26T09:21:59.120320Z'
+  approvedAt: '2026-12-26T10:38:25.016948Z'
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:21:39.142317Z', message: Scale Deployment moving/claimed from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:21:59.120320Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:38:12.891606Z', message: Scale Deployment moving/claimed from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:38:25.016948Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
   message: Approved by alice.
   missingSignatures: []
   operation: Scale
@@ -3048,8 +3019,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:26d0f94379f6969b4436d66d48a0d714dd682fd65d451cc73b4f8db2484e4781
-    plannedAt: '2026-12-26T09:21:39.142317Z'
+    digest: sha256:60d029d2805a32c20c0d69280349c59e8c0d6f23ab035f90759a25614a87a174
+    plannedAt: '2026-12-26T10:38:12.891606Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -3066,7 +3037,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment moving/claimed from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: claimed, namespace: moving, resourceVersion: '1860', uid: cd54f298-b4a5-425b-9ec1-3675be67ef0d}
+      target: {apiVersion: apps/v1, kind: Deployment, name: claimed, namespace: moving, resourceVersion: '1857', uid: 6f07f67c-28df-4041-85de-fd4d5adb66ab}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: claimed, namespace: moving}
@@ -3080,17 +3051,17 @@ status:
   signed: 1/1
   target: Deployment/claimed
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:21:39.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment moving/claimed from 1 to 2 replicas, status: success, time: '2026-12-26T09:21:39.142317Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:38:12.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment moving/claimed from 1 to 2 replicas, status: success, time: '2026-12-26T10:38:12.891606Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2026-12-26T09:21:59.120320Z'
+    time: '2026-12-26T10:38:25.016948Z'
     title: Approved
     type: sign
-  uid: 9a1a668a-ac9e-4488-b1c9-d67fd6b786ab
+  uid: f33870ec-b31b-4a1f-afc3-3b83284a32c4
   undo:
     scale: {replicas: 1}
     target: {kind: Deployment, name: claimed, namespace: moving}
@@ -3099,7 +3070,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2026-12-26T09:21:44Z'
+  creationTimestamp: '2026-12-26T10:38:15Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -3115,7 +3086,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2026-12-26T09:22:22Z'
+    time: '2026-12-26T10:38:46Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -3135,7 +3106,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2026-12-26T09:21:44Z'
+    time: '2026-12-26T10:38:15Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -3143,10 +3114,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2026-12-26T09:22:24Z'
+    time: '2026-12-26T10:38:48Z'
   name: executing
   namespace: moving
-  uid: b32c16fd-153e-44f4-aa7f-9a7565abdc6c
+  uid: 5a19411a-51a8-4fea-b10d-fe662cb05203
 spec:
   action: kubectl scale deployment/executing --replicas=2
   cancelled: false
@@ -3157,19 +3128,19 @@ spec:
   signatures:
   - decision: Approve
     groups: [sre]
-    plan: sha256:5072ceca02c99ca3bad9fe7134d86b3b352944e219dc519e2dc093fb833e9560
+    plan: sha256:e10a035d33ad24ef1a95cd34360bc9679ede1c878bfa07299779436c80d78791
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2026-12-26T09:22:22.626449Z'
+  approvedAt: '2026-12-26T10:38:46.094371Z'
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:21:44.533573Z', message: Scale Deployment moving/executing from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:22:22.626449Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2026-12-26T09:22:24.702074Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2026-12-26T09:22:24.702074Z', message: Applied; 1 of 2 replicas are available., observedGeneration: 2, reason: Verifying, status: Unknown, type: Verified}
+  - {lastTransitionTime: '2026-12-26T10:38:15.887093Z', message: Scale Deployment moving/executing from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:38:46.094371Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:38:48.151867Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2026-12-26T10:38:48.151867Z', message: Applied; 1 of 2 replicas are available., observedGeneration: 2, reason: Verifying, status: Unknown, type: Verified}
   message: Applied; 1 of 2 replicas are available.
   missingSignatures: []
   operation: Scale
@@ -3182,8 +3153,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:5072ceca02c99ca3bad9fe7134d86b3b352944e219dc519e2dc093fb833e9560
-    plannedAt: '2026-12-26T09:21:44.533573Z'
+    digest: sha256:e10a035d33ad24ef1a95cd34360bc9679ede1c878bfa07299779436c80d78791
+    plannedAt: '2026-12-26T10:38:15.887093Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -3200,7 +3171,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment moving/executing from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: executing, namespace: moving, resourceVersion: '1889', uid: 208579a2-e73e-4858-b234-83923275977d}
+      target: {apiVersion: apps/v1, kind: Deployment, name: executing, namespace: moving, resourceVersion: '1865', uid: 90db742c-0830-4021-bf9f-8b9c8aacf227}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: executing, namespace: moving}
@@ -3214,17 +3185,17 @@ status:
   signed: 1/1
   target: Deployment/executing
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:21:44.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment moving/executing from 1 to 2 replicas, status: success, time: '2026-12-26T09:21:44.533573Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:38:15.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment moving/executing from 1 to 2 replicas, status: success, time: '2026-12-26T10:38:15.887093Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2026-12-26T09:22:22.626449Z'
+    time: '2026-12-26T10:38:46.094371Z'
     title: Approved
     type: sign
-  uid: b32c16fd-153e-44f4-aa7f-9a7565abdc6c
+  uid: 5a19411a-51a8-4fea-b10d-fe662cb05203
   undo:
     scale: {replicas: 1}
     target: {kind: Deployment, name: executing, namespace: moving}
@@ -3233,7 +3204,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2026-12-26T09:21:50Z'
+  creationTimestamp: '2026-12-26T10:38:19Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -3249,7 +3220,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2026-12-26T09:22:27Z'
+    time: '2026-12-26T10:38:50Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -3269,7 +3240,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2026-12-26T09:21:50Z'
+    time: '2026-12-26T10:38:19Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -3277,10 +3248,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2026-12-26T09:22:28Z'
+    time: '2026-12-26T10:38:50Z'
   name: retrying
   namespace: moving
-  uid: 67175681-e385-4112-a892-80788b8cea9d
+  uid: 66c39491-adb8-4b45-8480-8d939aec3d4d
 spec:
   action: kubectl scale deployment/retrying --replicas=2
   cancelled: false
@@ -3291,23 +3262,23 @@ spec:
   signatures:
   - decision: Approve
     groups: [sre]
-    plan: sha256:4852c19c29497841cb4ad90dc13e051b6786bcded4a983c4e70257cad8885ab1
+    plan: sha256:be218b850f2df497f629c0b1add1c86d5ee037a90287958e77ce02aedc86366f
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2026-12-26T09:22:27.998837Z'
+  approvedAt: '2026-12-26T10:38:50.220202Z'
   attempts:
-  - {error: injected, finishedAt: '2026-12-26T09:22:28.055717Z', startedAt: '2026-12-26T09:22:28.032353Z', transient: true}
+  - {error: injected, finishedAt: '2026-12-26T10:38:50.282023Z', startedAt: '2026-12-26T10:38:50.265896Z', transient: true}
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:21:50.025992Z', message: Scale Deployment moving/retrying from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:22:27.998837Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2026-12-26T09:22:28.058929Z', message: 'Retry 1/2 in 30 s: injected', observedGeneration: 2, reason: Retrying, status: Unknown, type: Executed}
+  - {lastTransitionTime: '2026-12-26T10:38:19.769150Z', message: Scale Deployment moving/retrying from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:38:50.220202Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:38:50.282320Z', message: 'Retry 1/2 in 30 s: injected', observedGeneration: 2, reason: Retrying, status: Unknown, type: Executed}
   message: 'Retry 1/2 in 30 s: injected'
   missingSignatures: []
-  nextAttemptAt: '2026-12-26T09:22:58.058929Z'
+  nextAttemptAt: '2026-12-26T10:39:20.282320Z'
   operation: Scale
   phase: Executing
   plan:
@@ -3318,8 +3289,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:4852c19c29497841cb4ad90dc13e051b6786bcded4a983c4e70257cad8885ab1
-    plannedAt: '2026-12-26T09:21:50.025992Z'
+    digest: sha256:be218b850f2df497f629c0b1add1c86d5ee037a90287958e77ce02aedc86366f
+    plannedAt: '2026-12-26T10:38:19.769150Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -3336,7 +3307,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment moving/retrying from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: retrying, namespace: moving, resourceVersion: '1907', uid: f213242b-f6b5-4178-a34c-ca9c9e27dc97}
+      target: {apiVersion: apps/v1, kind: Deployment, name: retrying, namespace: moving, resourceVersion: '1886', uid: f3fd974d-2bdc-4250-8a5e-f4d1e856c7cc}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: retrying, namespace: moving}
@@ -3350,18 +3321,18 @@ status:
   signed: 1/1
   target: Deployment/retrying
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:21:50.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment moving/retrying from 1 to 2 replicas, status: success, time: '2026-12-26T09:21:50.025992Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:38:19.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment moving/retrying from 1 to 2 replicas, status: success, time: '2026-12-26T10:38:19.769150Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2026-12-26T09:22:27.998837Z'
+    time: '2026-12-26T10:38:50.220202Z'
     title: Approved
     type: sign
-  - {actor: countersign, actorRole: executor, description: 'Retry 1/2 in 30 s: injected', status: warning, time: '2026-12-26T09:22:28.058929Z', title: Retry 1/2, type: exec}
-  uid: 67175681-e385-4112-a892-80788b8cea9d
+  - {actor: countersign, actorRole: executor, description: 'Retry 1/2 in 30 s: injected', status: warning, time: '2026-12-26T10:38:50.282320Z', title: Retry 1/2, type: exec}
+  uid: 66c39491-adb8-4b45-8480-8d939aec3d4d
   undo:
     scale: {replicas: 1}
     target: {kind: Deployment, name: retrying, namespace: moving}
@@ -3369,7 +3340,7 @@ status:
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
-metadata: {creationTimestamp: '2026-12-26T09:21:47Z', generation: 2, name: unrecorded, namespace: moving, uid: f9ebad93-324b-480d-8515-0e73dad71934}
+metadata: {creationTimestamp: '2026-12-26T10:38:17Z', generation: 2, name: unrecorded, namespace: moving, uid: 9297a81f-1fad-4747-b723-59d1a2eac9c8}
 spec:
   action: kubectl scale deployment/unrecorded --replicas=2
   cancelled: false
@@ -3380,26 +3351,26 @@ spec:
   signatures:
   - decision: Approve
     groups: [sre]
-    plan: sha256:22880faf88cd9caefcac2814f5d81b376d9ec3c8dd50af6f9ee715719c8613d3
+    plan: sha256:6cd42e7c0f086d1f26bd073f23ddb0bf7b0f93d249b3c1c39cfdf33df0160d56
     signer: alice
   verify: {enabled: true, timeout: 5m}
 status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2026-12-26T09:21:56.117893Z'
+  approvedAt: '2026-12-26T10:38:23.182342Z'
   attempts:
-  - {finishedAt: '2026-12-26T09:21:56.297555Z', startedAt: '2026-12-26T09:21:56.144664Z'}
+  - {finishedAt: '2026-12-26T10:38:23.365549Z', startedAt: '2026-12-26T10:38:23.220569Z'}
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:21:47.086206Z', message: Scale Deployment moving/unrecorded from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:21:56.117893Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2026-12-26T09:21:56.297817Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2026-12-26T09:21:56.297817Z', message: 'Scale Deployment moving/unrecorded from 1 to 2 replicas: done; 2 of 2 replicas are available.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
-  - {lastTransitionTime: '2026-12-26T09:21:56.297817Z', message: 'Scale Deployment moving/unrecorded from 1 to 2 replicas: done; 2 of 2 replicas are available.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
-  - {lastTransitionTime: '2026-12-26T09:21:56.297817Z', message: The knowledge entry could not be written. The operator keeps retrying., observedGeneration: 2, reason: StoreUnavailable, status: 'False', type: Recorded}
+  - {lastTransitionTime: '2026-12-26T10:38:17.761066Z', message: Scale Deployment moving/unrecorded from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:38:23.182342Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:38:23.365778Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2026-12-26T10:38:23.365778Z', message: 'Scale Deployment moving/unrecorded from 1 to 2 replicas: done; 2 of 2 replicas are available.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
+  - {lastTransitionTime: '2026-12-26T10:38:23.365778Z', message: 'Scale Deployment moving/unrecorded from 1 to 2 replicas: done; 2 of 2 replicas are available.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
+  - {lastTransitionTime: '2026-12-26T10:38:23.365778Z', message: The knowledge entry could not be written. The operator keeps retrying., observedGeneration: 2, reason: StoreUnavailable, status: 'False', type: Recorded}
   effects:
-    knowledge: {message: injected, since: '2026-12-26T09:21:56.297817Z', state: Pending}
-    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2026-12-26T09:21:56.297817Z', state: Skipped}
+    knowledge: {message: injected, since: '2026-12-26T10:38:23.365778Z', state: Pending}
+    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2026-12-26T10:38:23.365778Z', state: Skipped}
   message: 'Scale Deployment moving/unrecorded from 1 to 2 replicas: done; 2 of 2 replicas are available.'
   missingSignatures: []
   operation: Scale
@@ -3412,8 +3383,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:22880faf88cd9caefcac2814f5d81b376d9ec3c8dd50af6f9ee715719c8613d3
-    plannedAt: '2026-12-26T09:21:47.086206Z'
+    digest: sha256:6cd42e7c0f086d1f26bd073f23ddb0bf7b0f93d249b3c1c39cfdf33df0160d56
+    plannedAt: '2026-12-26T10:38:17.761066Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -3430,7 +3401,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment moving/unrecorded from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: unrecorded, namespace: moving, resourceVersion: '1899', uid: 4342131a-9f6e-40a3-bea3-31ad0cd5debb}
+      target: {apiVersion: apps/v1, kind: Deployment, name: unrecorded, namespace: moving, resourceVersion: '1876', uid: 9f2fcf6d-2ff8-4bbb-ac8a-2ba1d47b909c}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: unrecorded, namespace: moving}
@@ -3442,25 +3413,25 @@ status:
   requiredSignatures: 1
   result:
     changed: true
-    durationMilliseconds: 153
+    durationMilliseconds: 145
     message: 'Scale Deployment moving/unrecorded from 1 to 2 replicas: done; 2 of 2 replicas are available.'
     steps: []
   riskLevel: medium
   signed: 1/1
   target: Deployment/unrecorded
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:21:47.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment moving/unrecorded from 1 to 2 replicas, status: success, time: '2026-12-26T09:21:47.086206Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:38:17.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment moving/unrecorded from 1 to 2 replicas, status: success, time: '2026-12-26T10:38:17.761066Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2026-12-26T09:21:56.117893Z'
+    time: '2026-12-26T10:38:23.182342Z'
     title: Approved
     type: sign
-  - {actor: countersign, actorRole: executor, description: 'Deployment/unrecorded @ moving, 153 ms. Scale Deployment moving/unrecorded from 1 to 2 replicas: done; 2 of 2 replicas are available.', status: success, time: '2026-12-26T09:21:56.297817Z', title: Executed, type: exec}
-  uid: f9ebad93-324b-480d-8515-0e73dad71934
+  - {actor: countersign, actorRole: executor, description: 'Deployment/unrecorded @ moving, 145 ms. Scale Deployment moving/unrecorded from 1 to 2 replicas: done; 2 of 2 replicas are available.', status: success, time: '2026-12-26T10:38:23.365778Z', title: Executed, type: exec}
+  uid: 9297a81f-1fad-4747-b723-59d1a2eac9c8
   undo:
     scale: {replicas: 1}
     target: {kind: Deployment, name: unrecorded, namespace: moving}
@@ -3471,20 +3442,20 @@ automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv'}
-  creationTimestamp: '2026-12-26T09:18:48Z'
+  creationTimestamp: '2026-12-26T10:35:46Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: configmap
-  uid: bd02cc54-8714-416e-b9ca-7aec1e826eca
+  uid: fa31c7dd-ff85-452b-9ffd-dc539ff30715
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2026-12-26T09:18:48Z'
+  creationTimestamp: '2026-12-26T10:35:46Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: configmap
-  uid: b5d34dfb-3f99-45e9-8707-234fb291f991
+  uid: 8b8d443c-8692-47fd-8006-56affaf38b32
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: configmap}
@@ -3492,11 +3463,11 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2026-12-26T09:18:48Z'
+  creationTimestamp: '2026-12-26T10:35:46Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: configmap
-  uid: ee86ecf8-2a2c-416c-9b23-5417b6462842
+  uid: 466cd388-dd85-468c-a3bb-a57a083fc486
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: configmap}
@@ -3505,12 +3476,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:18:47Z'
+  creationTimestamp: '2026-12-26T10:35:45Z'
   generation: 1
   labels: {app: cart}
   name: cart
   namespace: configmap
-  uid: 8d5a05d5-913c-4c2b-b1f1-514cabd9b2a4
+  uid: 6cb70ddb-acb7-4466-8697-13ba5f337926
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -3539,8 +3510,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:18:47Z', lastUpdateTime: '2026-12-26T09:18:47Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:18:47Z', lastUpdateTime: '2026-12-26T09:18:47Z', message: ReplicaSet "cart-5b57b9898b" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:35:45Z', lastUpdateTime: '2026-12-26T10:35:45Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:35:45Z', lastUpdateTime: '2026-12-26T10:35:45Z', message: ReplicaSet "cart-5b57b9898b" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -3550,13 +3521,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 3782b6a0-3266-4c28-a157-a71d07eba00d, deployment.kubernetes.io/revision: '2'}
-  creationTimestamp: '2026-12-26T09:18:47Z'
+  annotations: {countersign.dev/executed: f9d15e39-909b-406d-ae9e-33ccdd9844b6, deployment.kubernetes.io/revision: '2'}
+  creationTimestamp: '2026-12-26T10:35:45Z'
   generation: 2
   labels: {app: web}
   name: web
   namespace: configmap
-  uid: 64d068de-f0d8-4f7a-b031-18e93e72851e
+  uid: a5a78e40-f2e3-4c83-9b2b-1cf0785806f7
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -3568,7 +3539,7 @@ spec:
     type: RollingUpdate
   template:
     metadata:
-      annotations: {kubectl.kubernetes.io/restartedAt: '2026-12-26T09:18:53.758143Z'}
+      annotations: {kubectl.kubernetes.io/restartedAt: '2026-12-26T10:35:50.194906Z'}
       labels: {app: web}
     spec:
       containers:
@@ -3586,8 +3557,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:18:47Z', lastUpdateTime: '2026-12-26T09:18:47Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:18:47Z', lastUpdateTime: '2026-12-26T09:18:54Z', message: ReplicaSet "web-7b6d4f567d" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:35:45Z', lastUpdateTime: '2026-12-26T10:35:45Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:35:45Z', lastUpdateTime: '2026-12-26T10:35:50Z', message: ReplicaSet "web-5c9bd6f767" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 2
   readyReplicas: 1
   replicas: 1
@@ -3596,7 +3567,7 @@ status:
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: Incident
-metadata: {creationTimestamp: '2026-12-26T09:18:49Z', generation: 1, name: inc-1, namespace: configmap, uid: fae1f414-2629-4b48-aa6a-b85f606bb941}
+metadata: {creationTimestamp: '2026-12-26T10:35:47Z', generation: 1, name: inc-1, namespace: configmap, uid: adfd1c44-ad6f-4d93-8910-aa492f698a68}
 spec:
   alertCategory: memory
   closed: false
@@ -3606,19 +3577,19 @@ spec:
 
     It began at noon.'
 status:
-  anomaly: {autoExecuted: 0, countedAt: '2026-12-26T09:18:49.351115Z', humanApproved: 0, key: KubePodOOMKilled/9ea1363f15d4, lastDay: 1, lastHour: 1, lastWeek: 1}
+  anomaly: {autoExecuted: 0, countedAt: '2026-12-26T10:35:47.077355Z', humanApproved: 0, key: KubePodOOMKilled/9ea1363f15d4, lastDay: 1, lastHour: 1, lastWeek: 1}
   dispositions:
-  - {at: '2026-12-26T09:18:54.193340Z', disposition: human_approved, request: repair, uid: 3782b6a0-3266-4c28-a157-a71d07eba00d}
-  knowledge: {entry: fae1f414-2629-4b48-aa6a-b85f606bb941, location: 'ConfigMap countersign-system/countersign-knowledge-22, key fae1f414-2629-4b48-aa6a-b85f606bb941', store: configmap}
+  - {at: '2026-12-26T10:35:50.582505Z', disposition: human_approved, request: repair, uid: f9d15e39-909b-406d-ae9e-33ccdd9844b6}
+  knowledge: {entry: adfd1c44-ad6f-4d93-8910-aa492f698a68, location: 'ConfigMap countersign-system/countersign-knowledge-12, key adfd1c44-ad6f-4d93-8910-aa492f698a68', store: configmap}
   outcome: {effectivenessScore: 4, executionSuccess: true, learningNotes: kubectl rollout restart deployment/web}
   phase: Resolved
-  resolvedAt: '2026-12-26T09:18:54.193340Z'
+  resolvedAt: '2026-12-26T10:35:50.582505Z'
   scoreAtRepair: 0
-  uid: fae1f414-2629-4b48-aa6a-b85f606bb941
+  uid: adfd1c44-ad6f-4d93-8910-aa492f698a68
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: Playbook
-metadata: {creationTimestamp: '2026-12-26T09:18:54Z', generation: 1, name: kube-pod-oom-killed-restart-rollout-d5a02bf22c, namespace: configmap, uid: 64ebdd78-bc48-4506-8027-f5d7c160092a}
+metadata: {creationTimestamp: '2026-12-26T10:35:50Z', generation: 1, name: kube-pod-oom-killed-restart-rollout-d5a02bf22c, namespace: configmap, uid: 3f1f1dba-410d-401f-9e72-cd89b7cc708b}
 spec:
   category: memory
   description: 'web 記憶體不足.
@@ -3640,32 +3611,32 @@ spec:
   title: 'KubePodOOMKilled: Restart Deployment configmap/web (1 pod)'
 status:
   executions: 1
-  lastUsed: '2026-12-26T09:18:54.018486Z'
+  lastUsed: '2026-12-26T10:35:50.392614Z'
   outcomes:
-  - {at: '2026-12-26T09:18:54.018486Z', success: true, uid: 3782b6a0-3266-4c28-a157-a71d07eba00d}
+  - {at: '2026-12-26T10:35:50.392614Z', success: true, uid: f9d15e39-909b-406d-ae9e-33ccdd9844b6}
   successes: 1
   trust: 0.2065
-  uid: 64ebdd78-bc48-4506-8027-f5d7c160092a
+  uid: 3f1f1dba-410d-401f-9e72-cd89b7cc708b
 ---
 apiVersion: v1
 automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv'}
-  creationTimestamp: '2026-12-26T09:20:49Z'
+  creationTimestamp: '2026-12-26T10:37:38Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: steps
-  uid: 58150540-b1d7-43b8-9476-f5583d2bcf5d
+  uid: f3f9074b-d2ac-4163-8c8c-9ed7703a7bcf
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2026-12-26T09:20:49Z'
+  creationTimestamp: '2026-12-26T10:37:38Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: steps
-  uid: 8b418f0a-9c9d-49a0-ba23-9701240c694d
+  uid: 17aed181-6bc9-4922-9d20-7c96f9c96a95
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: steps}
@@ -3673,11 +3644,11 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2026-12-26T09:20:49Z'
+  creationTimestamp: '2026-12-26T10:37:38Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: steps
-  uid: 7da1b89d-cd62-4fcf-b51d-339b6f8996a6
+  uid: 77b66513-7f1e-4506-b40b-0eb7dc74bbbd
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: steps}
@@ -3685,13 +3656,13 @@ subjects:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 38a99356-7173-4b00-88cc-910b5fe0e269.0, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:20:46Z'
+  annotations: {countersign.dev/executed: 79163eea-6482-4b0c-b98a-b95b2b1b5afa.0, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2026-12-26T10:37:36Z'
   generation: 2
   labels: {app: after-2-1}
   name: after-2-1
   namespace: steps
-  uid: acdb6189-5cff-48aa-9a3b-e410c7ed1c56
+  uid: 0b7b357e-3c9d-443c-9345-bb885f41958e
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -3720,8 +3691,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:46Z', lastUpdateTime: '2026-12-26T09:20:47Z', message: ReplicaSet "after-2-1-58cdc7c475" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2026-12-26T09:21:15Z', lastUpdateTime: '2026-12-26T09:21:15Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:37:37Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: ReplicaSet "after-2-1-58cdc7c475" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:37:58Z', lastUpdateTime: '2026-12-26T10:37:58Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -3731,13 +3702,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 38a99356-7173-4b00-88cc-910b5fe0e269.1, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:20:46Z'
+  annotations: {countersign.dev/executed: 79163eea-6482-4b0c-b98a-b95b2b1b5afa.1, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2026-12-26T10:37:37Z'
   generation: 2
   labels: {app: after-2-2}
   name: after-2-2
   namespace: steps
-  uid: 8b51887c-f38a-4bd1-ae3c-48fa55cc9554
+  uid: e30b6e73-7017-47e3-931d-123e87e18111
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -3766,8 +3737,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:46Z', lastUpdateTime: '2026-12-26T09:20:47Z', message: ReplicaSet "after-2-2-65cc4759c8" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2026-12-26T09:21:15Z', lastUpdateTime: '2026-12-26T09:21:15Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:37:37Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: ReplicaSet "after-2-2-65cc4759c8" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:37:58Z', lastUpdateTime: '2026-12-26T10:37:58Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -3778,12 +3749,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:20:46Z'
+  creationTimestamp: '2026-12-26T10:37:37Z'
   generation: 1
   labels: {app: after-2-3}
   name: after-2-3
   namespace: steps
-  uid: db124695-4b89-4fd6-84db-7ff2a20a30a2
+  uid: d6ab624b-a7c5-48e9-a52f-f3a89cbb847a
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -3812,8 +3783,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:47Z', lastUpdateTime: '2026-12-26T09:20:47Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:20:46Z', lastUpdateTime: '2026-12-26T09:20:47Z', message: ReplicaSet "after-2-3-77c9b96b7c" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:37:37Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:37:37Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: ReplicaSet "after-2-3-77c9b96b7c" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -3823,13 +3794,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 6f962a2e-908a-4eb8-8bd0-e1145fbbbff4.64, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:20:46Z'
+  annotations: {countersign.dev/executed: 0b83a579-0237-4f25-9218-2d19c20dd115.64, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2026-12-26T10:37:37Z'
   generation: 3
   labels: {app: after-back-1}
   name: after-back-1
   namespace: steps
-  uid: 7245b1db-6229-401f-9eb4-9927321a907a
+  uid: f3c26cba-2006-486b-a233-d44891f233d6
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -3858,8 +3829,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:47Z', lastUpdateTime: '2026-12-26T09:20:47Z', message: ReplicaSet "after-back-1-68c49fcb4d" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2026-12-26T09:21:26Z', lastUpdateTime: '2026-12-26T09:21:26Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:37:37Z', lastUpdateTime: '2026-12-26T10:37:38Z', message: ReplicaSet "after-back-1-68c49fcb4d" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:38:04Z', lastUpdateTime: '2026-12-26T10:38:04Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 3
   readyReplicas: 1
   replicas: 1
@@ -3869,13 +3840,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 6f962a2e-908a-4eb8-8bd0-e1145fbbbff4.63, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:20:47Z'
+  annotations: {countersign.dev/executed: 0b83a579-0237-4f25-9218-2d19c20dd115.63, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2026-12-26T10:37:37Z'
   generation: 3
   labels: {app: after-back-2}
   name: after-back-2
   namespace: steps
-  uid: d847a912-57c3-43f4-89bf-911b1aa9a9f0
+  uid: 0775e0e4-d5c2-480d-b173-d9872aa8ff96
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -3904,8 +3875,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:47Z', lastUpdateTime: '2026-12-26T09:20:47Z', message: ReplicaSet "after-back-2-bdd795df7" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2026-12-26T09:21:26Z', lastUpdateTime: '2026-12-26T09:21:26Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:37:37Z', lastUpdateTime: '2026-12-26T10:37:38Z', message: ReplicaSet "after-back-2-bdd795df7" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:38:05Z', lastUpdateTime: '2026-12-26T10:38:05Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 3
   readyReplicas: 1
   replicas: 1
@@ -3916,12 +3887,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:20:47Z'
+  creationTimestamp: '2026-12-26T10:37:37Z'
   generation: 1
   labels: {app: after-back-3}
   name: after-back-3
   namespace: steps
-  uid: 7b84af2e-6e35-49c7-bdf5-344c975f5fa9
+  uid: e217e716-2f77-49e6-880d-758ef6380962
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -3950,8 +3921,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:47Z', lastUpdateTime: '2026-12-26T09:20:47Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:20:47Z', lastUpdateTime: '2026-12-26T09:20:47Z', message: ReplicaSet "after-back-3-6b7f7d755d" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:37:37Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:37:37Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: ReplicaSet "after-back-3-6b7f7d755d" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -3961,13 +3932,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 8d88a2e9-f5d5-413e-8191-5922057cc188.64, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:20:47Z'
+  annotations: {countersign.dev/executed: 784f3049-9dae-4209-85b4-fa47d42c89e2.64, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2026-12-26T10:37:37Z'
   generation: 3
   labels: {app: back-1}
   name: back-1
   namespace: steps
-  uid: 6a2d2902-c058-46e1-b3d8-0d45dc54f0b2
+  uid: 92ab319f-1d0e-4526-b76b-d55f18e40ae1
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -3996,8 +3967,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:47Z', lastUpdateTime: '2026-12-26T09:20:47Z', message: ReplicaSet "back-1-549b844985" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2026-12-26T09:21:03Z', lastUpdateTime: '2026-12-26T09:21:03Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:37:37Z', lastUpdateTime: '2026-12-26T10:37:38Z', message: ReplicaSet "back-1-549b844985" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:37:49Z', lastUpdateTime: '2026-12-26T10:37:49Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 3
   readyReplicas: 1
   replicas: 1
@@ -4007,13 +3978,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 8d88a2e9-f5d5-413e-8191-5922057cc188.63, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:20:47Z'
+  annotations: {countersign.dev/executed: 784f3049-9dae-4209-85b4-fa47d42c89e2.63, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2026-12-26T10:37:37Z'
   generation: 3
   labels: {app: back-2}
   name: back-2
   namespace: steps
-  uid: 998611e9-1837-461b-93df-ac476d22549a
+  uid: 49f2f89d-248d-4451-9be7-7de2ec1c2475
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -4042,8 +4013,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:47Z', lastUpdateTime: '2026-12-26T09:20:47Z', message: ReplicaSet "back-2-6d58fbdbdd" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2026-12-26T09:21:03Z', lastUpdateTime: '2026-12-26T09:21:03Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:37:37Z', lastUpdateTime: '2026-12-26T10:37:38Z', message: ReplicaSet "back-2-6d58fbdbdd" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:37:49Z', lastUpdateTime: '2026-12-26T10:37:49Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 3
   readyReplicas: 1
   replicas: 1
@@ -4054,12 +4025,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:20:47Z'
+  creationTimestamp: '2026-12-26T10:37:37Z'
   generation: 1
   labels: {app: back-3}
   name: back-3
   namespace: steps
-  uid: a0e5f4aa-e5ed-40fc-bc62-05a428e0ee53
+  uid: 1957029f-ed18-47ca-a736-3cd51619f31f
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -4088,8 +4059,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:47Z', lastUpdateTime: '2026-12-26T09:20:47Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:20:47Z', lastUpdateTime: '2026-12-26T09:20:47Z', message: ReplicaSet "back-3-7898896675" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:37:38Z', lastUpdateTime: '2026-12-26T10:37:38Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:37:37Z', lastUpdateTime: '2026-12-26T10:37:38Z', message: ReplicaSet "back-3-7898896675" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -4099,13 +4070,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: a365e291-103f-4c4b-954a-37a98e48a871.0, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:20:46Z'
+  annotations: {countersign.dev/executed: f9eb6e0b-b874-4a87-a949-72de48ba2054.0, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2026-12-26T10:37:36Z'
   generation: 2
   labels: {app: before-2-1}
   name: before-2-1
   namespace: steps
-  uid: ec695790-532d-49d2-9e51-5323b65e18ee
+  uid: 3910b4b7-4010-4787-8353-a5fa190192bb
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -4134,8 +4105,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:46Z', lastUpdateTime: '2026-12-26T09:20:46Z', message: ReplicaSet "before-2-1-78cbc9cbd6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2026-12-26T09:21:09Z', lastUpdateTime: '2026-12-26T09:21:09Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:37:36Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: ReplicaSet "before-2-1-78cbc9cbd6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:37:54Z', lastUpdateTime: '2026-12-26T10:37:54Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -4146,12 +4117,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:20:46Z'
+  creationTimestamp: '2026-12-26T10:37:36Z'
   generation: 1
   labels: {app: before-2-2}
   name: before-2-2
   namespace: steps
-  uid: 9d8bbb81-f82e-4a9d-97b8-f72109762f63
+  uid: 01f2c830-2cc4-4eed-8a23-91d031aec1ec
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -4180,8 +4151,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:47Z', lastUpdateTime: '2026-12-26T09:20:47Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:20:46Z', lastUpdateTime: '2026-12-26T09:20:47Z', message: ReplicaSet "before-2-2-5cccf6d687" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:37:37Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:37:36Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: ReplicaSet "before-2-2-5cccf6d687" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -4192,12 +4163,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:20:46Z'
+  creationTimestamp: '2026-12-26T10:37:36Z'
   generation: 1
   labels: {app: before-2-3}
   name: before-2-3
   namespace: steps
-  uid: e5b5953d-c300-4ded-b322-fe807e6c7ca5
+  uid: 875ed5ab-7df0-44be-a80d-77759b790c37
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -4226,8 +4197,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:47Z', lastUpdateTime: '2026-12-26T09:20:47Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:20:46Z', lastUpdateTime: '2026-12-26T09:20:47Z', message: ReplicaSet "before-2-3-cb6659b56" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:37:37Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:37:36Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: ReplicaSet "before-2-3-cb6659b56" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -4237,13 +4208,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 8a72c833-f733-44a2-8491-f98e921c967a.0, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:20:46Z'
+  annotations: {countersign.dev/executed: 7b34ab31-d509-45ea-992e-27db0786d3e9.0, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2026-12-26T10:37:37Z'
   generation: 2
   labels: {app: before-back-1}
   name: before-back-1
   namespace: steps
-  uid: 0e1717cb-1958-4f2f-8cb2-83f9cf353350
+  uid: ce4ffc88-664b-43f2-8668-d1c79c262b6d
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -4272,8 +4243,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:47Z', lastUpdateTime: '2026-12-26T09:20:47Z', message: ReplicaSet "before-back-1-78977b5c5" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2026-12-26T09:21:20Z', lastUpdateTime: '2026-12-26T09:21:20Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:37:37Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: ReplicaSet "before-back-1-78977b5c5" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:38:01Z', lastUpdateTime: '2026-12-26T10:38:01Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -4283,13 +4254,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 8a72c833-f733-44a2-8491-f98e921c967a.63, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:20:46Z'
+  annotations: {countersign.dev/executed: 7b34ab31-d509-45ea-992e-27db0786d3e9.63, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2026-12-26T10:37:37Z'
   generation: 3
   labels: {app: before-back-2}
   name: before-back-2
   namespace: steps
-  uid: 8e86890c-b7a3-44f2-9331-5ba5a3a5d0be
+  uid: 03788fda-f210-405a-83f6-3a2ab5d16d0f
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -4318,8 +4289,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:47Z', lastUpdateTime: '2026-12-26T09:20:47Z', message: ReplicaSet "before-back-2-7889fcf77d" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2026-12-26T09:21:21Z', lastUpdateTime: '2026-12-26T09:21:21Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:37:37Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: ReplicaSet "before-back-2-7889fcf77d" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:38:01Z', lastUpdateTime: '2026-12-26T10:38:01Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 3
   readyReplicas: 1
   replicas: 1
@@ -4330,12 +4301,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:20:46Z'
+  creationTimestamp: '2026-12-26T10:37:37Z'
   generation: 1
   labels: {app: before-back-3}
   name: before-back-3
   namespace: steps
-  uid: c9ebe0cb-00e6-4947-84dd-04782e89480a
+  uid: a3391620-4385-4011-8c87-87d1efc9ea14
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -4364,8 +4335,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:47Z', lastUpdateTime: '2026-12-26T09:20:47Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:20:47Z', lastUpdateTime: '2026-12-26T09:20:47Z', message: ReplicaSet "before-back-3-855bb568fc" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:37:37Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:37:37Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: ReplicaSet "before-back-3-855bb568fc" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -4375,13 +4346,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 3768aa55-9f80-4636-8ccd-b20c473614db.0, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:20:46Z'
+  annotations: {countersign.dev/executed: a8a1a8c1-5815-442d-8f60-a1cf0d38553f.0, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2026-12-26T10:37:37Z'
   generation: 2
   labels: {app: observing-1}
   name: observing-1
   namespace: steps
-  uid: 8bb56fe4-bae4-4217-8247-e93cef081a3a
+  uid: 4b95ea82-9898-425f-9a2a-aebbc54c96a1
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -4410,8 +4381,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:46Z', lastUpdateTime: '2026-12-26T09:20:47Z', message: ReplicaSet "observing-1-d97bc4d49" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2026-12-26T09:21:32Z', lastUpdateTime: '2026-12-26T09:21:32Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:37:37Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: ReplicaSet "observing-1-d97bc4d49" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:38:08Z', lastUpdateTime: '2026-12-26T10:38:08Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -4421,13 +4392,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 3768aa55-9f80-4636-8ccd-b20c473614db.1, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:20:46Z'
+  annotations: {countersign.dev/executed: a8a1a8c1-5815-442d-8f60-a1cf0d38553f.1, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2026-12-26T10:37:37Z'
   generation: 2
   labels: {app: observing-2}
   name: observing-2
   namespace: steps
-  uid: eb063ea7-4784-497d-bf32-795a0ce87cfe
+  uid: 9473a4ce-c49c-4512-961d-e2baa5fdbee2
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -4456,8 +4427,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:46Z', lastUpdateTime: '2026-12-26T09:20:47Z', message: ReplicaSet "observing-2-6b79f5b964" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2026-12-26T09:21:32Z', lastUpdateTime: '2026-12-26T09:21:32Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:37:37Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: ReplicaSet "observing-2-6b79f5b964" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:38:08Z', lastUpdateTime: '2026-12-26T10:38:08Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -4467,13 +4438,13 @@ status:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 3768aa55-9f80-4636-8ccd-b20c473614db.2, deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:20:46Z'
+  annotations: {countersign.dev/executed: a8a1a8c1-5815-442d-8f60-a1cf0d38553f.2, deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2026-12-26T10:37:37Z'
   generation: 2
   labels: {app: observing-3}
   name: observing-3
   namespace: steps
-  uid: c769da43-4a11-4916-9c42-058c1c2e3640
+  uid: 693ab9e0-2ba3-4c6d-b38b-851ed079db8a
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -4502,8 +4473,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:47Z', lastUpdateTime: '2026-12-26T09:20:47Z', message: ReplicaSet "observing-3-5844f47b59" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2026-12-26T09:21:32Z', lastUpdateTime: '2026-12-26T09:21:32Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:37:37Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: ReplicaSet "observing-3-5844f47b59" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:38:08Z', lastUpdateTime: '2026-12-26T10:38:08Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -4514,12 +4485,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:20:46Z'
+  creationTimestamp: '2026-12-26T10:37:36Z'
   generation: 1
   labels: {app: pending-1}
   name: pending-1
   namespace: steps
-  uid: 8ca86221-c7e5-4aa3-8abb-58302f1a7d2a
+  uid: 4bcac486-1a62-4590-8a34-68b220eb58d3
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -4548,8 +4519,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:46Z', lastUpdateTime: '2026-12-26T09:20:46Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:20:46Z', lastUpdateTime: '2026-12-26T09:20:46Z', message: ReplicaSet "pending-1-5b4fcc685" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:37:37Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:37:36Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: ReplicaSet "pending-1-5b4fcc685" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -4560,12 +4531,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:20:46Z'
+  creationTimestamp: '2026-12-26T10:37:36Z'
   generation: 1
   labels: {app: pending-2}
   name: pending-2
   namespace: steps
-  uid: b22b4001-9b14-4314-9ffa-1736f8ac11ae
+  uid: 1f9906f9-8f53-44cb-8791-a89842814008
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -4594,8 +4565,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:46Z', lastUpdateTime: '2026-12-26T09:20:46Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:20:46Z', lastUpdateTime: '2026-12-26T09:20:46Z', message: ReplicaSet "pending-2-7489749f5b" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:37:37Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:37:36Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: ReplicaSet "pending-2-7489749f5b" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -4606,12 +4577,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:20:46Z'
+  creationTimestamp: '2026-12-26T10:37:36Z'
   generation: 1
   labels: {app: pending-3}
   name: pending-3
   namespace: steps
-  uid: cefcbd78-a9e4-4334-a773-ac9f67caa77d
+  uid: 23a159bb-709d-47ca-92c7-2d125b205025
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -4640,8 +4611,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:46Z', lastUpdateTime: '2026-12-26T09:20:46Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:20:46Z', lastUpdateTime: '2026-12-26T09:20:46Z', message: ReplicaSet "pending-3-84b545d98c" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:37:37Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:37:36Z', lastUpdateTime: '2026-12-26T10:37:37Z', message: ReplicaSet "pending-3-84b545d98c" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -4651,7 +4622,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2026-12-26T09:21:12Z'
+  creationTimestamp: '2026-12-26T10:37:55Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -4668,7 +4639,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2026-12-26T09:21:15Z'
+    time: '2026-12-26T10:37:58Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -4690,7 +4661,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2026-12-26T09:21:12Z'
+    time: '2026-12-26T10:37:55Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -4698,10 +4669,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2026-12-26T09:21:15Z'
+    time: '2026-12-26T10:37:58Z'
   name: after-2
   namespace: steps
-  uid: 38a99356-7173-4b00-88cc-910b5fe0e269
+  uid: 79163eea-6482-4b0c-b98a-b95b2b1b5afa
 spec:
   cancelled: false
   dryRun: false
@@ -4714,7 +4685,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:4424018e7c21b37170de84e7b4e0a271fe4c8c21e915f3c07edf14488e658324
+    plan: sha256:55a1a7ac5fee7ba11191b41fd9f2a109816a0382a6ee3f843f166bc824084801
     signer: alice
   steps:
   - {action: kubectl scale deployment/after-2-1 --replicas=2}
@@ -4725,11 +4696,11 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2026-12-26T09:21:15.045101Z'
+  approvedAt: '2026-12-26T10:37:58.121829Z'
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:21:12.577762Z', message: '3 steps: Scale Deployment steps/after-2-1 from 1 to 2 replicas; Scale Deployment steps/after-2-2 from 1 to 2 replicas; Scale Deployment steps/after-2-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:21:15.045101Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2026-12-26T09:21:15.174356Z', message: 'Step 2 of 3: Scale Deployment steps/after-2-2 from 1 to 2 replicas.', observedGeneration: 2, reason: Running, status: Unknown, type: Executed}
+  - {lastTransitionTime: '2026-12-26T10:37:55.923400Z', message: '3 steps: Scale Deployment steps/after-2-1 from 1 to 2 replicas; Scale Deployment steps/after-2-2 from 1 to 2 replicas; Scale Deployment steps/after-2-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:37:58.121829Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:37:58.385820Z', message: 'Step 2 of 3: Scale Deployment steps/after-2-2 from 1 to 2 replicas.', observedGeneration: 2, reason: Running, status: Unknown, type: Executed}
   message: 'Step 2 of 3: Scale Deployment steps/after-2-2 from 1 to 2 replicas.'
   missingSignatures: []
   operation: Steps
@@ -4742,8 +4713,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:4424018e7c21b37170de84e7b4e0a271fe4c8c21e915f3c07edf14488e658324
-    plannedAt: '2026-12-26T09:21:12.577762Z'
+    digest: sha256:55a1a7ac5fee7ba11191b41fd9f2a109816a0382a6ee3f843f166bc824084801
+    plannedAt: '2026-12-26T10:37:55.923400Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards: {observeSeconds: 1, rollback: true}
@@ -4769,7 +4740,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/after-2-1 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: after-2-1, namespace: steps, resourceVersion: '1359', uid: acdb6189-5cff-48aa-9a3b-e410c7ed1c56}
+      target: {apiVersion: apps/v1, kind: Deployment, name: after-2-1, namespace: steps, resourceVersion: '1326', uid: 0b7b357e-3c9d-443c-9345-bb885f41958e}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: after-2-1, namespace: steps}
@@ -4790,7 +4761,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/after-2-2 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: after-2-2, namespace: steps, resourceVersion: '1377', uid: 8b51887c-f38a-4bd1-ae3c-48fa55cc9554}
+      target: {apiVersion: apps/v1, kind: Deployment, name: after-2-2, namespace: steps, resourceVersion: '1337', uid: e30b6e73-7017-47e3-931d-123e87e18111}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: after-2-2, namespace: steps}
@@ -4811,7 +4782,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/after-2-3 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: after-2-3, namespace: steps, resourceVersion: '1408', uid: db124695-4b89-4fd6-84db-7ff2a20a30a2}
+      target: {apiVersion: apps/v1, kind: Deployment, name: after-2-3, namespace: steps, resourceVersion: '1396', uid: d6ab624b-a7c5-48e9-a52f-f3a89cbb847a}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: after-2-3, namespace: steps}
@@ -4824,30 +4795,30 @@ status:
     checks: []
     rollback: []
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T09:21:15.174268Z', state: Succeeded, step: 0, verified: true}
-    - {startedAt: '2026-12-26T09:21:15.373670Z', state: Started, step: 1}
-    writer: bb9c8f8582aae59b
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T10:37:58.385738Z', state: Succeeded, step: 0, verified: true}
+    - {startedAt: '2026-12-26T10:37:58.628528Z', state: Started, step: 1}
+    writer: 6f37193dea70010c
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
   target: Deployment/after-2-1, after-2-2, after-2-3
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:21:12.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/after-2-1 from 1 to 2 replicas; Scale Deployment steps/after-2-2 from 1 to 2 replicas; Scale Deployment steps/after-2-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2026-12-26T09:21:12.577762Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:37:55.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/after-2-1 from 1 to 2 replicas; Scale Deployment steps/after-2-2 from 1 to 2 replicas; Scale Deployment steps/after-2-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2026-12-26T10:37:55.923400Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2026-12-26T09:21:15.045101Z'
+    time: '2026-12-26T10:37:58.121829Z'
     title: Approved
     type: sign
-  uid: 38a99356-7173-4b00-88cc-910b5fe0e269
+  uid: 79163eea-6482-4b0c-b98a-b95b2b1b5afa
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2026-12-26T09:21:23Z'
+  creationTimestamp: '2026-12-26T10:38:03Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -4864,7 +4835,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2026-12-26T09:21:26Z'
+    time: '2026-12-26T10:38:04Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -4886,7 +4857,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2026-12-26T09:21:23Z'
+    time: '2026-12-26T10:38:03Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -4894,10 +4865,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2026-12-26T09:21:27Z'
+    time: '2026-12-26T10:38:05Z'
   name: after-back
   namespace: steps
-  uid: 6f962a2e-908a-4eb8-8bd0-e1145fbbbff4
+  uid: 0b83a579-0237-4f25-9218-2d19c20dd115
 spec:
   cancelled: false
   dryRun: false
@@ -4910,7 +4881,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:4fe9e669ab350de44c225b0629dca22d8a331a5b99f3352cda1d8840d0c68450
+    plan: sha256:8bd0f36f428a2d6e9f835dcdbe9d7088540b4cb8f4d481e6c77fc170c6fe26b2
     signer: alice
   steps:
   - {action: kubectl scale deployment/after-back-1 --replicas=2}
@@ -4921,11 +4892,11 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2026-12-26T09:21:26.237782Z'
+  approvedAt: '2026-12-26T10:38:04.568482Z'
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:21:23.821222Z', message: '3 steps: Scale Deployment steps/after-back-1 from 1 to 2 replicas; Scale Deployment steps/after-back-2 from 1 to 2 replicas; Scale Deployment steps/after-back-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:21:26.237782Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2026-12-26T09:21:26.369465Z', message: 'Rolling back step 1 of 3: Scale Deployment steps/after-back-1 from 2 to 1 replicas.', observedGeneration: 2, reason: RollingBack, status: Unknown, type: Executed}
+  - {lastTransitionTime: '2026-12-26T10:38:03.107543Z', message: '3 steps: Scale Deployment steps/after-back-1 from 1 to 2 replicas; Scale Deployment steps/after-back-2 from 1 to 2 replicas; Scale Deployment steps/after-back-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:38:04.568482Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:38:04.732152Z', message: 'Rolling back step 1 of 3: Scale Deployment steps/after-back-1 from 2 to 1 replicas.', observedGeneration: 2, reason: RollingBack, status: Unknown, type: Executed}
   message: 'Rolling back step 1 of 3: Scale Deployment steps/after-back-1 from 2 to 1 replicas.'
   missingSignatures: []
   operation: Steps
@@ -4938,8 +4909,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:4fe9e669ab350de44c225b0629dca22d8a331a5b99f3352cda1d8840d0c68450
-    plannedAt: '2026-12-26T09:21:23.821222Z'
+    digest: sha256:8bd0f36f428a2d6e9f835dcdbe9d7088540b4cb8f4d481e6c77fc170c6fe26b2
+    plannedAt: '2026-12-26T10:38:03.107543Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards: {observeSeconds: 1, rollback: true}
@@ -4965,7 +4936,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/after-back-1 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: after-back-1, namespace: steps, resourceVersion: '1443', uid: 7245b1db-6229-401f-9eb4-9927321a907a}
+      target: {apiVersion: apps/v1, kind: Deployment, name: after-back-1, namespace: steps, resourceVersion: '1430', uid: f3c26cba-2006-486b-a233-d44891f233d6}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: after-back-1, namespace: steps}
@@ -4986,7 +4957,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/after-back-2 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: after-back-2, namespace: steps, resourceVersion: '1441', uid: d847a912-57c3-43f4-89bf-911b1aa9a9f0}
+      target: {apiVersion: apps/v1, kind: Deployment, name: after-back-2, namespace: steps, resourceVersion: '1438', uid: 0775e0e4-d5c2-480d-b173-d9872aa8ff96}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: after-back-2, namespace: steps}
@@ -5007,7 +4978,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/after-back-3 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: after-back-3, namespace: steps, resourceVersion: '1458', uid: 7b84af2e-6e35-49c7-bdf5-344c975f5fa9}
+      target: {apiVersion: apps/v1, kind: Deployment, name: after-back-3, namespace: steps, resourceVersion: '1427', uid: e217e716-2f77-49e6-880d-758ef6380962}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: after-back-3, namespace: steps}
@@ -5026,8 +4997,8 @@ status:
         changes:
         - {after: '1', before: '2', field: spec.replicas}
         effect: sha256:0babb88059f39bfad71d4980fea6d0efab96930a96780514cdc557ff2e99686f
-        target: {apiVersion: apps/v1, executed: 6f962a2e-908a-4eb8-8bd0-e1145fbbbff4.1, kind: Deployment, name: after-back-2, namespace: steps, resourceVersion: '1723', uid: d847a912-57c3-43f4-89bf-911b1aa9a9f0}
-      startedAt: '2026-12-26T09:21:26.915962Z'
+        target: {apiVersion: apps/v1, executed: 0b83a579-0237-4f25-9218-2d19c20dd115.1, kind: Deployment, name: after-back-2, namespace: steps, resourceVersion: '1703', uid: 0775e0e4-d5c2-480d-b173-d9872aa8ff96}
+      startedAt: '2026-12-26T10:38:05.127611Z'
       state: Succeeded
       step: 1
       verified: true
@@ -5035,35 +5006,35 @@ status:
         changes:
         - {after: '1', before: '2', field: spec.replicas}
         effect: sha256:0babb88059f39bfad71d4980fea6d0efab96930a96780514cdc557ff2e99686f
-        target: {apiVersion: apps/v1, executed: 6f962a2e-908a-4eb8-8bd0-e1145fbbbff4.0, kind: Deployment, name: after-back-1, namespace: steps, resourceVersion: '1705', uid: 7245b1db-6229-401f-9eb4-9927321a907a}
-      startedAt: '2026-12-26T09:21:27.152581Z'
+        target: {apiVersion: apps/v1, executed: 0b83a579-0237-4f25-9218-2d19c20dd115.0, kind: Deployment, name: after-back-1, namespace: steps, resourceVersion: '1685', uid: f3c26cba-2006-486b-a233-d44891f233d6}
+      startedAt: '2026-12-26T10:38:05.261757Z'
       state: Started
       step: 0
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T09:21:26.369336Z', state: Succeeded, step: 0, verified: true}
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T09:21:26.591915Z', state: Succeeded, step: 1, verified: true}
-    - {changed: false, message: 'The API server rejected the change: injected', startedAt: '2026-12-26T09:21:26.801750Z', state: Failed, step: 2}
-    writer: 47b404dda8923ff2
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T10:38:04.732000Z', state: Succeeded, step: 0, verified: true}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T10:38:04.901463Z', state: Succeeded, step: 1, verified: true}
+    - {changed: false, message: 'The API server rejected the change: injected', startedAt: '2026-12-26T10:38:05.062454Z', state: Failed, step: 2}
+    writer: 9b3c28df971edd58
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
   target: Deployment/after-back-1, after-back-2, after-back-3
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:21:23.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/after-back-1 from 1 to 2 replicas; Scale Deployment steps/after-back-2 from 1 to 2 replicas; Scale Deployment steps/after-back-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2026-12-26T09:21:23.821222Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:38:03.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/after-back-1 from 1 to 2 replicas; Scale Deployment steps/after-back-2 from 1 to 2 replicas; Scale Deployment steps/after-back-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2026-12-26T10:38:03.107543Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2026-12-26T09:21:26.237782Z'
+    time: '2026-12-26T10:38:04.568482Z'
     title: Approved
     type: sign
-  uid: 6f962a2e-908a-4eb8-8bd0-e1145fbbbff4
+  uid: 0b83a579-0237-4f25-9218-2d19c20dd115
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
-metadata: {creationTimestamp: '2026-12-26T09:21:00Z', generation: 2, name: back, namespace: steps, uid: 8d88a2e9-f5d5-413e-8191-5922057cc188}
+metadata: {creationTimestamp: '2026-12-26T10:37:47Z', generation: 2, name: back, namespace: steps, uid: 784f3049-9dae-4209-85b4-fa47d42c89e2}
 spec:
   cancelled: false
   dryRun: false
@@ -5076,7 +5047,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:875c7c0a696ffc552a5357c97e10c8c7d5a4fd52d2da76dd70cc7c0c57191c49
+    plan: sha256:cdaf8f46a9bcdb04b53714db958d80d0538ca921cbdf840477e7b991a77ef85b
     signer: alice
   steps:
   - {action: kubectl scale deployment/back-1 --replicas=2}
@@ -5087,19 +5058,19 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2026-12-26T09:21:03.200362Z'
+  approvedAt: '2026-12-26T10:37:49.373395Z'
   attempts:
-  - {finishedAt: '2026-12-26T09:21:04.395767Z', startedAt: '2026-12-26T09:21:03.241729Z'}
+  - {finishedAt: '2026-12-26T10:37:50.475764Z', startedAt: '2026-12-26T10:37:49.426002Z'}
   completedOn: '2026-12-26'
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:21:00.646836Z', message: '3 steps: Scale Deployment steps/back-1 from 1 to 2 replicas; Scale Deployment steps/back-2 from 1 to 2 replicas; Scale Deployment steps/back-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:21:03.200362Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2026-12-26T09:21:04.395993Z', message: 'Step 3 of 3 failed. Rolled back: step 1, step 2. Error: The API server rejected the change: injected.', observedGeneration: 2, reason: Blocked, status: 'False', type: Executed}
-  - {lastTransitionTime: '2026-12-26T09:21:04.395993Z', message: 'Step 3 of 3 failed. Rolled back: step 1, step 2. Error: The API server rejected the change: injected.', observedGeneration: 2, reason: Failed, status: 'True', type: Finished}
-  - {lastTransitionTime: '2026-12-26T09:21:04.449962Z', message: 'ConfigMap countersign-system/countersign-knowledge-30, key 8d88a2e9-f5d5-413e-8191-5922057cc188', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
+  - {lastTransitionTime: '2026-12-26T10:37:47.393009Z', message: '3 steps: Scale Deployment steps/back-1 from 1 to 2 replicas; Scale Deployment steps/back-2 from 1 to 2 replicas; Scale Deployment steps/back-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:37:49.373395Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:37:50.475945Z', message: 'Step 3 of 3 failed. Rolled back: step 1, step 2. Error: The API server rejected the change: injected.', observedGeneration: 2, reason: Blocked, status: 'False', type: Executed}
+  - {lastTransitionTime: '2026-12-26T10:37:50.475945Z', message: 'Step 3 of 3 failed. Rolled back: step 1, step 2. Error: The API server rejected the change: injected.', observedGeneration: 2, reason: Failed, status: 'True', type: Finished}
+  - {lastTransitionTime: '2026-12-26T10:37:50.500521Z', message: 'ConfigMap countersign-system/countersign-knowledge-05, key 784f3049-9dae-4209-85b4-fa47d42c89e2', observedGeneration: 2, reason: Recorded, status: 'True', type: Recorded}
   effects:
-    knowledge: {since: '2026-12-26T09:21:04.449962Z', state: Done}
-  knowledge: {entry: 8d88a2e9-f5d5-413e-8191-5922057cc188, location: 'ConfigMap countersign-system/countersign-knowledge-30, key 8d88a2e9-f5d5-413e-8191-5922057cc188', store: configmap}
+    knowledge: {since: '2026-12-26T10:37:50.500521Z', state: Done}
+  knowledge: {entry: 784f3049-9dae-4209-85b4-fa47d42c89e2, location: 'ConfigMap countersign-system/countersign-knowledge-05, key 784f3049-9dae-4209-85b4-fa47d42c89e2', store: configmap}
   message: 'Step 3 of 3 failed. Rolled back: step 1, step 2. Error: The API server rejected the change: injected.'
   missingSignatures: []
   operation: Steps
@@ -5112,8 +5083,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:875c7c0a696ffc552a5357c97e10c8c7d5a4fd52d2da76dd70cc7c0c57191c49
-    plannedAt: '2026-12-26T09:21:00.646836Z'
+    digest: sha256:cdaf8f46a9bcdb04b53714db958d80d0538ca921cbdf840477e7b991a77ef85b
+    plannedAt: '2026-12-26T10:37:47.393009Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards: {observeSeconds: 1, rollback: true}
@@ -5139,7 +5110,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/back-1 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: back-1, namespace: steps, resourceVersion: '1452', uid: 6a2d2902-c058-46e1-b3d8-0d45dc54f0b2}
+      target: {apiVersion: apps/v1, kind: Deployment, name: back-1, namespace: steps, resourceVersion: '1447', uid: 92ab319f-1d0e-4526-b76b-d55f18e40ae1}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: back-1, namespace: steps}
@@ -5160,7 +5131,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/back-2 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: back-2, namespace: steps, resourceVersion: '1460', uid: 998611e9-1837-461b-93df-ac476d22549a}
+      target: {apiVersion: apps/v1, kind: Deployment, name: back-2, namespace: steps, resourceVersion: '1445', uid: 49f2f89d-248d-4451-9be7-7de2ec1c2475}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: back-2, namespace: steps}
@@ -5181,7 +5152,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/back-3 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: back-3, namespace: steps, resourceVersion: '1463', uid: a0e5f4aa-e5ed-40fc-bc62-05a428e0ee53}
+      target: {apiVersion: apps/v1, kind: Deployment, name: back-3, namespace: steps, resourceVersion: '1448', uid: 1957029f-ed18-47ca-a736-3cd51619f31f}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: back-3, namespace: steps}
@@ -5200,8 +5171,8 @@ status:
         changes:
         - {after: '1', before: '2', field: spec.replicas}
         effect: sha256:0babb88059f39bfad71d4980fea6d0efab96930a96780514cdc557ff2e99686f
-        target: {apiVersion: apps/v1, executed: 8d88a2e9-f5d5-413e-8191-5922057cc188.1, kind: Deployment, name: back-2, namespace: steps, resourceVersion: '1522', uid: 998611e9-1837-461b-93df-ac476d22549a}
-      startedAt: '2026-12-26T09:21:03.951498Z'
+        target: {apiVersion: apps/v1, executed: 784f3049-9dae-4209-85b4-fa47d42c89e2.1, kind: Deployment, name: back-2, namespace: steps, resourceVersion: '1505', uid: 49f2f89d-248d-4451-9be7-7de2ec1c2475}
+      startedAt: '2026-12-26T10:37:50.066447Z'
       state: Succeeded
       step: 1
       verified: true
@@ -5211,43 +5182,43 @@ status:
         changes:
         - {after: '1', before: '2', field: spec.replicas}
         effect: sha256:0babb88059f39bfad71d4980fea6d0efab96930a96780514cdc557ff2e99686f
-        target: {apiVersion: apps/v1, executed: 8d88a2e9-f5d5-413e-8191-5922057cc188.0, kind: Deployment, name: back-1, namespace: steps, resourceVersion: '1503', uid: 6a2d2902-c058-46e1-b3d8-0d45dc54f0b2}
-      startedAt: '2026-12-26T09:21:04.173693Z'
+        target: {apiVersion: apps/v1, executed: 784f3049-9dae-4209-85b4-fa47d42c89e2.0, kind: Deployment, name: back-1, namespace: steps, resourceVersion: '1487', uid: 92ab319f-1d0e-4526-b76b-d55f18e40ae1}
+      startedAt: '2026-12-26T10:37:50.279331Z'
       state: Succeeded
       step: 0
       verified: true
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T09:21:03.395272Z', state: Succeeded, step: 0, verified: true}
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T09:21:03.635692Z', state: Succeeded, step: 1, verified: true}
-    - {changed: false, message: 'The API server rejected the change: injected', startedAt: '2026-12-26T09:21:03.819717Z', state: Failed, step: 2}
-    writer: cf46dabd86534372
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T10:37:49.556063Z', state: Succeeded, step: 0, verified: true}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T10:37:49.747125Z', state: Succeeded, step: 1, verified: true}
+    - {changed: false, message: 'The API server rejected the change: injected', startedAt: '2026-12-26T10:37:49.962011Z', state: Failed, step: 2}
+    writer: 2cda62c55692c903
   requiredSignatures: 1
   result:
     changed: true
-    durationMilliseconds: 1154
+    durationMilliseconds: 1050
     message: 'Step 3 of 3 failed. Rolled back: step 1, step 2. Error: The API server rejected the change: injected.'
     steps: []
   riskLevel: medium
   signed: 1/1
   target: Deployment/back-1, back-2, back-3
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:21:00.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/back-1 from 1 to 2 replicas; Scale Deployment steps/back-2 from 1 to 2 replicas; Scale Deployment steps/back-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2026-12-26T09:21:00.646836Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:37:47.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/back-1 from 1 to 2 replicas; Scale Deployment steps/back-2 from 1 to 2 replicas; Scale Deployment steps/back-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2026-12-26T10:37:47.393009Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2026-12-26T09:21:03.200362Z'
+    time: '2026-12-26T10:37:49.373395Z'
     title: Approved
     type: sign
-  - {actor: countersign, actorRole: executor, description: 'Step 3 of 3 failed. Rolled back: step 1, step 2. Error: The API server rejected the change: injected.', status: error, time: '2026-12-26T09:21:04.395993Z', title: Failed, type: exec}
-  uid: 8d88a2e9-f5d5-413e-8191-5922057cc188
+  - {actor: countersign, actorRole: executor, description: 'Step 3 of 3 failed. Rolled back: step 1, step 2. Error: The API server rejected the change: injected.', status: error, time: '2026-12-26T10:37:50.475945Z', title: Failed, type: exec}
+  uid: 784f3049-9dae-4209-85b4-fa47d42c89e2
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2026-12-26T09:21:06Z'
+  creationTimestamp: '2026-12-26T10:37:51Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -5264,7 +5235,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2026-12-26T09:21:09Z'
+    time: '2026-12-26T10:37:53Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -5286,7 +5257,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2026-12-26T09:21:06Z'
+    time: '2026-12-26T10:37:51Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -5294,10 +5265,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2026-12-26T09:21:09Z'
+    time: '2026-12-26T10:37:54Z'
   name: before-2
   namespace: steps
-  uid: a365e291-103f-4c4b-954a-37a98e48a871
+  uid: f9eb6e0b-b874-4a87-a949-72de48ba2054
 spec:
   cancelled: false
   dryRun: false
@@ -5310,7 +5281,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:1171318ab22b1daf9a3d0acc375bf89b48000043ae0b17098d83179e28751016
+    plan: sha256:66b8a1b166a75d0aaefea5dc51dbd0df80591472468e1b0c459e5b95323c931f
     signer: alice
   steps:
   - {action: kubectl scale deployment/before-2-1 --replicas=2}
@@ -5321,11 +5292,11 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2026-12-26T09:21:09.634840Z'
+  approvedAt: '2026-12-26T10:37:53.778444Z'
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:21:06.841123Z', message: '3 steps: Scale Deployment steps/before-2-1 from 1 to 2 replicas; Scale Deployment steps/before-2-2 from 1 to 2 replicas; Scale Deployment steps/before-2-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:21:09.634840Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2026-12-26T09:21:09.742047Z', message: 'Step 2 of 3: Scale Deployment steps/before-2-2 from 1 to 2 replicas.', observedGeneration: 2, reason: Running, status: Unknown, type: Executed}
+  - {lastTransitionTime: '2026-12-26T10:37:51.769199Z', message: '3 steps: Scale Deployment steps/before-2-1 from 1 to 2 replicas; Scale Deployment steps/before-2-2 from 1 to 2 replicas; Scale Deployment steps/before-2-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:37:53.778444Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:37:53.999161Z', message: 'Step 2 of 3: Scale Deployment steps/before-2-2 from 1 to 2 replicas.', observedGeneration: 2, reason: Running, status: Unknown, type: Executed}
   message: 'Step 2 of 3: Scale Deployment steps/before-2-2 from 1 to 2 replicas.'
   missingSignatures: []
   operation: Steps
@@ -5338,8 +5309,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:1171318ab22b1daf9a3d0acc375bf89b48000043ae0b17098d83179e28751016
-    plannedAt: '2026-12-26T09:21:06.841123Z'
+    digest: sha256:66b8a1b166a75d0aaefea5dc51dbd0df80591472468e1b0c459e5b95323c931f
+    plannedAt: '2026-12-26T10:37:51.769199Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards: {observeSeconds: 1, rollback: true}
@@ -5365,7 +5336,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/before-2-1 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: before-2-1, namespace: steps, resourceVersion: '1291', uid: ec695790-532d-49d2-9e51-5323b65e18ee}
+      target: {apiVersion: apps/v1, kind: Deployment, name: before-2-1, namespace: steps, resourceVersion: '1271', uid: 3910b4b7-4010-4787-8353-a5fa190192bb}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: before-2-1, namespace: steps}
@@ -5386,7 +5357,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/before-2-2 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: before-2-2, namespace: steps, resourceVersion: '1324', uid: 9d8bbb81-f82e-4a9d-97b8-f72109762f63}
+      target: {apiVersion: apps/v1, kind: Deployment, name: before-2-2, namespace: steps, resourceVersion: '1272', uid: 01f2c830-2cc4-4eed-8a23-91d031aec1ec}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: before-2-2, namespace: steps}
@@ -5407,7 +5378,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/before-2-3 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: before-2-3, namespace: steps, resourceVersion: '1342', uid: e5b5953d-c300-4ded-b322-fe807e6c7ca5}
+      target: {apiVersion: apps/v1, kind: Deployment, name: before-2-3, namespace: steps, resourceVersion: '1340', uid: 875ed5ab-7df0-44be-a80d-77759b790c37}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: before-2-3, namespace: steps}
@@ -5420,30 +5391,30 @@ status:
     checks: []
     rollback: []
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T09:21:09.741981Z', state: Succeeded, step: 0, verified: true}
-    - {startedAt: '2026-12-26T09:21:09.932363Z', state: Started, step: 1}
-    writer: 3359d9904fa9c50a
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T10:37:53.999001Z', state: Succeeded, step: 0, verified: true}
+    - {startedAt: '2026-12-26T10:37:54.219885Z', state: Started, step: 1}
+    writer: da6384629ccdd767
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
   target: Deployment/before-2-1, before-2-2, before-2-3
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:21:06.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/before-2-1 from 1 to 2 replicas; Scale Deployment steps/before-2-2 from 1 to 2 replicas; Scale Deployment steps/before-2-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2026-12-26T09:21:06.841123Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:37:51.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/before-2-1 from 1 to 2 replicas; Scale Deployment steps/before-2-2 from 1 to 2 replicas; Scale Deployment steps/before-2-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2026-12-26T10:37:51.769199Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2026-12-26T09:21:09.634840Z'
+    time: '2026-12-26T10:37:53.778444Z'
     title: Approved
     type: sign
-  uid: a365e291-103f-4c4b-954a-37a98e48a871
+  uid: f9eb6e0b-b874-4a87-a949-72de48ba2054
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2026-12-26T09:21:17Z'
+  creationTimestamp: '2026-12-26T10:37:59Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -5460,7 +5431,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2026-12-26T09:21:20Z'
+    time: '2026-12-26T10:38:01Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -5482,7 +5453,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2026-12-26T09:21:17Z'
+    time: '2026-12-26T10:37:59Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -5490,10 +5461,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2026-12-26T09:21:21Z'
+    time: '2026-12-26T10:38:01Z'
   name: before-back
   namespace: steps
-  uid: 8a72c833-f733-44a2-8491-f98e921c967a
+  uid: 7b34ab31-d509-45ea-992e-27db0786d3e9
 spec:
   cancelled: false
   dryRun: false
@@ -5506,7 +5477,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:138597cda447f31f598e4374a3f9d40b000338a11c0e5e79d3460a5a8536d1b0
+    plan: sha256:8904138b4200ff77984cfa0429cebc36187e00395a3285563f2f6be0b9b0ee1d
     signer: alice
   steps:
   - {action: kubectl scale deployment/before-back-1 --replicas=2}
@@ -5517,11 +5488,11 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2026-12-26T09:21:20.396126Z'
+  approvedAt: '2026-12-26T10:38:01.269547Z'
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:21:17.930489Z', message: '3 steps: Scale Deployment steps/before-back-1 from 1 to 2 replicas; Scale Deployment steps/before-back-2 from 1 to 2 replicas; Scale Deployment steps/before-back-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:21:20.396126Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2026-12-26T09:21:20.526335Z', message: 'Rolling back step 1 of 3: Scale Deployment steps/before-back-1 from 2 to 1 replicas.', observedGeneration: 2, reason: RollingBack, status: Unknown, type: Executed}
+  - {lastTransitionTime: '2026-12-26T10:37:59.938039Z', message: '3 steps: Scale Deployment steps/before-back-1 from 1 to 2 replicas; Scale Deployment steps/before-back-2 from 1 to 2 replicas; Scale Deployment steps/before-back-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:38:01.269547Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:38:01.410689Z', message: 'Rolling back step 1 of 3: Scale Deployment steps/before-back-1 from 2 to 1 replicas.', observedGeneration: 2, reason: RollingBack, status: Unknown, type: Executed}
   message: 'Rolling back step 1 of 3: Scale Deployment steps/before-back-1 from 2 to 1 replicas.'
   missingSignatures: []
   operation: Steps
@@ -5534,8 +5505,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:138597cda447f31f598e4374a3f9d40b000338a11c0e5e79d3460a5a8536d1b0
-    plannedAt: '2026-12-26T09:21:17.930489Z'
+    digest: sha256:8904138b4200ff77984cfa0429cebc36187e00395a3285563f2f6be0b9b0ee1d
+    plannedAt: '2026-12-26T10:37:59.938039Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards: {observeSeconds: 1, rollback: true}
@@ -5561,7 +5532,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/before-back-1 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: before-back-1, namespace: steps, resourceVersion: '1433', uid: 0e1717cb-1958-4f2f-8cb2-83f9cf353350}
+      target: {apiVersion: apps/v1, kind: Deployment, name: before-back-1, namespace: steps, resourceVersion: '1402', uid: ce4ffc88-664b-43f2-8668-d1c79c262b6d}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: before-back-1, namespace: steps}
@@ -5582,7 +5553,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/before-back-2 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: before-back-2, namespace: steps, resourceVersion: '1440', uid: 8e86890c-b7a3-44f2-9331-5ba5a3a5d0be}
+      target: {apiVersion: apps/v1, kind: Deployment, name: before-back-2, namespace: steps, resourceVersion: '1405', uid: 03788fda-f210-405a-83f6-3a2ab5d16d0f}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: before-back-2, namespace: steps}
@@ -5603,7 +5574,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/before-back-3 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: before-back-3, namespace: steps, resourceVersion: '1438', uid: c9ebe0cb-00e6-4947-84dd-04782e89480a}
+      target: {apiVersion: apps/v1, kind: Deployment, name: before-back-3, namespace: steps, resourceVersion: '1422', uid: a3391620-4385-4011-8c87-87d1efc9ea14}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: before-back-3, namespace: steps}
@@ -5622,8 +5593,8 @@ status:
         changes:
         - {after: '1', before: '2', field: spec.replicas}
         effect: sha256:0babb88059f39bfad71d4980fea6d0efab96930a96780514cdc557ff2e99686f
-        target: {apiVersion: apps/v1, executed: 8a72c833-f733-44a2-8491-f98e921c967a.1, kind: Deployment, name: before-back-2, namespace: steps, resourceVersion: '1665', uid: 8e86890c-b7a3-44f2-9331-5ba5a3a5d0be}
-      startedAt: '2026-12-26T09:21:21.201655Z'
+        target: {apiVersion: apps/v1, executed: 7b34ab31-d509-45ea-992e-27db0786d3e9.1, kind: Deployment, name: before-back-2, namespace: steps, resourceVersion: '1645', uid: 03788fda-f210-405a-83f6-3a2ab5d16d0f}
+      startedAt: '2026-12-26T10:38:01.754823Z'
       state: Succeeded
       step: 1
       verified: true
@@ -5631,36 +5602,36 @@ status:
         changes:
         - {after: '1', before: '2', field: spec.replicas}
         effect: sha256:0babb88059f39bfad71d4980fea6d0efab96930a96780514cdc557ff2e99686f
-        target: {apiVersion: apps/v1, executed: 8a72c833-f733-44a2-8491-f98e921c967a.0, kind: Deployment, name: before-back-1, namespace: steps, resourceVersion: '1645', uid: 0e1717cb-1958-4f2f-8cb2-83f9cf353350}
-      startedAt: '2026-12-26T09:21:21.412186Z'
+        target: {apiVersion: apps/v1, executed: 7b34ab31-d509-45ea-992e-27db0786d3e9.0, kind: Deployment, name: before-back-1, namespace: steps, resourceVersion: '1627', uid: ce4ffc88-664b-43f2-8668-d1c79c262b6d}
+      startedAt: '2026-12-26T10:38:01.902631Z'
       state: Started
       step: 0
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T09:21:20.526248Z', state: Succeeded, step: 0, verified: true}
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T09:21:20.788045Z', state: Succeeded, step: 1, verified: true}
-    - {changed: false, message: 'The API server rejected the change: injected', startedAt: '2026-12-26T09:21:21.065210Z', state: Failed, step: 2}
-    writer: 23f31c49943983b1
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T10:38:01.410604Z', state: Succeeded, step: 0, verified: true}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T10:38:01.557686Z', state: Succeeded, step: 1, verified: true}
+    - {changed: false, message: 'The API server rejected the change: injected', startedAt: '2026-12-26T10:38:01.693972Z', state: Failed, step: 2}
+    writer: 3804b9b6d2bd949e
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
   target: Deployment/before-back-1, before-back-2, before-back-3
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:21:17.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/before-back-1 from 1 to 2 replicas; Scale Deployment steps/before-back-2 from 1 to 2 replicas; Scale Deployment steps/before-back-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2026-12-26T09:21:17.930489Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:37:59.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/before-back-1 from 1 to 2 replicas; Scale Deployment steps/before-back-2 from 1 to 2 replicas; Scale Deployment steps/before-back-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2026-12-26T10:37:59.938039Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2026-12-26T09:21:20.396126Z'
+    time: '2026-12-26T10:38:01.269547Z'
     title: Approved
     type: sign
-  uid: 8a72c833-f733-44a2-8491-f98e921c967a
+  uid: 7b34ab31-d509-45ea-992e-27db0786d3e9
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2026-12-26T09:21:29Z'
+  creationTimestamp: '2026-12-26T10:38:06Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -5677,7 +5648,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2026-12-26T09:21:32Z'
+    time: '2026-12-26T10:38:07Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -5699,7 +5670,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2026-12-26T09:21:29Z'
+    time: '2026-12-26T10:38:06Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -5707,10 +5678,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2026-12-26T09:21:32Z'
+    time: '2026-12-26T10:38:08Z'
   name: observing
   namespace: steps
-  uid: 3768aa55-9f80-4636-8ccd-b20c473614db
+  uid: a8a1a8c1-5815-442d-8f60-a1cf0d38553f
 spec:
   cancelled: false
   dryRun: false
@@ -5723,7 +5694,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:d7c7098cae9368946283c81015748581732f50fbc03d692bb08bb4674c19a448
+    plan: sha256:d2543f8fe9d14a517aaf35dfca29b0d53f5fed98662bb79561d7af29dcef100f
     signer: alice
   steps:
   - {action: kubectl scale deployment/observing-1 --replicas=2}
@@ -5734,13 +5705,13 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2026-12-26T09:21:32.082716Z'
+  approvedAt: '2026-12-26T10:38:07.800877Z'
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:21:29.561283Z', message: '3 steps: Scale Deployment steps/observing-1 from 1 to 2 replicas; Scale Deployment steps/observing-2 from 1 to 2 replicas; Scale Deployment steps/observing-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:21:32.082716Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2026-12-26T09:21:32.911611Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2026-12-26T09:21:32.911611Z', message: 'All steps are applied. Observing until 2026-12-26T09:31:32Z.', observedGeneration: 2, reason: Observing, status: Unknown, type: Verified}
-  message: All steps are applied. Observing until 2026-12-26T09:31:32Z.
+  - {lastTransitionTime: '2026-12-26T10:38:06.401628Z', message: '3 steps: Scale Deployment steps/observing-1 from 1 to 2 replicas; Scale Deployment steps/observing-2 from 1 to 2 replicas; Scale Deployment steps/observing-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:38:07.800877Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:38:08.698470Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2026-12-26T10:38:08.698470Z', message: 'All steps are applied. Observing until 2026-12-26T10:48:08Z.', observedGeneration: 2, reason: Observing, status: Unknown, type: Verified}
+  message: All steps are applied. Observing until 2026-12-26T10:48:08Z.
   missingSignatures: []
   operation: Steps
   phase: Executing
@@ -5752,8 +5723,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:d7c7098cae9368946283c81015748581732f50fbc03d692bb08bb4674c19a448
-    plannedAt: '2026-12-26T09:21:29.561283Z'
+    digest: sha256:d2543f8fe9d14a517aaf35dfca29b0d53f5fed98662bb79561d7af29dcef100f
+    plannedAt: '2026-12-26T10:38:06.401628Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards: {observeSeconds: 600, rollback: true}
@@ -5779,7 +5750,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/observing-1 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: observing-1, namespace: steps, resourceVersion: '1424', uid: 8bb56fe4-bae4-4217-8247-e93cef081a3a}
+      target: {apiVersion: apps/v1, kind: Deployment, name: observing-1, namespace: steps, resourceVersion: '1389', uid: 4b95ea82-9898-425f-9a2a-aebbc54c96a1}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: observing-1, namespace: steps}
@@ -5800,7 +5771,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/observing-2 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: observing-2, namespace: steps, resourceVersion: '1425', uid: eb063ea7-4784-497d-bf32-795a0ce87cfe}
+      target: {apiVersion: apps/v1, kind: Deployment, name: observing-2, namespace: steps, resourceVersion: '1376', uid: 9473a4ce-c49c-4512-961d-e2baa5fdbee2}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: observing-2, namespace: steps}
@@ -5821,7 +5792,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/observing-3 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: observing-3, namespace: steps, resourceVersion: '1389', uid: c769da43-4a11-4916-9c42-058c1c2e3640}
+      target: {apiVersion: apps/v1, kind: Deployment, name: observing-3, namespace: steps, resourceVersion: '1398', uid: 693ab9e0-2ba3-4c6d-b38b-851ed079db8a}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: observing-3, namespace: steps}
@@ -5832,34 +5803,34 @@ status:
   - {digest: 'sha256:1bbedcdb849147ef7648b476ee79e7d59e664d7ac6bee32e6a1f0f68d2d65110', name: default}
   progress:
     checks: []
-    observedSince: '2026-12-26T09:21:32.911485Z'
+    observedSince: '2026-12-26T10:38:08.698361Z'
     rollback: []
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T09:21:32.260587Z', state: Succeeded, step: 0, verified: true}
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T09:21:32.434361Z', state: Succeeded, step: 1, verified: true}
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T09:21:32.658172Z', state: Succeeded, step: 2, verified: true}
-    writer: 968566c175017229
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T10:38:07.970763Z', state: Succeeded, step: 0, verified: true}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T10:38:08.143127Z', state: Succeeded, step: 1, verified: true}
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T10:38:08.423409Z', state: Succeeded, step: 2, verified: true}
+    writer: d0db0ad77af1295d
   requiredSignatures: 1
   riskLevel: medium
   signed: 1/1
   target: Deployment/observing-1, observing-2, observing-3
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:21:29.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/observing-1 from 1 to 2 replicas; Scale Deployment steps/observing-2 from 1 to 2 replicas; Scale Deployment steps/observing-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2026-12-26T09:21:29.561283Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:38:06.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/observing-1 from 1 to 2 replicas; Scale Deployment steps/observing-2 from 1 to 2 replicas; Scale Deployment steps/observing-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2026-12-26T10:38:06.401628Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2026-12-26T09:21:32.082716Z'
+    time: '2026-12-26T10:38:07.800877Z'
     title: Approved
     type: sign
-  uid: 3768aa55-9f80-4636-8ccd-b20c473614db
+  uid: a8a1a8c1-5815-442d-8f60-a1cf0d38553f
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2026-12-26T09:20:55Z'
+  creationTimestamp: '2026-12-26T10:37:44Z'
   generation: 2
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -5876,7 +5847,7 @@ metadata:
             f:signer: {}
     manager: alice
     operation: Apply
-    time: '2026-12-26T09:20:57Z'
+    time: '2026-12-26T10:37:45Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -5898,7 +5869,7 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2026-12-26T09:20:55Z'
+    time: '2026-12-26T10:37:44Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -5906,10 +5877,10 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2026-12-26T09:20:57Z'
+    time: '2026-12-26T10:37:45Z'
   name: pending
   namespace: steps
-  uid: 947022ca-a088-4d3e-be77-450aa2a15f74
+  uid: fd1efc95-ed7b-4f82-a66a-cb09f61e7ec5
 spec:
   cancelled: false
   dryRun: false
@@ -5922,7 +5893,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:38dde6257b3f1b3dfc3139963fccb174679b2277c8e9d77245d15d62a3790787
+    plan: sha256:e94e74f2c1a3dc3495c331585e1f235e6f1aba189c63b9ac56bcf5d8ec804dd2
     signer: alice
   steps:
   - {action: kubectl scale deployment/pending-1 --replicas=2}
@@ -5934,8 +5905,8 @@ status:
     groups: [sre]
     names: sre
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:55.575352Z', message: '3 steps: Scale Deployment steps/pending-1 from 1 to 2 replicas; Scale Deployment steps/pending-2 from 1 to 2 replicas; Scale Deployment steps/pending-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:20:55.575352Z', message: 'Waiting for approval (1 of 2, approved by alice).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:37:44.450749Z', message: '3 steps: Scale Deployment steps/pending-1 from 1 to 2 replicas; Scale Deployment steps/pending-2 from 1 to 2 replicas; Scale Deployment steps/pending-3 from 1 to 2 replicas; rolls back on failure', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:37:44.450749Z', message: 'Waiting for approval (1 of 2, approved by alice).', observedGeneration: 2, reason: SignaturesMissing, status: 'False', type: Approved}
   message: Waiting for approval (1 of 2, approved by alice).
   missingSignatures:
   - {count: 1, what: any approver}
@@ -5949,8 +5920,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:38dde6257b3f1b3dfc3139963fccb174679b2277c8e9d77245d15d62a3790787
-    plannedAt: '2026-12-26T09:20:55.575352Z'
+    digest: sha256:e94e74f2c1a3dc3495c331585e1f235e6f1aba189c63b9ac56bcf5d8ec804dd2
+    plannedAt: '2026-12-26T10:37:44.450749Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards: {observeSeconds: 1, rollback: true}
@@ -5976,7 +5947,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/pending-1 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: pending-1, namespace: steps, resourceVersion: '1236', uid: 8ca86221-c7e5-4aa3-8abb-58302f1a7d2a}
+      target: {apiVersion: apps/v1, kind: Deployment, name: pending-1, namespace: steps, resourceVersion: '1248', uid: 4bcac486-1a62-4590-8a34-68b220eb58d3}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: pending-1, namespace: steps}
@@ -5997,7 +5968,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/pending-2 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: pending-2, namespace: steps, resourceVersion: '1261', uid: b22b4001-9b14-4314-9ffa-1736f8ac11ae}
+      target: {apiVersion: apps/v1, kind: Deployment, name: pending-2, namespace: steps, resourceVersion: '1256', uid: 1f9906f9-8f53-44cb-8791-a89842814008}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: pending-2, namespace: steps}
@@ -6018,7 +5989,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment steps/pending-3 from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: pending-3, namespace: steps, resourceVersion: '1282', uid: cefcbd78-a9e4-4334-a773-ac9f67caa77d}
+      target: {apiVersion: apps/v1, kind: Deployment, name: pending-3, namespace: steps, resourceVersion: '1253', uid: 23a159bb-709d-47ca-92c7-2d125b205025}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: pending-3, namespace: steps}
@@ -6033,37 +6004,37 @@ status:
   signed: 1/2
   target: Deployment/pending-1, pending-2, pending-3
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:20:55.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/pending-1 from 1 to 2 replicas; Scale Deployment steps/pending-2 from 1 to 2 replicas; Scale Deployment steps/pending-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2026-12-26T09:20:55.575352Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:37:44.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: '3 steps: Scale Deployment steps/pending-1 from 1 to 2 replicas; Scale Deployment steps/pending-2 from 1 to 2 replicas; Scale Deployment steps/pending-3 from 1 to 2 replicas; rolls back on failure', status: success, time: '2026-12-26T10:37:44.450749Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Waiting for approval (1 of 2, approved by alice).
     signers: [alice]
     status: success
-    time: '2026-12-26T09:20:57.963133Z'
+    time: '2026-12-26T10:37:45.902835Z'
     title: Approvals 1/2
     type: sign
-  uid: 947022ca-a088-4d3e-be77-450aa2a15f74
+  uid: fd1efc95-ed7b-4f82-a66a-cb09f61e7ec5
 ---
 apiVersion: v1
 automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv'}
-  creationTimestamp: '2026-12-26T09:20:07Z'
+  creationTimestamp: '2026-12-26T10:37:02Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: held
-  uid: 08a103eb-c33a-4506-bf14-e274e2870977
+  uid: 1ea92ad7-c9ef-411a-a81d-09c72eae4a7f
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2026-12-26T09:20:08Z'
+  creationTimestamp: '2026-12-26T10:37:02Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: held
-  uid: e2ae421c-76fb-48cb-8323-f23908e7093b
+  uid: ab73ac7a-7422-4b81-a7cd-7764011b2fef
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: held}
@@ -6071,11 +6042,11 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2026-12-26T09:20:08Z'
+  creationTimestamp: '2026-12-26T10:37:02Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: held
-  uid: 8373f310-d3cf-45c2-89eb-2b5fa6a281d9
+  uid: 27e6730c-1038-4c05-921d-1b26e70883e2
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: held}
@@ -6083,13 +6054,86 @@ subjects:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  annotations: {countersign.dev/executed: 5e01a66d-545b-4764-bf5f-36c338bef709.0, countersign.dev/hold: "spec/replicas\t1\t2\t2026-12-27T09:20:12Z\t5e01a66d-545b-4764-bf5f-36c338bef709", deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:20:08Z'
+  annotations: {countersign.dev/executed: a89a8047-7bf6-4cc7-803c-7bda44cc3f31.0, countersign.dev/hold: "spec/replicas\t1\t2\t2026-12-27T10:37:06Z\ta89a8047-7bf6-4cc7-803c-7bda44cc3f31", deployment.kubernetes.io/revision: '1'}
+  creationTimestamp: '2026-12-26T10:37:02Z'
   generation: 2
-  labels: {app: web, countersign.dev/held: 596bb1b8-0700-4a02-b8e0-29c61cad79c6}
+  labels: {app: web, countersign.dev/held: 0c40e301-7fb9-4016-b1bf-f984e9396ad3}
+  managedFields:
+  - apiVersion: apps/v1
+    fieldsType: FieldsV1
+    fieldsV1:
+      f:metadata:
+        f:labels:
+          f:app: {}
+      f:spec:
+        f:selector: {}
+        f:template:
+          f:metadata:
+            f:labels:
+              f:app: {}
+          f:spec:
+            f:containers:
+              k:{"name":"main"}:
+                .: {}
+                f:image: {}
+                f:name: {}
+            f:terminationGracePeriodSeconds: {}
+    manager: kustomize-controller
+    operation: Apply
+    time: '2026-12-26T10:37:02Z'
+  - apiVersion: apps/v1
+    fieldsType: FieldsV1
+    fieldsV1:
+      f:metadata:
+        f:annotations:
+          f:countersign.dev/executed: {}
+          f:countersign.dev/hold: {}
+        f:labels:
+          f:countersign.dev/held: {}
+      f:spec:
+        f:replicas: {}
+    manager: countersign
+    operation: Update
+    time: '2026-12-26T10:37:06Z'
+  - apiVersion: apps/v1
+    fieldsType: FieldsV1
+    fieldsV1:
+      f:metadata:
+        f:annotations:
+          .: {}
+          f:deployment.kubernetes.io/revision: {}
+      f:status:
+        f:availableReplicas: {}
+        f:conditions:
+          .: {}
+          k:{"type":"Available"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:lastUpdateTime: {}
+            f:message: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+          k:{"type":"Progressing"}:
+            .: {}
+            f:lastTransitionTime: {}
+            f:lastUpdateTime: {}
+            f:message: {}
+            f:reason: {}
+            f:status: {}
+            f:type: {}
+        f:observedGeneration: {}
+        f:readyReplicas: {}
+        f:replicas: {}
+        f:terminatingReplicas: {}
+        f:updatedReplicas: {}
+    manager: kube-controller-manager
+    operation: Update
+    subresource: status
+    time: '2026-12-26T10:37:06Z'
   name: web
   namespace: held
-  uid: 596bb1b8-0700-4a02-b8e0-29c61cad79c6
+  uid: 0c40e301-7fb9-4016-b1bf-f984e9396ad3
 spec:
   progressDeadlineSeconds: 600
   replicas: 2
@@ -6118,8 +6162,8 @@ spec:
 status:
   availableReplicas: 2
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:08Z', lastUpdateTime: '2026-12-26T09:20:08Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
-  - {lastTransitionTime: '2026-12-26T09:20:13Z', lastUpdateTime: '2026-12-26T09:20:13Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:37:02Z', lastUpdateTime: '2026-12-26T10:37:02Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:37:06Z', lastUpdateTime: '2026-12-26T10:37:06Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
   observedGeneration: 2
   readyReplicas: 2
   replicas: 2
@@ -6128,7 +6172,7 @@ status:
 ---
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
-metadata: {creationTimestamp: '2026-12-26T09:20:10Z', generation: 2, name: hold, namespace: held, uid: 5e01a66d-545b-4764-bf5f-36c338bef709}
+metadata: {creationTimestamp: '2026-12-26T10:37:04Z', generation: 2, name: hold, namespace: held, uid: a89a8047-7bf6-4cc7-803c-7bda44cc3f31}
 spec:
   cancelled: false
   dryRun: false
@@ -6140,7 +6184,7 @@ spec:
   - comment: Go ahead.
     decision: Approve
     groups: [sre]
-    plan: sha256:cedaf686848db1e691d691ed728d88964d492a2a2865efc597eb356f5cdc1cb7
+    plan: sha256:fda154931cb763146d6603cb82d66b7d25e10a044c82295449798792f3f2f32e
     signer: alice
   steps:
   - {action: kubectl scale deployment/web --replicas=2}
@@ -6149,28 +6193,28 @@ status:
   approval:
     mode: Signatures
     signers: [alice]
-  approvedAt: '2026-12-26T09:20:12.818821Z'
+  approvedAt: '2026-12-26T10:37:06.139224Z'
   attempts:
-  - {finishedAt: '2026-12-26T09:20:33.136606Z', startedAt: '2026-12-26T09:20:12.846714Z'}
+  - {finishedAt: '2026-12-26T10:37:26.439505Z', startedAt: '2026-12-26T10:37:06.159401Z'}
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:10.525397Z', message: 'With a hold of 24h: Scale Deployment held/web from 1 to 2 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:20:12.818821Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
-  - {lastTransitionTime: '2026-12-26T09:20:13.059176Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
-  - {lastTransitionTime: '2026-12-26T09:20:33.136726Z', message: 'Scale Deployment held/web from 1 to 2 replicas: done. Observed for 20s: Deployment held/web is available, without new restarts.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
-  - {lastTransitionTime: '2026-12-26T09:20:33.136726Z', message: 'Scale Deployment held/web from 1 to 2 replicas: done. Observed for 20s: Deployment held/web is available, without new restarts.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
-  - {lastTransitionTime: '2026-12-26T09:20:33.136726Z', message: 'Pending tasks: revert-check.', observedGeneration: 2, reason: Outstanding, status: 'False', type: Recorded}
+  - {lastTransitionTime: '2026-12-26T10:37:04.302355Z', message: 'With a hold of 24h: Scale Deployment held/web from 1 to 2 replicas', observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:37:06.139224Z', message: Approved by alice., observedGeneration: 2, reason: QuorumReached, status: 'True', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:37:06.352534Z', message: The change has been applied., observedGeneration: 2, reason: Applied, status: 'True', type: Executed}
+  - {lastTransitionTime: '2026-12-26T10:37:26.439625Z', message: 'Scale Deployment held/web from 1 to 2 replicas: done. Observed for 20s: Deployment held/web is available, without new restarts.', observedGeneration: 2, reason: Done, status: 'True', type: Verified}
+  - {lastTransitionTime: '2026-12-26T10:37:26.439625Z', message: 'Scale Deployment held/web from 1 to 2 replicas: done. Observed for 20s: Deployment held/web is available, without new restarts.', observedGeneration: 2, reason: Succeeded, status: 'True', type: Finished}
+  - {lastTransitionTime: '2026-12-26T10:37:26.439625Z', message: 'Pending tasks: revert-check.', observedGeneration: 2, reason: Outstanding, status: 'False', type: Recorded}
   effects:
-    hold: {since: '2026-12-26T09:20:33.136726Z', state: Pending}
-    knowledge: {since: '2026-12-26T09:20:33.181593Z', state: Done}
-    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2026-12-26T09:20:33.136726Z', state: Skipped}
-    revert-check: {since: '2026-12-26T09:20:33.136726Z', state: Pending}
+    hold: {since: '2026-12-26T10:37:26.439625Z', state: Pending}
+    knowledge: {since: '2026-12-26T10:37:26.491032Z', state: Done}
+    playbook: {message: 'No incident is linked: spec.incident is not set, and the request mentions no INC-… ID.', since: '2026-12-26T10:37:26.439625Z', state: Skipped}
+    revert-check: {since: '2026-12-26T10:37:26.439625Z', state: Pending}
   hold:
-    message: The change is held until 2026-12-27T09:20:12Z.
+    message: The change is held until 2026-12-27T10:37:06Z.
     objects:
     - {state: Held, step: 0}
     state: Held
-    until: '2026-12-27T09:20:12.000000Z'
-  knowledge: {entry: 5e01a66d-545b-4764-bf5f-36c338bef709, location: 'ConfigMap countersign-system/countersign-knowledge-07, key 5e01a66d-545b-4764-bf5f-36c338bef709', store: configmap}
+    until: '2026-12-27T10:37:06.000000Z'
+  knowledge: {entry: a89a8047-7bf6-4cc7-803c-7bda44cc3f31, location: 'ConfigMap countersign-system/countersign-knowledge-05, key a89a8047-7bf6-4cc7-803c-7bda44cc3f31', store: configmap}
   message: 'Scale Deployment held/web from 1 to 2 replicas: done. Observed for 20s: Deployment held/web is available, without new restarts.'
   missingSignatures: []
   operation: Scale
@@ -6183,9 +6227,9 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:cedaf686848db1e691d691ed728d88964d492a2a2865efc597eb356f5cdc1cb7
+    digest: sha256:fda154931cb763146d6603cb82d66b7d25e10a044c82295449798792f3f2f32e
     managedBy: [Flux]
-    plannedAt: '2026-12-26T09:20:10.525397Z'
+    plannedAt: '2026-12-26T10:37:04.302355Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     safeguards: {holdSeconds: 86400}
@@ -6210,7 +6254,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment held/web from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: held, resourceVersion: '1094', uid: 596bb1b8-0700-4a02-b8e0-29c61cad79c6}
+      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: held, resourceVersion: '1094', uid: 0c40e301-7fb9-4016-b1bf-f984e9396ad3}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: web, namespace: held}
@@ -6222,53 +6266,53 @@ status:
   progress:
     checks: []
     observation: 'Observed for 20s: Deployment held/web is available, without new restarts.'
-    observedSince: '2026-12-26T09:20:13.059114Z'
+    observedSince: '2026-12-26T10:37:06.352448Z'
     rollback: []
     steps:
-    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T09:20:12.880149Z', state: Succeeded, step: 0, verified: true}
-    writer: 697d654645bf906f
+    - {changed: true, message: 2 of 2 replicas are available, startedAt: '2026-12-26T10:37:06.183693Z', state: Succeeded, step: 0, verified: true}
+    writer: ec8de4d5413f6745
   requiredSignatures: 1
   result:
     changed: true
-    durationMilliseconds: 20290
+    durationMilliseconds: 20280
     message: 'Scale Deployment held/web from 1 to 2 replicas: done. Observed for 20s: Deployment held/web is available, without new restarts.'
     steps: []
   riskLevel: medium
   signed: 1/1
   target: Deployment/web
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:20:10.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: 'With a hold of 24h: Scale Deployment held/web from 1 to 2 replicas', status: success, time: '2026-12-26T09:20:10.525397Z', title: Planned, type: plan}
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:37:04.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: 'With a hold of 24h: Scale Deployment held/web from 1 to 2 replicas', status: success, time: '2026-12-26T10:37:04.302355Z', title: Planned, type: plan}
   - actor: alice
     actorRole: signer
     description: Approved by alice.
     signers: [alice]
     status: success
-    time: '2026-12-26T09:20:12.818821Z'
+    time: '2026-12-26T10:37:06.139224Z'
     title: Approved
     type: sign
-  - {actor: countersign, actorRole: executor, description: 'Deployment/web @ held, 20290 ms. Scale Deployment held/web from 1 to 2 replicas: done. Observed for 20s: Deployment held/web is available, without new restarts.', status: success, time: '2026-12-26T09:20:33.136726Z', title: Executed, type: exec}
-  uid: 5e01a66d-545b-4764-bf5f-36c338bef709
+  - {actor: countersign, actorRole: executor, description: 'Deployment/web @ held, 20280 ms. Scale Deployment held/web from 1 to 2 replicas: done. Observed for 20s: Deployment held/web is available, without new restarts.', status: success, time: '2026-12-26T10:37:26.439625Z', title: Executed, type: exec}
+  uid: a89a8047-7bf6-4cc7-803c-7bda44cc3f31
 ---
 apiVersion: v1
 automountServiceAccountToken: false
 kind: ServiceAccount
 metadata:
   annotations: {countersign.dev/operations: 'RestartRollout, Scale, SetEnv'}
-  creationTimestamp: '2026-12-26T09:20:35Z'
+  creationTimestamp: '2026-12-26T10:37:28Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-executor
   namespace: chat
-  uid: 6ab9defe-64d0-403f-b97c-85a4628098ea
+  uid: 27be95f0-157e-47b7-b838-7cb93086e5d2
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2026-12-26T09:20:35Z'
+  creationTimestamp: '2026-12-26T10:37:28Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-restart-and-scale
   namespace: chat
-  uid: 5996eb13-b22f-48f5-b3bb-f71929b278e3
+  uid: b55c2049-8923-4d12-8ac5-1d561ba51f1a
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-restart-and-scale}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: chat}
@@ -6276,25 +6320,25 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  creationTimestamp: '2026-12-26T09:20:35Z'
+  creationTimestamp: '2026-12-26T10:37:28Z'
   labels: {app.kubernetes.io/component: executor, app.kubernetes.io/name: countersign}
   name: countersign-can-rollouts
   namespace: chat
-  uid: 29da7c45-b1e0-437a-93b5-0ce83c8cfc8d
+  uid: 3f53d65c-9efd-4b49-9fa3-aa43cc33d346
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-can-rollouts}
 subjects:
 - {kind: ServiceAccount, name: countersign-executor, namespace: chat}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2026-12-26T09:20:35Z', name: countersign-relay-low, namespace: chat, uid: 9bb48c0b-42e8-48c2-ad69-0bddfea354aa}
+metadata: {creationTimestamp: '2026-12-26T10:37:28Z', name: countersign-relay-low, namespace: chat, uid: a1162bc4-5988-4dfc-b486-84d2048c89df}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-relay-low}
 subjects:
 - {kind: ServiceAccount, name: countersign-relay, namespace: countersign-system}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {creationTimestamp: '2026-12-26T09:20:35Z', name: countersign-relay-medium, namespace: chat, uid: 7c22d971-d1fe-4098-b06d-e65b82300969}
+metadata: {creationTimestamp: '2026-12-26T10:37:29Z', name: countersign-relay-medium, namespace: chat, uid: ae67f27c-7d4e-47af-86ca-09693a678967}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: countersign-relay-medium}
 subjects:
 - {kind: ServiceAccount, name: countersign-relay, namespace: countersign-system}
@@ -6303,12 +6347,12 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations: {deployment.kubernetes.io/revision: '1'}
-  creationTimestamp: '2026-12-26T09:20:33Z'
+  creationTimestamp: '2026-12-26T10:37:26Z'
   generation: 1
   labels: {app: web}
   name: web
   namespace: chat
-  uid: 4cdfb9cc-9c79-4bb9-be6b-1f937229d753
+  uid: ca660e48-edf7-4540-9dbe-7f09e9411c04
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -6337,8 +6381,8 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:33Z', lastUpdateTime: '2026-12-26T09:20:33Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
-  - {lastTransitionTime: '2026-12-26T09:20:33Z', lastUpdateTime: '2026-12-26T09:20:33Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
+  - {lastTransitionTime: '2026-12-26T10:37:26Z', lastUpdateTime: '2026-12-26T10:37:26Z', message: Deployment has minimum availability., reason: MinimumReplicasAvailable, status: 'True', type: Available}
+  - {lastTransitionTime: '2026-12-26T10:37:26Z', lastUpdateTime: '2026-12-26T10:37:26Z', message: ReplicaSet "web-68679955d6" has successfully progressed., reason: NewReplicaSetAvailable, status: 'True', type: Progressing}
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
@@ -6348,7 +6392,7 @@ status:
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  creationTimestamp: '2026-12-26T09:20:38Z'
+  creationTimestamp: '2026-12-26T10:37:30Z'
   generation: 1
   managedFields:
   - apiVersion: countersign.dev/v1alpha1
@@ -6358,7 +6402,7 @@ metadata:
     manager: countersign
     operation: Update
     subresource: status
-    time: '2026-12-26T09:20:38Z'
+    time: '2026-12-26T10:37:30Z'
   - apiVersion: countersign.dev/v1alpha1
     fieldsType: FieldsV1
     fieldsV1:
@@ -6378,10 +6422,10 @@ metadata:
           f:timeout: {}
     manager: kubectl-countersign
     operation: Update
-    time: '2026-12-26T09:20:38Z'
+    time: '2026-12-26T10:37:30Z'
   name: unsigned
   namespace: chat
-  uid: e82aba1a-c2c9-4888-88d9-56c265f5e448
+  uid: 3cecce01-eb05-498f-a65c-14a0ade78e7f
 spec:
   action: kubectl scale deployment/web --replicas=2
   cancelled: false
@@ -6395,8 +6439,8 @@ status:
     groups: [sre]
     names: sre
   conditions:
-  - {lastTransitionTime: '2026-12-26T09:20:38.255626Z', message: Scale Deployment chat/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
-  - {lastTransitionTime: '2026-12-26T09:20:38.255626Z', message: Waiting for approval (0 of 1)., observedGeneration: 1, reason: SignaturesMissing, status: 'False', type: Approved}
+  - {lastTransitionTime: '2026-12-26T10:37:30.284842Z', message: Scale Deployment chat/web from 1 to 2 replicas, observedGeneration: 1, reason: Planned, status: 'True', type: Planned}
+  - {lastTransitionTime: '2026-12-26T10:37:30.284842Z', message: Waiting for approval (0 of 1)., observedGeneration: 1, reason: SignaturesMissing, status: 'False', type: Approved}
   message: Scale Deployment chat/web from 1 to 2 replicas. Waiting for approval (0 of 1).
   missingSignatures:
   - {count: 1, what: any approver}
@@ -6410,8 +6454,8 @@ status:
       pods: 0
       services: []
       workloads: []
-    digest: sha256:3617010425300c76da4cce73fe13be02716e0a9d348e3c397713b9ee468939ba
-    plannedAt: '2026-12-26T09:20:38.255626Z'
+    digest: sha256:a70c18d9be0b95836d4507bd605595453ee3b6aeb2be77d61787856cff98b13b
+    plannedAt: '2026-12-26T10:37:30.284842Z'
     revision: 1
     riskReasons: [the number of replicas changes]
     steps:
@@ -6428,7 +6472,7 @@ status:
       serverWarnings: []
       state: 1 of 1 replicas are ready.
       summary: Scale Deployment chat/web from 1 to 2 replicas
-      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: chat, resourceVersion: '1155', uid: 4cdfb9cc-9c79-4bb9-be6b-1f937229d753}
+      target: {apiVersion: apps/v1, kind: Deployment, name: web, namespace: chat, resourceVersion: '1156', uid: ca660e48-edf7-4540-9dbe-7f09e9411c04}
       undo:
         scale: {replicas: 1}
         target: {kind: Deployment, name: web, namespace: chat}
@@ -6442,9 +6486,9 @@ status:
   signed: 0/1
   target: Deployment/web
   timeline:
-  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T09:20:38.000000Z', title: Proposed, type: propose}
-  - {actor: countersign, actorRole: planner, description: Scale Deployment chat/web from 1 to 2 replicas, status: success, time: '2026-12-26T09:20:38.255626Z', title: Planned, type: plan}
-  uid: e82aba1a-c2c9-4888-88d9-56c265f5e448
+  - {actor: agent, actorRole: requester, description: '', status: success, time: '2026-12-26T10:37:30.000000Z', title: Proposed, type: propose}
+  - {actor: countersign, actorRole: planner, description: Scale Deployment chat/web from 1 to 2 replicas, status: success, time: '2026-12-26T10:37:30.284842Z', title: Planned, type: plan}
+  uid: 3cecce01-eb05-498f-a65c-14a0ade78e7f
   undo:
     scale: {replicas: 1}
     target: {kind: Deployment, name: web, namespace: chat}

@@ -8,14 +8,14 @@ CREATE TABLE countersign_event (
 	PRIMARY KEY (number), 
 	CONSTRAINT uq_countersign_event UNIQUE (record, digest)
 );
-INSERT INTO "countersign_event" VALUES(1,'8ebb6fc7-629c-44f3-ba30-00c35a141603','449828000b5616b98397b04b','2026-12-26 09:17:26.000000','{"actor": "agent", "actorRole": "requester", "description": "Memory grows. \u8a18\u61b6\u9ad4\u4e0d\u8db3.", "status": "success", "time": "2026-12-26T09:17:26.000000Z", "title": "Proposed", "type": "propose"}');
-INSERT INTO "countersign_event" VALUES(2,'8ebb6fc7-629c-44f3-ba30-00c35a141603','363e91f267c618ba982c5bf2','2026-12-26 09:17:26.577770','{"actor": "countersign", "actorRole": "planner", "description": "Restart Deployment sqlite/web (1 pod)", "status": "success", "time": "2026-12-26T09:17:26.577770Z", "title": "Planned", "type": "plan"}');
-INSERT INTO "countersign_event" VALUES(3,'8ebb6fc7-629c-44f3-ba30-00c35a141603','54154f826e969334acec87f7','2026-12-26 09:17:29.158595','{"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2026-12-26T09:17:29.158595Z", "title": "Approved", "type": "sign"}');
-INSERT INTO "countersign_event" VALUES(4,'8ebb6fc7-629c-44f3-ba30-00c35a141603','5bc719cb9ecccc6b1b0e7441','2026-12-26 09:17:29.484723','{"actor": "countersign", "actorRole": "executor", "description": "Deployment/web @ sqlite, 277 ms. Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.", "status": "success", "time": "2026-12-26T09:17:29.484723Z", "title": "Executed", "type": "exec"}');
-INSERT INTO "countersign_event" VALUES(5,'d431bf2a-89f1-44e2-9703-3712a0a644f4','ae4abecff7fd47d1b2db18f4','2026-12-26 09:17:32.000000','{"actor": "agent", "actorRole": "requester", "description": "Sale at noon.", "status": "success", "time": "2026-12-26T09:17:32.000000Z", "title": "Proposed", "type": "propose"}');
-INSERT INTO "countersign_event" VALUES(6,'d431bf2a-89f1-44e2-9703-3712a0a644f4','3fd91b29bf013ba59114b5db','2026-12-26 09:17:32.074016','{"actor": "countersign", "actorRole": "planner", "description": "Scale Deployment sqlite/cart from 1 to 2 replicas", "status": "success", "time": "2026-12-26T09:17:32.074016Z", "title": "Planned", "type": "plan"}');
-INSERT INTO "countersign_event" VALUES(7,'d431bf2a-89f1-44e2-9703-3712a0a644f4','d1d9840a2026078ed193d8dd','2026-12-26 09:17:34.186436','{"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2026-12-26T09:17:34.186436Z", "title": "Approved", "type": "sign"}');
-INSERT INTO "countersign_event" VALUES(8,'d431bf2a-89f1-44e2-9703-3712a0a644f4','76e1fd742300426d051e424e','2026-12-26 09:17:34.262363','{"actor": "countersign", "actorRole": "executor", "description": "The API server rejected the change: injected", "status": "error", "time": "2026-12-26T09:17:34.262363Z", "title": "Failed", "type": "exec"}');
+INSERT INTO "countersign_event" VALUES(1,'68f44cee-bf51-4a02-8450-a0da3c78b0c1','e329bcd4854eb0f04c667ded','2026-12-26 10:34:16.000000','{"actor": "agent", "actorRole": "requester", "description": "Memory grows. \u8a18\u61b6\u9ad4\u4e0d\u8db3.", "status": "success", "time": "2026-12-26T10:34:16.000000Z", "title": "Proposed", "type": "propose"}');
+INSERT INTO "countersign_event" VALUES(2,'68f44cee-bf51-4a02-8450-a0da3c78b0c1','5f852d2a42d887a32b3ca045','2026-12-26 10:34:16.515597','{"actor": "countersign", "actorRole": "planner", "description": "Restart Deployment sqlite/web (1 pod)", "status": "success", "time": "2026-12-26T10:34:16.515597Z", "title": "Planned", "type": "plan"}');
+INSERT INTO "countersign_event" VALUES(3,'68f44cee-bf51-4a02-8450-a0da3c78b0c1','7b97ac47baa9d38eae9b9245','2026-12-26 10:34:21.861574','{"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2026-12-26T10:34:21.861574Z", "title": "Approved", "type": "sign"}');
+INSERT INTO "countersign_event" VALUES(4,'68f44cee-bf51-4a02-8450-a0da3c78b0c1','db06b490796e2dd7422b1855','2026-12-26 10:34:22.661214','{"actor": "countersign", "actorRole": "executor", "description": "Deployment/web @ sqlite, 621 ms. Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.", "status": "success", "time": "2026-12-26T10:34:22.661214Z", "title": "Executed", "type": "exec"}');
+INSERT INTO "countersign_event" VALUES(5,'65097b8e-a87e-4eb6-b774-6ad3fc61d3ae','027972d815f34a3b62b00664','2026-12-26 10:34:26.000000','{"actor": "agent", "actorRole": "requester", "description": "Sale at noon.", "status": "success", "time": "2026-12-26T10:34:26.000000Z", "title": "Proposed", "type": "propose"}');
+INSERT INTO "countersign_event" VALUES(6,'65097b8e-a87e-4eb6-b774-6ad3fc61d3ae','674b209e094433f18ba68ebb','2026-12-26 10:34:26.045672','{"actor": "countersign", "actorRole": "planner", "description": "Scale Deployment sqlite/cart from 1 to 2 replicas", "status": "success", "time": "2026-12-26T10:34:26.045672Z", "title": "Planned", "type": "plan"}');
+INSERT INTO "countersign_event" VALUES(7,'65097b8e-a87e-4eb6-b774-6ad3fc61d3ae','7f8f017a670de4f7cb7b7ad5','2026-12-26 10:34:28.424150','{"actor": "alice", "actorRole": "signer", "description": "Approved by alice.", "signers": ["alice"], "status": "success", "time": "2026-12-26T10:34:28.424150Z", "title": "Approved", "type": "sign"}');
+INSERT INTO "countersign_event" VALUES(8,'65097b8e-a87e-4eb6-b774-6ad3fc61d3ae','42601b319ff7390ccff7c11c','2026-12-26 10:34:28.469793','{"actor": "countersign", "actorRole": "executor", "description": "The API server rejected the change: injected", "status": "error", "time": "2026-12-26T10:34:28.469793Z", "title": "Failed", "type": "exec"}');
 CREATE TABLE countersign_execution (
 	id VARCHAR(253) NOT NULL, 
 	finished_at DATETIME NOT NULL, 
@@ -26,16 +26,16 @@ CREATE TABLE countersign_execution (
 	document TEXT NOT NULL, 
 	PRIMARY KEY (id)
 );
-INSERT INTO "countersign_execution" VALUES('8ebb6fc7-629c-44f3-ba30-00c35a141603','2026-12-26 09:17:29.479344','sqlite','RestartRollout','kube-pod-oom-killed-restart-rollout-d7b497e676','KubePodOOMKilled/9ea1363f15d4','{"anomaly": "KubePodOOMKilled/9ea1363f15d4", "disposition": "human_approved", "durationSeconds": 0.277, "finishedAt": "2026-12-26T09:17:29.479344Z", "id": "8ebb6fc7-629c-44f3-ba30-00c35a141603", "incident": "inc-1", "namespace": "sqlite", "operation": "RestartRollout", "playbook": "kube-pod-oom-killed-restart-rollout-d7b497e676", "request": "repair", "success": true, "targets": ["sqlite/Deployment/web"]}');
-INSERT INTO "countersign_execution" VALUES('d431bf2a-89f1-44e2-9703-3712a0a644f4','2026-12-26 09:17:34.254122','sqlite','Scale',NULL,NULL,'{"disposition": "human_approved", "durationSeconds": 0.025, "error": "The API server rejected the change: injected", "finishedAt": "2026-12-26T09:17:34.254122Z", "id": "d431bf2a-89f1-44e2-9703-3712a0a644f4", "namespace": "sqlite", "operation": "Scale", "request": "failed", "success": false, "targets": ["sqlite/Deployment/cart"]}');
+INSERT INTO "countersign_execution" VALUES('68f44cee-bf51-4a02-8450-a0da3c78b0c1','2026-12-26 10:34:22.646166','sqlite','RestartRollout','kube-pod-oom-killed-restart-rollout-d7b497e676','KubePodOOMKilled/9ea1363f15d4','{"anomaly": "KubePodOOMKilled/9ea1363f15d4", "disposition": "human_approved", "durationSeconds": 0.621, "finishedAt": "2026-12-26T10:34:22.646166Z", "id": "68f44cee-bf51-4a02-8450-a0da3c78b0c1", "incident": "inc-1", "namespace": "sqlite", "operation": "RestartRollout", "playbook": "kube-pod-oom-killed-restart-rollout-d7b497e676", "request": "repair", "success": true, "targets": ["sqlite/Deployment/web"]}');
+INSERT INTO "countersign_execution" VALUES('65097b8e-a87e-4eb6-b774-6ad3fc61d3ae','2026-12-26 10:34:28.463314','sqlite','Scale',NULL,NULL,'{"disposition": "human_approved", "durationSeconds": 0.017, "error": "The API server rejected the change: injected", "finishedAt": "2026-12-26T10:34:28.463314Z", "id": "65097b8e-a87e-4eb6-b774-6ad3fc61d3ae", "namespace": "sqlite", "operation": "Scale", "request": "failed", "success": false, "targets": ["sqlite/Deployment/cart"]}');
 CREATE TABLE countersign_execution_target (
 	target TEXT NOT NULL, 
 	execution VARCHAR(253) NOT NULL, 
 	PRIMARY KEY (target, execution), 
 	FOREIGN KEY(execution) REFERENCES countersign_execution (id) ON DELETE CASCADE
 );
-INSERT INTO "countersign_execution_target" VALUES('sqlite/Deployment/web','8ebb6fc7-629c-44f3-ba30-00c35a141603');
-INSERT INTO "countersign_execution_target" VALUES('sqlite/Deployment/cart','d431bf2a-89f1-44e2-9703-3712a0a644f4');
+INSERT INTO "countersign_execution_target" VALUES('sqlite/Deployment/web','68f44cee-bf51-4a02-8450-a0da3c78b0c1');
+INSERT INTO "countersign_execution_target" VALUES('sqlite/Deployment/cart','65097b8e-a87e-4eb6-b774-6ad3fc61d3ae');
 CREATE TABLE countersign_knowledge (
 	number INTEGER NOT NULL, 
 	id VARCHAR(253) NOT NULL, 
@@ -46,9 +46,9 @@ CREATE TABLE countersign_knowledge (
 	PRIMARY KEY (number), 
 	UNIQUE (id)
 );
-INSERT INTO "countersign_knowledge" VALUES(1,'8ebb6fc7-629c-44f3-ba30-00c35a141603','2026-12-26 09:17:29.488171','sqlite','memory','{"category": "memory", "content": "# \u2705 Human-approved repair: KubePodOOMKilled\n\n- **Alert name**: KubePodOOMKilled\n- **Category**: memory\n- **Affected services**: not linked\n- **Command**: `kubectl rollout restart deployment/web`\n- **Result**: Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: inc-1\n- **Approval ID**: sqlite/repair (8ebb6fc7-629c-44f3-ba30-00c35a141603)\n\n## Description\n\nMemory grows. \u8a18\u61b6\u9ad4\u4e0d\u8db3.", "createdAt": "2026-12-26T09:17:29.488171Z", "createdBy": "approval_execution", "id": "8ebb6fc7-629c-44f3-ba30-00c35a141603", "namespace": "sqlite", "relatedIncident": "inc-1", "request": "repair", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "memory", "execution"], "title": "[Human-approved repair] KubePodOOMKilled: kubectl rollout restart deployment/web", "type": "INCIDENT_CASE"}');
-INSERT INTO "countersign_knowledge" VALUES(2,'96c90c8c-37d8-44b5-b471-5af5698c762c','2026-12-26 09:17:29.597797','sqlite','memory','{"category": "memory", "content": "# \u2705 Resolved incident: KubePodOOMKilled\n\n- **Alert name**: KubePodOOMKilled\n- **Category**: memory\n- **Affected services**: not linked\n- **Repaired by**: repair (human_approved)\n- **Effectiveness**: 4/5\n- **Incident ID**: sqlite/inc-1\n\n## Description\n\nweb \u8a18\u61b6\u9ad4\u4e0d\u8db3. It began at noon.\n\n## What repaired it\n\nkubectl rollout restart deployment/web", "createdAt": "2026-12-26T09:17:29.597797Z", "createdBy": "approval_execution", "id": "96c90c8c-37d8-44b5-b471-5af5698c762c", "namespace": "sqlite", "relatedIncident": "inc-1", "request": "repair", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "memory", "incident"], "title": "[Resolved incident] KubePodOOMKilled: web \u8a18\u61b6\u9ad4\u4e0d\u8db3. It began at noon.", "type": "INCIDENT_CASE"}');
-INSERT INTO "countersign_knowledge" VALUES(3,'d431bf2a-89f1-44e2-9703-3712a0a644f4','2026-12-26 09:17:34.262923','sqlite','general','{"category": "general", "content": "# \u274c Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/cart --replicas=2`\n- **Result**: failed: The API server rejected the change: injected\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: sqlite/failed (d431bf2a-89f1-44e2-9703-3712a0a644f4)\n\n## Description\n\nSale at noon.", "createdAt": "2026-12-26T09:17:34.262923Z", "createdBy": "approval_execution", "id": "d431bf2a-89f1-44e2-9703-3712a0a644f4", "namespace": "sqlite", "request": "failed", "source": "AI_EXTRACTED", "tags": ["human_approved", "failure", "general", "execution", "execution_failed"], "title": "[Human-approved repair] kubectl scale deployment/cart --replicas=2", "type": "INCIDENT_CASE"}');
+INSERT INTO "countersign_knowledge" VALUES(1,'68f44cee-bf51-4a02-8450-a0da3c78b0c1','2026-12-26 10:34:22.689773','sqlite','memory','{"category": "memory", "content": "# \u2705 Human-approved repair: KubePodOOMKilled\n\n- **Alert name**: KubePodOOMKilled\n- **Category**: memory\n- **Affected services**: not linked\n- **Command**: `kubectl rollout restart deployment/web`\n- **Result**: Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: inc-1\n- **Approval ID**: sqlite/repair (68f44cee-bf51-4a02-8450-a0da3c78b0c1)\n\n## Description\n\nMemory grows. \u8a18\u61b6\u9ad4\u4e0d\u8db3.", "createdAt": "2026-12-26T10:34:22.689773Z", "createdBy": "approval_execution", "id": "68f44cee-bf51-4a02-8450-a0da3c78b0c1", "namespace": "sqlite", "relatedIncident": "inc-1", "request": "repair", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "memory", "execution"], "title": "[Human-approved repair] KubePodOOMKilled: kubectl rollout restart deployment/web", "type": "INCIDENT_CASE"}');
+INSERT INTO "countersign_knowledge" VALUES(2,'2d7deb4c-bf6e-4360-bd5f-12170b102c62','2026-12-26 10:34:23.122978','sqlite','memory','{"category": "memory", "content": "# \u2705 Resolved incident: KubePodOOMKilled\n\n- **Alert name**: KubePodOOMKilled\n- **Category**: memory\n- **Affected services**: not linked\n- **Repaired by**: repair (human_approved)\n- **Effectiveness**: 4/5\n- **Incident ID**: sqlite/inc-1\n\n## Description\n\nweb \u8a18\u61b6\u9ad4\u4e0d\u8db3. It began at noon.\n\n## What repaired it\n\nkubectl rollout restart deployment/web", "createdAt": "2026-12-26T10:34:23.122978Z", "createdBy": "approval_execution", "id": "2d7deb4c-bf6e-4360-bd5f-12170b102c62", "namespace": "sqlite", "relatedIncident": "inc-1", "request": "repair", "source": "AI_EXTRACTED", "tags": ["human_approved", "success", "memory", "incident"], "title": "[Resolved incident] KubePodOOMKilled: web \u8a18\u61b6\u9ad4\u4e0d\u8db3. It began at noon.", "type": "INCIDENT_CASE"}');
+INSERT INTO "countersign_knowledge" VALUES(3,'65097b8e-a87e-4eb6-b774-6ad3fc61d3ae','2026-12-26 10:34:28.470467','sqlite','general','{"category": "general", "content": "# \u274c Human-approved repair\n\n- **Alert name**: none\n- **Category**: general\n- **Affected services**: not linked\n- **Command**: `kubectl scale deployment/cart --replicas=2`\n- **Result**: failed: The API server rejected the change: injected\n- **Risk level**: medium\n- **Path**: approved manually\n- **Approved by**: alice\n- **Incident ID**: none\n- **Approval ID**: sqlite/failed (65097b8e-a87e-4eb6-b774-6ad3fc61d3ae)\n\n## Description\n\nSale at noon.", "createdAt": "2026-12-26T10:34:28.470467Z", "createdBy": "approval_execution", "id": "65097b8e-a87e-4eb6-b774-6ad3fc61d3ae", "namespace": "sqlite", "request": "failed", "source": "AI_EXTRACTED", "tags": ["human_approved", "failure", "general", "execution", "execution_failed"], "title": "[Human-approved repair] kubectl scale deployment/cart --replicas=2", "type": "INCIDENT_CASE"}');
 CREATE TABLE countersign_knowledge_tag (
 	tag TEXT NOT NULL, 
 	entry INTEGER NOT NULL, 
@@ -75,22 +75,20 @@ CREATE TABLE countersign_knowledge_term (
 	PRIMARY KEY (term, entry), 
 	FOREIGN KEY(entry) REFERENCES countersign_knowledge (number) ON DELETE CASCADE
 );
-INSERT INTO "countersign_knowledge_term" VALUES('00',1,1);
-INSERT INTO "countersign_knowledge_term" VALUES('00c35a141603',1,1);
+INSERT INTO "countersign_knowledge_term" VALUES('0',1,1);
+INSERT INTO "countersign_knowledge_term" VALUES('02',1,1);
 INSERT INTO "countersign_knowledge_term" VALUES('1',1,2);
-INSERT INTO "countersign_knowledge_term" VALUES('141603',1,1);
 INSERT INTO "countersign_knowledge_term" VALUES('3',1,1);
-INSERT INTO "countersign_knowledge_term" VALUES('30',1,1);
-INSERT INTO "countersign_knowledge_term" VALUES('35',1,1);
+INSERT INTO "countersign_knowledge_term" VALUES('4',1,1);
 INSERT INTO "countersign_knowledge_term" VALUES('44',1,1);
-INSERT INTO "countersign_knowledge_term" VALUES('44f3',1,1);
-INSERT INTO "countersign_knowledge_term" VALUES('6',1,1);
-INSERT INTO "countersign_knowledge_term" VALUES('629',1,1);
-INSERT INTO "countersign_knowledge_term" VALUES('629c',1,1);
-INSERT INTO "countersign_knowledge_term" VALUES('7',1,1);
-INSERT INTO "countersign_knowledge_term" VALUES('8',1,1);
-INSERT INTO "countersign_knowledge_term" VALUES('8ebb6fc7',1,1);
+INSERT INTO "countersign_knowledge_term" VALUES('4a02',1,1);
+INSERT INTO "countersign_knowledge_term" VALUES('51',1,1);
+INSERT INTO "countersign_knowledge_term" VALUES('68',1,1);
+INSERT INTO "countersign_knowledge_term" VALUES('68f44cee',1,1);
+INSERT INTO "countersign_knowledge_term" VALUES('78',1,1);
+INSERT INTO "countersign_knowledge_term" VALUES('8450',1,1);
 INSERT INTO "countersign_knowledge_term" VALUES('a',1,1);
+INSERT INTO "countersign_knowledge_term" VALUES('a0da3c78b0c1',1,1);
 INSERT INTO "countersign_knowledge_term" VALUES('affect',1,1);
 INSERT INTO "countersign_knowledge_term" VALUES('alert',1,1);
 INSERT INTO "countersign_knowledge_term" VALUES('alic',1,1);
@@ -98,19 +96,20 @@ INSERT INTO "countersign_knowledge_term" VALUES('approv',1,3);
 INSERT INTO "countersign_knowledge_term" VALUES('approval',1,1);
 INSERT INTO "countersign_knowledge_term" VALUES('are',1,1);
 INSERT INTO "countersign_knowledge_term" VALUES('availabl',1,1);
-INSERT INTO "countersign_knowledge_term" VALUES('ba',1,1);
-INSERT INTO "countersign_knowledge_term" VALUES('ba30',1,1);
+INSERT INTO "countersign_knowledge_term" VALUES('b',1,1);
+INSERT INTO "countersign_knowledge_term" VALUES('bf',1,1);
+INSERT INTO "countersign_knowledge_term" VALUES('bf51',1,1);
 INSERT INTO "countersign_knowledge_term" VALUES('by',1,1);
 INSERT INTO "countersign_knowledge_term" VALUES('c',1,1);
 INSERT INTO "countersign_knowledge_term" VALUES('category',1,1);
+INSERT INTO "countersign_knowledge_term" VALUES('cee',1,1);
 INSERT INTO "countersign_knowledge_term" VALUES('command',1,1);
+INSERT INTO "countersign_knowledge_term" VALUES('da',1,1);
 INSERT INTO "countersign_knowledge_term" VALUES('deployment',1,3);
 INSERT INTO "countersign_knowledge_term" VALUES('description',1,1);
 INSERT INTO "countersign_knowledge_term" VALUES('don',1,1);
-INSERT INTO "countersign_knowledge_term" VALUES('ebb',1,1);
 INSERT INTO "countersign_knowledge_term" VALUES('execution',1,2);
 INSERT INTO "countersign_knowledge_term" VALUES('f',1,1);
-INSERT INTO "countersign_knowledge_term" VALUES('fc',1,1);
 INSERT INTO "countersign_knowledge_term" VALUES('grow',1,1);
 INSERT INTO "countersign_knowledge_term" VALUES('human',1,3);
 INSERT INTO "countersign_knowledge_term" VALUES('id',1,1);
@@ -187,20 +186,22 @@ INSERT INTO "countersign_knowledge_term" VALUES('不足',2,3);
 INSERT INTO "countersign_knowledge_term" VALUES('憶體',2,3);
 INSERT INTO "countersign_knowledge_term" VALUES('記憶',2,3);
 INSERT INTO "countersign_knowledge_term" VALUES('體不',2,3);
-INSERT INTO "countersign_knowledge_term" VALUES('0',3,1);
-INSERT INTO "countersign_knowledge_term" VALUES('1',3,1);
 INSERT INTO "countersign_knowledge_term" VALUES('2',3,3);
-INSERT INTO "countersign_knowledge_term" VALUES('3712',3,1);
-INSERT INTO "countersign_knowledge_term" VALUES('3712a0a644f4',3,1);
+INSERT INTO "countersign_knowledge_term" VALUES('3',3,1);
 INSERT INTO "countersign_knowledge_term" VALUES('4',3,1);
-INSERT INTO "countersign_knowledge_term" VALUES('431',3,1);
-INSERT INTO "countersign_knowledge_term" VALUES('44',3,1);
-INSERT INTO "countersign_knowledge_term" VALUES('44e2',3,1);
-INSERT INTO "countersign_knowledge_term" VALUES('644',3,1);
-INSERT INTO "countersign_knowledge_term" VALUES('89',3,1);
-INSERT INTO "countersign_knowledge_term" VALUES('89f1',3,1);
-INSERT INTO "countersign_knowledge_term" VALUES('9703',3,1);
+INSERT INTO "countersign_knowledge_term" VALUES('4eb6',3,1);
+INSERT INTO "countersign_knowledge_term" VALUES('6',3,1);
+INSERT INTO "countersign_knowledge_term" VALUES('61',3,1);
+INSERT INTO "countersign_knowledge_term" VALUES('65097',3,1);
+INSERT INTO "countersign_knowledge_term" VALUES('65097b8e',3,1);
+INSERT INTO "countersign_knowledge_term" VALUES('6ad3fc61d3ae',3,1);
+INSERT INTO "countersign_knowledge_term" VALUES('774',3,1);
+INSERT INTO "countersign_knowledge_term" VALUES('8',3,1);
+INSERT INTO "countersign_knowledge_term" VALUES('87',3,1);
 INSERT INTO "countersign_knowledge_term" VALUES('a',3,1);
+INSERT INTO "countersign_knowledge_term" VALUES('a87e',3,1);
+INSERT INTO "countersign_knowledge_term" VALUES('ad',3,1);
+INSERT INTO "countersign_knowledge_term" VALUES('ae',3,1);
 INSERT INTO "countersign_knowledge_term" VALUES('affect',3,1);
 INSERT INTO "countersign_knowledge_term" VALUES('alert',3,1);
 INSERT INTO "countersign_knowledge_term" VALUES('alic',3,1);
@@ -208,21 +209,22 @@ INSERT INTO "countersign_knowledge_term" VALUES('api',3,1);
 INSERT INTO "countersign_knowledge_term" VALUES('approv',3,3);
 INSERT INTO "countersign_knowledge_term" VALUES('approval',3,1);
 INSERT INTO "countersign_knowledge_term" VALUES('at',3,1);
-INSERT INTO "countersign_knowledge_term" VALUES('bf',3,1);
+INSERT INTO "countersign_knowledge_term" VALUES('b',3,1);
+INSERT INTO "countersign_knowledge_term" VALUES('b774',3,1);
 INSERT INTO "countersign_knowledge_term" VALUES('by',3,1);
 INSERT INTO "countersign_knowledge_term" VALUES('cart',3,3);
 INSERT INTO "countersign_knowledge_term" VALUES('category',3,1);
 INSERT INTO "countersign_knowledge_term" VALUES('chang',3,1);
 INSERT INTO "countersign_knowledge_term" VALUES('command',3,1);
 INSERT INTO "countersign_knowledge_term" VALUES('d',3,1);
-INSERT INTO "countersign_knowledge_term" VALUES('d431bf2a',3,1);
 INSERT INTO "countersign_knowledge_term" VALUES('deployment',3,3);
 INSERT INTO "countersign_knowledge_term" VALUES('description',3,1);
 INSERT INTO "countersign_knowledge_term" VALUES('e',3,1);
+INSERT INTO "countersign_knowledge_term" VALUES('eb',3,1);
 INSERT INTO "countersign_knowledge_term" VALUES('execution',3,2);
-INSERT INTO "countersign_knowledge_term" VALUES('f',3,1);
 INSERT INTO "countersign_knowledge_term" VALUES('fail',3,2);
 INSERT INTO "countersign_knowledge_term" VALUES('failur',3,2);
+INSERT INTO "countersign_knowledge_term" VALUES('fc',3,1);
 INSERT INTO "countersign_knowledge_term" VALUES('general',3,2);
 INSERT INTO "countersign_knowledge_term" VALUES('human',3,3);
 INSERT INTO "countersign_knowledge_term" VALUES('id',3,1);
@@ -256,7 +258,7 @@ CREATE TABLE countersign_occurrence (
 	at DATETIME NOT NULL, 
 	PRIMARY KEY (id)
 );
-INSERT INTO "countersign_occurrence" VALUES('96c90c8c-37d8-44b5-b471-5af5698c762c','KubePodOOMKilled/9ea1363f15d4','sqlite','2026-12-26 09:17:24.000000');
+INSERT INTO "countersign_occurrence" VALUES('2d7deb4c-bf6e-4360-bd5f-12170b102c62','KubePodOOMKilled/9ea1363f15d4','sqlite','2026-12-26 10:34:12.000000');
 CREATE TABLE countersign_request (
 	id VARCHAR(253) NOT NULL, 
 	ended_at DATETIME NOT NULL, 
@@ -264,9 +266,9 @@ CREATE TABLE countersign_request (
 	document TEXT NOT NULL, 
 	PRIMARY KEY (id)
 );
-INSERT INTO "countersign_request" VALUES('72328668-94ad-4146-b82e-e9b0362442b9','2026-12-26 09:17:38.097953','sqlite','{"apiVersion":"countersign.dev/v1alpha1","kind":"ApprovalRequest","metadata":{"creationTimestamp":"2026-12-26T09:17:36Z","generation":2,"managedFields":[{"apiVersion":"countersign.dev/v1alpha1","fieldsType":"FieldsV1","fieldsV1":{"f:spec":{"f:signatures":{"k:{\"signer\":\"bob\"}":{".":{},"f:comment":{},"f:decision":{},"f:groups":{},"f:plan":{},"f:signer":{}}}}},"manager":"bob","operation":"Apply","time":"2026-12-26T09:17:38Z"},{"apiVersion":"countersign.dev/v1alpha1","fieldsType":"FieldsV1","fieldsV1":{"f:spec":{".":{},"f:action":{},"f:cancelled":{},"f:dryRun":{},"f:retry":{".":{},"f:delay":{},"f:limit":{}},"f:serviceAccountName":{},"f:verify":{".":{},"f:enabled":{},"f:timeout":{}}}},"manager":"kubectl-countersign","operation":"Update","time":"2026-12-26T09:17:36Z"},{"apiVersion":"countersign.dev/v1alpha1","fieldsType":"FieldsV1","fieldsV1":{"f:status":{}},"manager":"countersign","operation":"Update","subresource":"status","time":"2026-12-26T09:17:38Z"}],"name":"denied","namespace":"sqlite","resourceVersion":"459","uid":"72328668-94ad-4146-b82e-e9b0362442b9"},"spec":{"action":"kubectl scale deployment/web --replicas=2","cancelled":false,"dryRun":false,"requestedBy":"agent","retry":{"delay":"30s","limit":2},"serviceAccountName":"countersign-executor","signatures":[{"comment":"Not today.","decision":"Deny","groups":["sre"],"plan":"sha256:8f07a1ffedb49f467b961f87513f10fe769053031e43c0d17d6cbc4acbf44006","signer":"bob"}],"verify":{"enabled":true,"timeout":"5m"}},"status":{"completedOn":"2026-12-26","conditions":[{"lastTransitionTime":"2026-12-26T09:17:36.061211Z","message":"Scale Deployment sqlite/web from 1 to 2 replicas","observedGeneration":1,"reason":"Planned","status":"True","type":"Planned"},{"lastTransitionTime":"2026-12-26T09:17:36.061211Z","message":"Denied by bob: Not today.","observedGeneration":2,"reason":"Denied","status":"False","type":"Approved"},{"lastTransitionTime":"2026-12-26T09:17:38.097953Z","message":"Denied by bob: Not today.","observedGeneration":2,"reason":"Denied","status":"True","type":"Finished"}],"message":"Denied by bob: Not today.","missingSignatures":[],"operation":"Scale","phase":"Denied","plan":{"blastRadius":{"affected":[],"allReplicas":false,"disruptionBudgets":[],"pods":0,"services":[],"workloads":[]},"digest":"sha256:8f07a1ffedb49f467b961f87513f10fe769053031e43c0d17d6cbc4acbf44006","plannedAt":"2026-12-26T09:17:36.061211Z","revision":1,"riskReasons":["the number of replicas changes"],"steps":[{"allChanges":[],"changes":[{"after":"2","before":"1","field":"spec.replicas"}],"deletes":[],"effect":"sha256:ec5dcf1315dc4fe746842c725d5910adbb148e6f694017ab8de67716785b4665","format":2,"operation":{"scale":{"replicas":2},"target":{"kind":"Deployment","name":"web","namespace":"sqlite"},"type":"Scale"},"serverWarnings":[],"state":"1 of 1 replicas are ready.","summary":"Scale Deployment sqlite/web from 1 to 2 replicas","target":{"apiVersion":"apps/v1","executed":"8ebb6fc7-629c-44f3-ba30-00c35a141603","kind":"Deployment","name":"web","namespace":"sqlite","resourceVersion":"437","uid":"8058eba3-ee30-4f7c-aadc-3bd98642f9a9"},"undo":{"scale":{"replicas":1},"target":{"kind":"Deployment","name":"web","namespace":"sqlite"},"type":"Scale"}}],"summary":"Scale Deployment sqlite/web from 1 to 2 replicas","warnings":[]},"policies":[{"digest":"sha256:1bbedcdb849147ef7648b476ee79e7d59e664d7ac6bee32e6a1f0f68d2d65110","name":"default"}],"requiredSignatures":1,"riskLevel":"medium","signed":"0/1","target":"Deployment/web","timeline":[{"actor":"agent","actorRole":"requester","description":"","status":"success","time":"2026-12-26T09:17:36.000000Z","title":"Proposed","type":"propose"},{"actor":"countersign","actorRole":"planner","description":"Scale Deployment sqlite/web from 1 to 2 replicas","status":"success","time":"2026-12-26T09:17:36.061211Z","title":"Planned","type":"plan"},{"actor":"bob","actorRole":"signer","description":"Denied by bob: Not today.","signers":["bob"],"status":"success","time":"2026-12-26T09:17:38.097953Z","title":"Denied","type":"decide"}],"uid":"72328668-94ad-4146-b82e-e9b0362442b9"}}');
-INSERT INTO "countersign_request" VALUES('d431bf2a-89f1-44e2-9703-3712a0a644f4','2026-12-26 09:17:34.262363','sqlite','{"apiVersion":"countersign.dev/v1alpha1","kind":"ApprovalRequest","metadata":{"creationTimestamp":"2026-12-26T09:17:32Z","generation":2,"managedFields":[{"apiVersion":"countersign.dev/v1alpha1","fieldsType":"FieldsV1","fieldsV1":{"f:spec":{"f:signatures":{"k:{\"signer\":\"alice\"}":{".":{},"f:comment":{},"f:decision":{},"f:groups":{},"f:plan":{},"f:signer":{}}}}},"manager":"alice","operation":"Apply","time":"2026-12-26T09:17:34Z"},{"apiVersion":"countersign.dev/v1alpha1","fieldsType":"FieldsV1","fieldsV1":{"f:spec":{".":{},"f:action":{},"f:cancelled":{},"f:description":{},"f:dryRun":{},"f:retry":{".":{},"f:delay":{},"f:limit":{}},"f:serviceAccountName":{},"f:verify":{".":{},"f:enabled":{},"f:timeout":{}}}},"manager":"kubectl-countersign","operation":"Update","time":"2026-12-26T09:17:32Z"},{"apiVersion":"countersign.dev/v1alpha1","fieldsType":"FieldsV1","fieldsV1":{"f:status":{}},"manager":"countersign","operation":"Update","subresource":"status","time":"2026-12-26T09:17:34Z"}],"name":"failed","namespace":"sqlite","resourceVersion":"454","uid":"d431bf2a-89f1-44e2-9703-3712a0a644f4"},"spec":{"action":"kubectl scale deployment/cart --replicas=2","cancelled":false,"description":"Sale at noon.","dryRun":false,"requestedBy":"agent","retry":{"delay":"30s","limit":2},"serviceAccountName":"countersign-executor","signatures":[{"comment":"Go ahead.","decision":"Approve","groups":["sre"],"plan":"sha256:fe953866c85dd9b3072bbbb0032178b6fe5a0b04f0ef96e55aeae1a5b5aa226a","signer":"alice"}],"verify":{"enabled":true,"timeout":"5m"}},"status":{"approval":{"mode":"Signatures","signers":["alice"]},"approvedAt":"2026-12-26T09:17:34.186436Z","attempts":[{"error":"injected","finishedAt":"2026-12-26T09:17:34.254122Z","startedAt":"2026-12-26T09:17:34.229549Z","transient":false}],"completedOn":"2026-12-26","conditions":[{"lastTransitionTime":"2026-12-26T09:17:32.074016Z","message":"Scale Deployment sqlite/cart from 1 to 2 replicas","observedGeneration":1,"reason":"Planned","status":"True","type":"Planned"},{"lastTransitionTime":"2026-12-26T09:17:34.186436Z","message":"Approved by alice.","observedGeneration":2,"reason":"QuorumReached","status":"True","type":"Approved"},{"lastTransitionTime":"2026-12-26T09:17:34.262363Z","message":"The API server rejected the change: injected","observedGeneration":2,"reason":"Blocked","status":"False","type":"Executed"},{"lastTransitionTime":"2026-12-26T09:17:34.262363Z","message":"The API server rejected the change: injected","observedGeneration":2,"reason":"Failed","status":"True","type":"Finished"},{"lastTransitionTime":"2026-12-26T09:17:34.312008Z","message":"table countersign_knowledge, id d431bf2a-89f1-44e2-9703-3712a0a644f4","observedGeneration":2,"reason":"Recorded","status":"True","type":"Recorded"}],"effects":{"knowledge":{"since":"2026-12-26T09:17:34.312008Z","state":"Done"}},"knowledge":{"entry":"d431bf2a-89f1-44e2-9703-3712a0a644f4","location":"table countersign_knowledge, id d431bf2a-89f1-44e2-9703-3712a0a644f4","store":"sql"},"message":"The API server rejected the change: injected","missingSignatures":[],"operation":"Scale","phase":"Failed","plan":{"blastRadius":{"affected":[],"allReplicas":false,"disruptionBudgets":[],"pods":0,"services":[],"workloads":[]},"digest":"sha256:fe953866c85dd9b3072bbbb0032178b6fe5a0b04f0ef96e55aeae1a5b5aa226a","plannedAt":"2026-12-26T09:17:32.074016Z","revision":1,"riskReasons":["the number of replicas changes"],"steps":[{"allChanges":[],"changes":[{"after":"2","before":"1","field":"spec.replicas"}],"deletes":[],"effect":"sha256:ec5dcf1315dc4fe746842c725d5910adbb148e6f694017ab8de67716785b4665","format":2,"operation":{"scale":{"replicas":2},"target":{"kind":"Deployment","name":"cart","namespace":"sqlite"},"type":"Scale"},"serverWarnings":[],"state":"1 of 1 replicas are ready.","summary":"Scale Deployment sqlite/cart from 1 to 2 replicas","target":{"apiVersion":"apps/v1","kind":"Deployment","name":"cart","namespace":"sqlite","resourceVersion":"402","uid":"1239982f-850a-4dd2-bcb3-df45ac77c1c4"},"undo":{"scale":{"replicas":1},"target":{"kind":"Deployment","name":"cart","namespace":"sqlite"},"type":"Scale"}}],"summary":"Scale Deployment sqlite/cart from 1 to 2 replicas","warnings":[]},"policies":[{"digest":"sha256:1bbedcdb849147ef7648b476ee79e7d59e664d7ac6bee32e6a1f0f68d2d65110","name":"default"}],"requiredSignatures":1,"result":{"changed":false,"durationMilliseconds":25,"message":"The API server rejected the change: injected","steps":[]},"riskLevel":"medium","signed":"1/1","target":"Deployment/cart","timeline":[{"actor":"agent","actorRole":"requester","description":"Sale at noon.","status":"success","time":"2026-12-26T09:17:32.000000Z","title":"Proposed","type":"propose"},{"actor":"countersign","actorRole":"planner","description":"Scale Deployment sqlite/cart from 1 to 2 replicas","status":"success","time":"2026-12-26T09:17:32.074016Z","title":"Planned","type":"plan"},{"actor":"alice","actorRole":"signer","description":"Approved by alice.","signers":["alice"],"status":"success","time":"2026-12-26T09:17:34.186436Z","title":"Approved","type":"sign"},{"actor":"countersign","actorRole":"executor","description":"The API server rejected the change: injected","status":"error","time":"2026-12-26T09:17:34.262363Z","title":"Failed","type":"exec"}],"uid":"d431bf2a-89f1-44e2-9703-3712a0a644f4"}}');
-INSERT INTO "countersign_request" VALUES('8ebb6fc7-629c-44f3-ba30-00c35a141603','2026-12-26 09:17:29.484723','sqlite','{"apiVersion":"countersign.dev/v1alpha1","kind":"ApprovalRequest","metadata":{"creationTimestamp":"2026-12-26T09:17:26Z","generation":2,"managedFields":[{"apiVersion":"countersign.dev/v1alpha1","fieldsType":"FieldsV1","fieldsV1":{"f:spec":{"f:signatures":{"k:{\"signer\":\"alice\"}":{".":{},"f:comment":{},"f:decision":{},"f:groups":{},"f:plan":{},"f:signer":{}}}}},"manager":"alice","operation":"Apply","time":"2026-12-26T09:17:29Z"},{"apiVersion":"countersign.dev/v1alpha1","fieldsType":"FieldsV1","fieldsV1":{"f:spec":{".":{},"f:action":{},"f:cancelled":{},"f:description":{},"f:dryRun":{},"f:incident":{},"f:retry":{".":{},"f:delay":{},"f:limit":{}},"f:serviceAccountName":{},"f:verify":{".":{},"f:enabled":{},"f:timeout":{}}}},"manager":"kubectl-countersign","operation":"Update","time":"2026-12-26T09:17:26Z"},{"apiVersion":"countersign.dev/v1alpha1","fieldsType":"FieldsV1","fieldsV1":{"f:status":{}},"manager":"countersign","operation":"Update","subresource":"status","time":"2026-12-26T09:17:29Z"}],"name":"repair","namespace":"sqlite","resourceVersion":"443","uid":"8ebb6fc7-629c-44f3-ba30-00c35a141603"},"spec":{"action":"kubectl rollout restart deployment/web","cancelled":false,"description":"Memory grows. \u8a18\u61b6\u9ad4\u4e0d\u8db3.","dryRun":false,"incident":"inc-1","requestedBy":"agent","retry":{"delay":"30s","limit":2},"serviceAccountName":"countersign-executor","signatures":[{"comment":"Go ahead.","decision":"Approve","groups":["sre"],"plan":"sha256:2e0f54543f4720fa812fe70f5be27a031007b2092922fd7e401858d0264debe4","signer":"alice"}],"verify":{"enabled":true,"timeout":"5m"}},"status":{"approval":{"mode":"Signatures","signers":["alice"]},"approvedAt":"2026-12-26T09:17:29.158595Z","attempts":[{"finishedAt":"2026-12-26T09:17:29.479344Z","startedAt":"2026-12-26T09:17:29.202335Z"}],"completedOn":"2026-12-26","conditions":[{"lastTransitionTime":"2026-12-26T09:17:26.577770Z","message":"Restart Deployment sqlite/web (1 pod)","observedGeneration":1,"reason":"Planned","status":"True","type":"Planned"},{"lastTransitionTime":"2026-12-26T09:17:29.158595Z","message":"Approved by alice.","observedGeneration":2,"reason":"QuorumReached","status":"True","type":"Approved"},{"lastTransitionTime":"2026-12-26T09:17:29.484723Z","message":"The change has been applied.","observedGeneration":2,"reason":"Applied","status":"True","type":"Executed"},{"lastTransitionTime":"2026-12-26T09:17:29.484723Z","message":"Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.","observedGeneration":2,"reason":"Done","status":"True","type":"Verified"},{"lastTransitionTime":"2026-12-26T09:17:29.484723Z","message":"Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.","observedGeneration":2,"reason":"Succeeded","status":"True","type":"Finished"},{"lastTransitionTime":"2026-12-26T09:17:29.713343Z","message":"table countersign_knowledge, id 8ebb6fc7-629c-44f3-ba30-00c35a141603","observedGeneration":2,"reason":"Recorded","status":"True","type":"Recorded"}],"effects":{"incident":{"message":"Incident inc-1: Resolved.","since":"2026-12-26T09:17:29.654077Z","state":"Done"},"knowledge":{"since":"2026-12-26T09:17:29.566832Z","state":"Done"},"learning":{"message":"Playbook kube-pod-oom-killed-restart-rollout-d7b497e676: 1 of 1 succeeded.","since":"2026-12-26T09:17:29.713343Z","state":"Done"},"playbook":{"message":"Playbook kube-pod-oom-killed-restart-rollout-d7b497e676: created as Draft.","since":"2026-12-26T09:17:29.685781Z","state":"Done"}},"knowledge":{"entry":"8ebb6fc7-629c-44f3-ba30-00c35a141603","location":"table countersign_knowledge, id 8ebb6fc7-629c-44f3-ba30-00c35a141603","store":"sql"},"message":"Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.","missingSignatures":[],"operation":"RestartRollout","phase":"Succeeded","plan":{"blastRadius":{"affected":[{"allReplicas":false,"name":"Deployment sqlite/web","needsRestart":false,"pods":1}],"allReplicas":false,"disruptionBudgets":[],"pods":1,"services":[],"workloads":["Deployment sqlite/web: 1 pod"]},"digest":"sha256:2e0f54543f4720fa812fe70f5be27a031007b2092922fd7e401858d0264debe4","plannedAt":"2026-12-26T09:17:26.577770Z","revision":1,"riskReasons":["pods may be replaced"],"steps":[{"allChanges":[],"changes":[{"after":"the time of the approval","field":"spec.template.metadata.annotations[kubectl.kubernetes.io/restartedAt]"}],"deletes":[],"effect":"sha256:754742b7451fdc6230b21a1b8553b314cbd52b425008db8ec8730909d271e141","format":2,"operation":{"target":{"kind":"Deployment","name":"web","namespace":"sqlite"},"type":"RestartRollout"},"serverWarnings":[],"state":"1 of 1 replicas are ready.","summary":"Restart Deployment sqlite/web (1 pod)","target":{"apiVersion":"apps/v1","kind":"Deployment","name":"web","namespace":"sqlite","resourceVersion":"403","uid":"8058eba3-ee30-4f7c-aadc-3bd98642f9a9"}}],"summary":"Restart Deployment sqlite/web (1 pod)","warnings":[]},"policies":[{"digest":"sha256:1bbedcdb849147ef7648b476ee79e7d59e664d7ac6bee32e6a1f0f68d2d65110","name":"default"}],"requiredSignatures":1,"result":{"changed":true,"durationMilliseconds":277,"message":"Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.","steps":[]},"riskLevel":"medium","signed":"1/1","target":"Deployment/web","timeline":[{"actor":"agent","actorRole":"requester","description":"Memory grows. \u8a18\u61b6\u9ad4\u4e0d\u8db3.","status":"success","time":"2026-12-26T09:17:26.000000Z","title":"Proposed","type":"propose"},{"actor":"countersign","actorRole":"planner","description":"Restart Deployment sqlite/web (1 pod)","status":"success","time":"2026-12-26T09:17:26.577770Z","title":"Planned","type":"plan"},{"actor":"alice","actorRole":"signer","description":"Approved by alice.","signers":["alice"],"status":"success","time":"2026-12-26T09:17:29.158595Z","title":"Approved","type":"sign"},{"actor":"countersign","actorRole":"executor","description":"Deployment/web @ sqlite, 277 ms. Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.","status":"success","time":"2026-12-26T09:17:29.484723Z","title":"Executed","type":"exec"}],"uid":"8ebb6fc7-629c-44f3-ba30-00c35a141603"}}');
+INSERT INTO "countersign_request" VALUES('5bc0dac3-3ed8-45b9-b647-c8683e62ef03','2026-12-26 10:34:32.664935','sqlite','{"apiVersion":"countersign.dev/v1alpha1","kind":"ApprovalRequest","metadata":{"creationTimestamp":"2026-12-26T10:34:30Z","generation":2,"managedFields":[{"apiVersion":"countersign.dev/v1alpha1","fieldsType":"FieldsV1","fieldsV1":{"f:spec":{"f:signatures":{"k:{\"signer\":\"bob\"}":{".":{},"f:comment":{},"f:decision":{},"f:groups":{},"f:plan":{},"f:signer":{}}}}},"manager":"bob","operation":"Apply","time":"2026-12-26T10:34:32Z"},{"apiVersion":"countersign.dev/v1alpha1","fieldsType":"FieldsV1","fieldsV1":{"f:spec":{".":{},"f:action":{},"f:cancelled":{},"f:dryRun":{},"f:retry":{".":{},"f:delay":{},"f:limit":{}},"f:serviceAccountName":{},"f:verify":{".":{},"f:enabled":{},"f:timeout":{}}}},"manager":"kubectl-countersign","operation":"Update","time":"2026-12-26T10:34:30Z"},{"apiVersion":"countersign.dev/v1alpha1","fieldsType":"FieldsV1","fieldsV1":{"f:status":{}},"manager":"countersign","operation":"Update","subresource":"status","time":"2026-12-26T10:34:32Z"}],"name":"denied","namespace":"sqlite","resourceVersion":"471","uid":"5bc0dac3-3ed8-45b9-b647-c8683e62ef03"},"spec":{"action":"kubectl scale deployment/web --replicas=2","cancelled":false,"dryRun":false,"requestedBy":"agent","retry":{"delay":"30s","limit":2},"serviceAccountName":"countersign-executor","signatures":[{"comment":"Not today.","decision":"Deny","groups":["sre"],"plan":"sha256:36f6c447fd3f239226eaeb131d143daab6885f314effa66a718deb6583138599","signer":"bob"}],"verify":{"enabled":true,"timeout":"5m"}},"status":{"completedOn":"2026-12-26","conditions":[{"lastTransitionTime":"2026-12-26T10:34:30.818686Z","message":"Scale Deployment sqlite/web from 1 to 2 replicas","observedGeneration":1,"reason":"Planned","status":"True","type":"Planned"},{"lastTransitionTime":"2026-12-26T10:34:30.818686Z","message":"Denied by bob: Not today.","observedGeneration":2,"reason":"Denied","status":"False","type":"Approved"},{"lastTransitionTime":"2026-12-26T10:34:32.664935Z","message":"Denied by bob: Not today.","observedGeneration":2,"reason":"Denied","status":"True","type":"Finished"}],"message":"Denied by bob: Not today.","missingSignatures":[],"operation":"Scale","phase":"Denied","plan":{"blastRadius":{"affected":[],"allReplicas":false,"disruptionBudgets":[],"pods":0,"services":[],"workloads":[]},"digest":"sha256:36f6c447fd3f239226eaeb131d143daab6885f314effa66a718deb6583138599","plannedAt":"2026-12-26T10:34:30.818686Z","revision":1,"riskReasons":["the number of replicas changes"],"steps":[{"allChanges":[],"changes":[{"after":"2","before":"1","field":"spec.replicas"}],"deletes":[],"effect":"sha256:ec5dcf1315dc4fe746842c725d5910adbb148e6f694017ab8de67716785b4665","format":2,"operation":{"scale":{"replicas":2},"target":{"kind":"Deployment","name":"web","namespace":"sqlite"},"type":"Scale"},"serverWarnings":[],"state":"1 of 1 replicas are ready.","summary":"Scale Deployment sqlite/web from 1 to 2 replicas","target":{"apiVersion":"apps/v1","executed":"68f44cee-bf51-4a02-8450-a0da3c78b0c1","kind":"Deployment","name":"web","namespace":"sqlite","resourceVersion":"448","uid":"1442d27d-3549-409a-a4b5-06a0938badc9"},"undo":{"scale":{"replicas":1},"target":{"kind":"Deployment","name":"web","namespace":"sqlite"},"type":"Scale"}}],"summary":"Scale Deployment sqlite/web from 1 to 2 replicas","warnings":[]},"policies":[{"digest":"sha256:1bbedcdb849147ef7648b476ee79e7d59e664d7ac6bee32e6a1f0f68d2d65110","name":"default"}],"requiredSignatures":1,"riskLevel":"medium","signed":"0/1","target":"Deployment/web","timeline":[{"actor":"agent","actorRole":"requester","description":"","status":"success","time":"2026-12-26T10:34:30.000000Z","title":"Proposed","type":"propose"},{"actor":"countersign","actorRole":"planner","description":"Scale Deployment sqlite/web from 1 to 2 replicas","status":"success","time":"2026-12-26T10:34:30.818686Z","title":"Planned","type":"plan"},{"actor":"bob","actorRole":"signer","description":"Denied by bob: Not today.","signers":["bob"],"status":"success","time":"2026-12-26T10:34:32.664935Z","title":"Denied","type":"decide"}],"uid":"5bc0dac3-3ed8-45b9-b647-c8683e62ef03"}}');
+INSERT INTO "countersign_request" VALUES('65097b8e-a87e-4eb6-b774-6ad3fc61d3ae','2026-12-26 10:34:28.469793','sqlite','{"apiVersion":"countersign.dev/v1alpha1","kind":"ApprovalRequest","metadata":{"creationTimestamp":"2026-12-26T10:34:26Z","generation":2,"managedFields":[{"apiVersion":"countersign.dev/v1alpha1","fieldsType":"FieldsV1","fieldsV1":{"f:spec":{"f:signatures":{"k:{\"signer\":\"alice\"}":{".":{},"f:comment":{},"f:decision":{},"f:groups":{},"f:plan":{},"f:signer":{}}}}},"manager":"alice","operation":"Apply","time":"2026-12-26T10:34:28Z"},{"apiVersion":"countersign.dev/v1alpha1","fieldsType":"FieldsV1","fieldsV1":{"f:spec":{".":{},"f:action":{},"f:cancelled":{},"f:description":{},"f:dryRun":{},"f:retry":{".":{},"f:delay":{},"f:limit":{}},"f:serviceAccountName":{},"f:verify":{".":{},"f:enabled":{},"f:timeout":{}}}},"manager":"kubectl-countersign","operation":"Update","time":"2026-12-26T10:34:26Z"},{"apiVersion":"countersign.dev/v1alpha1","fieldsType":"FieldsV1","fieldsV1":{"f:status":{}},"manager":"countersign","operation":"Update","subresource":"status","time":"2026-12-26T10:34:28Z"}],"name":"failed","namespace":"sqlite","resourceVersion":"464","uid":"65097b8e-a87e-4eb6-b774-6ad3fc61d3ae"},"spec":{"action":"kubectl scale deployment/cart --replicas=2","cancelled":false,"description":"Sale at noon.","dryRun":false,"requestedBy":"agent","retry":{"delay":"30s","limit":2},"serviceAccountName":"countersign-executor","signatures":[{"comment":"Go ahead.","decision":"Approve","groups":["sre"],"plan":"sha256:779fbd879d31a4447eac0512e3a4c50d4fd3e092ae6befd89f641b19789bc378","signer":"alice"}],"verify":{"enabled":true,"timeout":"5m"}},"status":{"approval":{"mode":"Signatures","signers":["alice"]},"approvedAt":"2026-12-26T10:34:28.424150Z","attempts":[{"error":"injected","finishedAt":"2026-12-26T10:34:28.463314Z","startedAt":"2026-12-26T10:34:28.445836Z","transient":false}],"completedOn":"2026-12-26","conditions":[{"lastTransitionTime":"2026-12-26T10:34:26.045672Z","message":"Scale Deployment sqlite/cart from 1 to 2 replicas","observedGeneration":1,"reason":"Planned","status":"True","type":"Planned"},{"lastTransitionTime":"2026-12-26T10:34:28.424150Z","message":"Approved by alice.","observedGeneration":2,"reason":"QuorumReached","status":"True","type":"Approved"},{"lastTransitionTime":"2026-12-26T10:34:28.469793Z","message":"The API server rejected the change: injected","observedGeneration":2,"reason":"Blocked","status":"False","type":"Executed"},{"lastTransitionTime":"2026-12-26T10:34:28.469793Z","message":"The API server rejected the change: injected","observedGeneration":2,"reason":"Failed","status":"True","type":"Finished"},{"lastTransitionTime":"2026-12-26T10:34:28.493589Z","message":"table countersign_knowledge, id 65097b8e-a87e-4eb6-b774-6ad3fc61d3ae","observedGeneration":2,"reason":"Recorded","status":"True","type":"Recorded"}],"effects":{"knowledge":{"since":"2026-12-26T10:34:28.493589Z","state":"Done"}},"knowledge":{"entry":"65097b8e-a87e-4eb6-b774-6ad3fc61d3ae","location":"table countersign_knowledge, id 65097b8e-a87e-4eb6-b774-6ad3fc61d3ae","store":"sql"},"message":"The API server rejected the change: injected","missingSignatures":[],"operation":"Scale","phase":"Failed","plan":{"blastRadius":{"affected":[],"allReplicas":false,"disruptionBudgets":[],"pods":0,"services":[],"workloads":[]},"digest":"sha256:779fbd879d31a4447eac0512e3a4c50d4fd3e092ae6befd89f641b19789bc378","plannedAt":"2026-12-26T10:34:26.045672Z","revision":1,"riskReasons":["the number of replicas changes"],"steps":[{"allChanges":[],"changes":[{"after":"2","before":"1","field":"spec.replicas"}],"deletes":[],"effect":"sha256:ec5dcf1315dc4fe746842c725d5910adbb148e6f694017ab8de67716785b4665","format":2,"operation":{"scale":{"replicas":2},"target":{"kind":"Deployment","name":"cart","namespace":"sqlite"},"type":"Scale"},"serverWarnings":[],"state":"1 of 1 replicas are ready.","summary":"Scale Deployment sqlite/cart from 1 to 2 replicas","target":{"apiVersion":"apps/v1","kind":"Deployment","name":"cart","namespace":"sqlite","resourceVersion":"409","uid":"63464d9a-84f4-439c-987a-38c32896ac98"},"undo":{"scale":{"replicas":1},"target":{"kind":"Deployment","name":"cart","namespace":"sqlite"},"type":"Scale"}}],"summary":"Scale Deployment sqlite/cart from 1 to 2 replicas","warnings":[]},"policies":[{"digest":"sha256:1bbedcdb849147ef7648b476ee79e7d59e664d7ac6bee32e6a1f0f68d2d65110","name":"default"}],"requiredSignatures":1,"result":{"changed":false,"durationMilliseconds":17,"message":"The API server rejected the change: injected","steps":[]},"riskLevel":"medium","signed":"1/1","target":"Deployment/cart","timeline":[{"actor":"agent","actorRole":"requester","description":"Sale at noon.","status":"success","time":"2026-12-26T10:34:26.000000Z","title":"Proposed","type":"propose"},{"actor":"countersign","actorRole":"planner","description":"Scale Deployment sqlite/cart from 1 to 2 replicas","status":"success","time":"2026-12-26T10:34:26.045672Z","title":"Planned","type":"plan"},{"actor":"alice","actorRole":"signer","description":"Approved by alice.","signers":["alice"],"status":"success","time":"2026-12-26T10:34:28.424150Z","title":"Approved","type":"sign"},{"actor":"countersign","actorRole":"executor","description":"The API server rejected the change: injected","status":"error","time":"2026-12-26T10:34:28.469793Z","title":"Failed","type":"exec"}],"uid":"65097b8e-a87e-4eb6-b774-6ad3fc61d3ae"}}');
+INSERT INTO "countersign_request" VALUES('68f44cee-bf51-4a02-8450-a0da3c78b0c1','2026-12-26 10:34:22.661214','sqlite','{"apiVersion":"countersign.dev/v1alpha1","kind":"ApprovalRequest","metadata":{"creationTimestamp":"2026-12-26T10:34:16Z","generation":2,"managedFields":[{"apiVersion":"countersign.dev/v1alpha1","fieldsType":"FieldsV1","fieldsV1":{"f:spec":{"f:signatures":{"k:{\"signer\":\"alice\"}":{".":{},"f:comment":{},"f:decision":{},"f:groups":{},"f:plan":{},"f:signer":{}}}}},"manager":"alice","operation":"Apply","time":"2026-12-26T10:34:21Z"},{"apiVersion":"countersign.dev/v1alpha1","fieldsType":"FieldsV1","fieldsV1":{"f:spec":{".":{},"f:action":{},"f:cancelled":{},"f:description":{},"f:dryRun":{},"f:incident":{},"f:retry":{".":{},"f:delay":{},"f:limit":{}},"f:serviceAccountName":{},"f:verify":{".":{},"f:enabled":{},"f:timeout":{}}}},"manager":"kubectl-countersign","operation":"Update","time":"2026-12-26T10:34:16Z"},{"apiVersion":"countersign.dev/v1alpha1","fieldsType":"FieldsV1","fieldsV1":{"f:status":{}},"manager":"countersign","operation":"Update","subresource":"status","time":"2026-12-26T10:34:23Z"}],"name":"repair","namespace":"sqlite","resourceVersion":"456","uid":"68f44cee-bf51-4a02-8450-a0da3c78b0c1"},"spec":{"action":"kubectl rollout restart deployment/web","cancelled":false,"description":"Memory grows. \u8a18\u61b6\u9ad4\u4e0d\u8db3.","dryRun":false,"incident":"inc-1","requestedBy":"agent","retry":{"delay":"30s","limit":2},"serviceAccountName":"countersign-executor","signatures":[{"comment":"Go ahead.","decision":"Approve","groups":["sre"],"plan":"sha256:2d28bedd8f97b67392d90324ee21226bea0da186cf7c2bdc6f3c3b335640953b","signer":"alice"}],"verify":{"enabled":true,"timeout":"5m"}},"status":{"approval":{"mode":"Signatures","signers":["alice"]},"approvedAt":"2026-12-26T10:34:21.861574Z","attempts":[{"finishedAt":"2026-12-26T10:34:22.646166Z","startedAt":"2026-12-26T10:34:22.025425Z"}],"completedOn":"2026-12-26","conditions":[{"lastTransitionTime":"2026-12-26T10:34:16.515597Z","message":"Restart Deployment sqlite/web (1 pod)","observedGeneration":1,"reason":"Planned","status":"True","type":"Planned"},{"lastTransitionTime":"2026-12-26T10:34:21.861574Z","message":"Approved by alice.","observedGeneration":2,"reason":"QuorumReached","status":"True","type":"Approved"},{"lastTransitionTime":"2026-12-26T10:34:22.661214Z","message":"The change has been applied.","observedGeneration":2,"reason":"Applied","status":"True","type":"Executed"},{"lastTransitionTime":"2026-12-26T10:34:22.661214Z","message":"Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.","observedGeneration":2,"reason":"Done","status":"True","type":"Verified"},{"lastTransitionTime":"2026-12-26T10:34:22.661214Z","message":"Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.","observedGeneration":2,"reason":"Succeeded","status":"True","type":"Finished"},{"lastTransitionTime":"2026-12-26T10:34:23.375253Z","message":"table countersign_knowledge, id 68f44cee-bf51-4a02-8450-a0da3c78b0c1","observedGeneration":2,"reason":"Recorded","status":"True","type":"Recorded"}],"effects":{"incident":{"message":"Incident inc-1: Resolved.","since":"2026-12-26T10:34:23.232316Z","state":"Done"},"knowledge":{"since":"2026-12-26T10:34:23.008174Z","state":"Done"},"learning":{"message":"Playbook kube-pod-oom-killed-restart-rollout-d7b497e676: 1 of 1 succeeded.","since":"2026-12-26T10:34:23.375253Z","state":"Done"},"playbook":{"message":"Playbook kube-pod-oom-killed-restart-rollout-d7b497e676: created as Draft.","since":"2026-12-26T10:34:23.303226Z","state":"Done"}},"knowledge":{"entry":"68f44cee-bf51-4a02-8450-a0da3c78b0c1","location":"table countersign_knowledge, id 68f44cee-bf51-4a02-8450-a0da3c78b0c1","store":"sql"},"message":"Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.","missingSignatures":[],"operation":"RestartRollout","phase":"Succeeded","plan":{"blastRadius":{"affected":[{"allReplicas":false,"name":"Deployment sqlite/web","needsRestart":false,"pods":1}],"allReplicas":false,"disruptionBudgets":[],"pods":1,"services":[],"workloads":["Deployment sqlite/web: 1 pod"]},"digest":"sha256:2d28bedd8f97b67392d90324ee21226bea0da186cf7c2bdc6f3c3b335640953b","plannedAt":"2026-12-26T10:34:16.515597Z","revision":1,"riskReasons":["pods may be replaced"],"steps":[{"allChanges":[],"changes":[{"after":"the time of the approval","field":"spec.template.metadata.annotations[kubectl.kubernetes.io/restartedAt]"}],"deletes":[],"effect":"sha256:754742b7451fdc6230b21a1b8553b314cbd52b425008db8ec8730909d271e141","format":2,"operation":{"target":{"kind":"Deployment","name":"web","namespace":"sqlite"},"type":"RestartRollout"},"serverWarnings":[],"state":"1 of 1 replicas are ready.","summary":"Restart Deployment sqlite/web (1 pod)","target":{"apiVersion":"apps/v1","kind":"Deployment","name":"web","namespace":"sqlite","resourceVersion":"408","uid":"1442d27d-3549-409a-a4b5-06a0938badc9"}}],"summary":"Restart Deployment sqlite/web (1 pod)","warnings":[]},"policies":[{"digest":"sha256:1bbedcdb849147ef7648b476ee79e7d59e664d7ac6bee32e6a1f0f68d2d65110","name":"default"}],"requiredSignatures":1,"result":{"changed":true,"durationMilliseconds":621,"message":"Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.","steps":[]},"riskLevel":"medium","signed":"1/1","target":"Deployment/web","timeline":[{"actor":"agent","actorRole":"requester","description":"Memory grows. \u8a18\u61b6\u9ad4\u4e0d\u8db3.","status":"success","time":"2026-12-26T10:34:16.000000Z","title":"Proposed","type":"propose"},{"actor":"countersign","actorRole":"planner","description":"Restart Deployment sqlite/web (1 pod)","status":"success","time":"2026-12-26T10:34:16.515597Z","title":"Planned","type":"plan"},{"actor":"alice","actorRole":"signer","description":"Approved by alice.","signers":["alice"],"status":"success","time":"2026-12-26T10:34:21.861574Z","title":"Approved","type":"sign"},{"actor":"countersign","actorRole":"executor","description":"Deployment/web @ sqlite, 621 ms. Restart Deployment sqlite/web (1 pod): done; 1 of 1 replicas are available.","status":"success","time":"2026-12-26T10:34:22.661214Z","title":"Executed","type":"exec"}],"uid":"68f44cee-bf51-4a02-8450-a0da3c78b0c1"}}');
 CREATE TABLE countersign_schema (
 	version_num VARCHAR(32) NOT NULL, 
 	CONSTRAINT countersign_schema_pkc PRIMARY KEY (version_num)
@@ -276,22 +278,20 @@ CREATE TABLE countersign_vocabulary (
 	term TEXT NOT NULL, 
 	PRIMARY KEY (term)
 );
-INSERT INTO "countersign_vocabulary" VALUES('00');
-INSERT INTO "countersign_vocabulary" VALUES('00c35a141603');
+INSERT INTO "countersign_vocabulary" VALUES('0');
+INSERT INTO "countersign_vocabulary" VALUES('02');
 INSERT INTO "countersign_vocabulary" VALUES('1');
-INSERT INTO "countersign_vocabulary" VALUES('141603');
 INSERT INTO "countersign_vocabulary" VALUES('3');
-INSERT INTO "countersign_vocabulary" VALUES('30');
-INSERT INTO "countersign_vocabulary" VALUES('35');
+INSERT INTO "countersign_vocabulary" VALUES('4');
 INSERT INTO "countersign_vocabulary" VALUES('44');
-INSERT INTO "countersign_vocabulary" VALUES('44f3');
-INSERT INTO "countersign_vocabulary" VALUES('6');
-INSERT INTO "countersign_vocabulary" VALUES('629');
-INSERT INTO "countersign_vocabulary" VALUES('629c');
-INSERT INTO "countersign_vocabulary" VALUES('7');
-INSERT INTO "countersign_vocabulary" VALUES('8');
-INSERT INTO "countersign_vocabulary" VALUES('8ebb6fc7');
+INSERT INTO "countersign_vocabulary" VALUES('4a02');
+INSERT INTO "countersign_vocabulary" VALUES('51');
+INSERT INTO "countersign_vocabulary" VALUES('68');
+INSERT INTO "countersign_vocabulary" VALUES('68f44cee');
+INSERT INTO "countersign_vocabulary" VALUES('78');
+INSERT INTO "countersign_vocabulary" VALUES('8450');
 INSERT INTO "countersign_vocabulary" VALUES('a');
+INSERT INTO "countersign_vocabulary" VALUES('a0da3c78b0c1');
 INSERT INTO "countersign_vocabulary" VALUES('affect');
 INSERT INTO "countersign_vocabulary" VALUES('alert');
 INSERT INTO "countersign_vocabulary" VALUES('alic');
@@ -299,19 +299,20 @@ INSERT INTO "countersign_vocabulary" VALUES('approv');
 INSERT INTO "countersign_vocabulary" VALUES('approval');
 INSERT INTO "countersign_vocabulary" VALUES('are');
 INSERT INTO "countersign_vocabulary" VALUES('availabl');
-INSERT INTO "countersign_vocabulary" VALUES('ba');
-INSERT INTO "countersign_vocabulary" VALUES('ba30');
+INSERT INTO "countersign_vocabulary" VALUES('b');
+INSERT INTO "countersign_vocabulary" VALUES('bf');
+INSERT INTO "countersign_vocabulary" VALUES('bf51');
 INSERT INTO "countersign_vocabulary" VALUES('by');
 INSERT INTO "countersign_vocabulary" VALUES('c');
 INSERT INTO "countersign_vocabulary" VALUES('category');
+INSERT INTO "countersign_vocabulary" VALUES('cee');
 INSERT INTO "countersign_vocabulary" VALUES('command');
+INSERT INTO "countersign_vocabulary" VALUES('da');
 INSERT INTO "countersign_vocabulary" VALUES('deployment');
 INSERT INTO "countersign_vocabulary" VALUES('description');
 INSERT INTO "countersign_vocabulary" VALUES('don');
-INSERT INTO "countersign_vocabulary" VALUES('ebb');
 INSERT INTO "countersign_vocabulary" VALUES('execution');
 INSERT INTO "countersign_vocabulary" VALUES('f');
-INSERT INTO "countersign_vocabulary" VALUES('fc');
 INSERT INTO "countersign_vocabulary" VALUES('grow');
 INSERT INTO "countersign_vocabulary" VALUES('human');
 INSERT INTO "countersign_vocabulary" VALUES('id');
@@ -346,7 +347,6 @@ INSERT INTO "countersign_vocabulary" VALUES('不足');
 INSERT INTO "countersign_vocabulary" VALUES('憶體');
 INSERT INTO "countersign_vocabulary" VALUES('記憶');
 INSERT INTO "countersign_vocabulary" VALUES('體不');
-INSERT INTO "countersign_vocabulary" VALUES('4');
 INSERT INTO "countersign_vocabulary" VALUES('5');
 INSERT INTO "countersign_vocabulary" VALUES('at');
 INSERT INTO "countersign_vocabulary" VALUES('began');
@@ -355,25 +355,29 @@ INSERT INTO "countersign_vocabulary" VALUES('it');
 INSERT INTO "countersign_vocabulary" VALUES('noon');
 INSERT INTO "countersign_vocabulary" VALUES('resolv');
 INSERT INTO "countersign_vocabulary" VALUES('what');
-INSERT INTO "countersign_vocabulary" VALUES('0');
 INSERT INTO "countersign_vocabulary" VALUES('2');
-INSERT INTO "countersign_vocabulary" VALUES('3712');
-INSERT INTO "countersign_vocabulary" VALUES('3712a0a644f4');
-INSERT INTO "countersign_vocabulary" VALUES('431');
-INSERT INTO "countersign_vocabulary" VALUES('44e2');
-INSERT INTO "countersign_vocabulary" VALUES('644');
-INSERT INTO "countersign_vocabulary" VALUES('89');
-INSERT INTO "countersign_vocabulary" VALUES('89f1');
-INSERT INTO "countersign_vocabulary" VALUES('9703');
+INSERT INTO "countersign_vocabulary" VALUES('4eb6');
+INSERT INTO "countersign_vocabulary" VALUES('6');
+INSERT INTO "countersign_vocabulary" VALUES('61');
+INSERT INTO "countersign_vocabulary" VALUES('65097');
+INSERT INTO "countersign_vocabulary" VALUES('65097b8e');
+INSERT INTO "countersign_vocabulary" VALUES('6ad3fc61d3ae');
+INSERT INTO "countersign_vocabulary" VALUES('774');
+INSERT INTO "countersign_vocabulary" VALUES('8');
+INSERT INTO "countersign_vocabulary" VALUES('87');
+INSERT INTO "countersign_vocabulary" VALUES('a87e');
+INSERT INTO "countersign_vocabulary" VALUES('ad');
+INSERT INTO "countersign_vocabulary" VALUES('ae');
 INSERT INTO "countersign_vocabulary" VALUES('api');
-INSERT INTO "countersign_vocabulary" VALUES('bf');
+INSERT INTO "countersign_vocabulary" VALUES('b774');
 INSERT INTO "countersign_vocabulary" VALUES('cart');
 INSERT INTO "countersign_vocabulary" VALUES('chang');
 INSERT INTO "countersign_vocabulary" VALUES('d');
-INSERT INTO "countersign_vocabulary" VALUES('d431bf2a');
 INSERT INTO "countersign_vocabulary" VALUES('e');
+INSERT INTO "countersign_vocabulary" VALUES('eb');
 INSERT INTO "countersign_vocabulary" VALUES('fail');
 INSERT INTO "countersign_vocabulary" VALUES('failur');
+INSERT INTO "countersign_vocabulary" VALUES('fc');
 INSERT INTO "countersign_vocabulary" VALUES('general');
 INSERT INTO "countersign_vocabulary" VALUES('inject');
 INSERT INTO "countersign_vocabulary" VALUES('non');
@@ -385,10 +389,10 @@ INSERT INTO "countersign_vocabulary" VALUES('the');
 CREATE INDEX ix_countersign_knowledge_created_at ON countersign_knowledge (created_at);
 CREATE INDEX ix_countersign_knowledge_tag_entry ON countersign_knowledge_tag (entry);
 CREATE INDEX ix_countersign_knowledge_term_entry ON countersign_knowledge_term (entry);
-CREATE INDEX ix_countersign_execution_finished_at ON countersign_execution (finished_at);
-CREATE INDEX ix_countersign_execution_playbook ON countersign_execution (namespace, playbook, finished_at);
-CREATE INDEX ix_countersign_execution_anomaly ON countersign_execution (anomaly, finished_at);
 CREATE INDEX ix_countersign_execution_operation ON countersign_execution (operation, finished_at);
+CREATE INDEX ix_countersign_execution_playbook ON countersign_execution (namespace, playbook, finished_at);
+CREATE INDEX ix_countersign_execution_finished_at ON countersign_execution (finished_at);
+CREATE INDEX ix_countersign_execution_anomaly ON countersign_execution (anomaly, finished_at);
 CREATE INDEX ix_countersign_execution_target_execution ON countersign_execution_target (execution);
 CREATE INDEX ix_countersign_occurrence_anomaly ON countersign_occurrence (anomaly, at);
 CREATE INDEX ix_countersign_request_namespace ON countersign_request (namespace, ended_at);
