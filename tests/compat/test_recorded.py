@@ -203,6 +203,7 @@ def test_interrupted_steps_and_rollbacks_are_finished_exactly_once(
 
 @with_steps
 def test_an_interrupted_observation_ends_without_another_change(upgrade: Upgrade) -> None:
+    """Its period ends ten minutes after the recording."""
     status = upgrade.team("steps").ended("observing")
     assert status["phase"] == "Succeeded", status["message"]
     assert status["progress"]["observation"]
