@@ -305,7 +305,7 @@ def test_ctrl_c_at_the_question_ends_it_at_once_and_signs_nothing(people: People
 
 
 def test_ctrl_c_ends_the_server_for_agents_which_reports_what_it_is_for(people: People) -> None:
-    said = people.typed("agent", "mcp", keys="\x03", after="Press Ctrl-C to stop it.")
+    said = people.typed("agent", "mcp", keys="\x03", after="Ctrl-C")
     assert said.status == Exit.DONE
     assert "This MCP server is meant to be started by an AI agent" in said.out
 
