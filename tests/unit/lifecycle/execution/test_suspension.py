@@ -214,3 +214,25 @@ async def test_the_message_reports_if_it_is_unknown_whether_a_step_was_applied()
     await harness.set_policies(OFF)
     await harness.pass_time(60)
     assert harness.message.startswith("Unknown whether applied: step 1. Waiting before step 1.")
+
+
+@in_virtual_time
+async def test_while_the_policies_are_not_known_a_rollback_goes_on():
+    harness = Harness(**WITH_ROLLBACK)
+    await harness.carried_out()
+    harness.policy_cache.lose_policies()
+    await harness.pass_time(3600)
+    assert (harness.phase, harness.both) == (Phase.FAILED, (3, 3))
+
+
+@pytest.mark.usefixtures("form")
+@in_virtual_time
+async def test_while_the_policies_are_not_known_no_further_step_starts():
+    harness = Harness()
+    await harness.carried_out()
+    harness.policy_cache.lose_policies()
+    await harness.complete_rollouts()
+    await harness.pass_time(3600)
+    assert harness.both == (5, 3)
+    await harness.set_policies()
+    assert harness.both == (5, 5)
