@@ -78,6 +78,6 @@ async def may_break_glass(connection: Connection, tier: Tier) -> bool:
 
 async def _allowed(connection: Connection, tiers: set[Tier]) -> set[Tier]:
     asked = sorted(tiers)
-    rights = (permission_to_approve(each.risk, each.namespace) for each in asked)
-    answers = await gather(*(is_allowed(connection, each) for each in rights))
+    permissions = (permission_to_approve(each.risk, each.namespace) for each in asked)
+    answers = await gather(*(is_allowed(connection, each) for each in permissions))
     return {each for each, allowed in zip(asked, answers, strict=True) if allowed}
