@@ -258,7 +258,8 @@ def test_two_users_approve_through_crashes_and_the_messages_follow(chat: Chat) -
     for each in [slack.submit(ALICE, dialog, "Looks right") for _ in range(2)]:
         assert "is recorded" in words(slack.dialog(each))
     card = chat.message("both", "Approvals: alice (Looks right)", telegram)
-    assert team.request("both")["status"]["signed"] == "1/2"
+    # A message shows the signatures in the spec, so it can be ahead of the status.
+    team.when("both", lambda status: status["signed"] == "1/2", "to count one approval")
     assert "private" in telegram.answer(telegram.click(BOB, card, buttons(card)["Approve"]))
     confirmation = telegram.within(BOB)[-1]
     kill(team.cluster, chat.operator)
