@@ -40,6 +40,10 @@ test-chaos: $(SYNCED) ## Test failures of the operator, API server, network and 
 	@$(RUN)/python -m devcluster build
 	@$(RUN)/pytest tests/chaos -n 2 --dist loadfile
 
+test-twin: $(SYNCED) ## Compare random repairs with kubectl (SEED=1 COUNT=40)
+	@$(RUN)/python -m devcluster build
+	@$(RUN)/pytest tests/twin
+
 test-oldest: export COUNTERSIGN_KUBERNETES := 1.31
 test-oldest: $(SYNCED) ## Run the main tests on the oldest supported Kubernetes (apt install chromium)
 	@$(RUN)/python -m devcluster build
@@ -176,4 +180,4 @@ $(SYNCED): pyproject.toml requirements.lock | $(UV)
 	@$(UV) pip install -q --no-deps --no-build-isolation -e .
 	@touch $@
 
-.PHONY: help demo test test-unit test-chaos test-oldest test-compat test-argocd test-delivery test-alerts test-chart test-browser test-kind test-node test-image image site release-files release lint lint-workflows bench bench-search cluster generate format lock clean
+.PHONY: help demo test test-unit test-chaos test-twin test-oldest test-compat test-argocd test-delivery test-alerts test-chart test-browser test-kind test-node test-image image site release-files release lint lint-workflows bench bench-search cluster generate format lock clean

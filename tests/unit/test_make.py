@@ -17,6 +17,7 @@ from devcluster.programs.pins import CONTROL_PLANES
 PROJECT = Path(__file__).parents[2]
 WITH_A_TARGET = {
     "tests/chaos": "test-chaos",
+    "tests/twin": "test-twin",
     "tests/compat": "test-compat",
     "tests/argocd": "test-argocd",
     "tests/alertmanager": "test-alerts",

@@ -1,0 +1,49 @@
+"""The objects that exist before a generated repair. `NODE` stands for the twin's own node."""
+
+from __future__ import annotations
+
+import json
+
+from tests.support.objects import workloads
+from tests.support.objects.workloads import JsonObject
+
+NODE = "the-node"
+
+
+def _workload(kind: str, name: str, **spec) -> JsonObject:
+    body = workloads.workload(kind, name, **spec)
+    pod = body["spec"]["template"]["spec"]
+    pod["containers"][0] |= {
+        "args": ["--port=80"],
+        "env": [{"name": "HOST", "value": "a"}, {"name": "URL", "value": "http://$(HOST)"}],
+        "ports": [{"name": "http", "containerPort": 80}],
+        "resources": {"requests": {"memory": "64Mi"}, "limits": {"memory": "128Mi"}},
+    }
+    pod["containers"].append({"name": "side", "image": "example/side:1"})
+    if kind == "DaemonSet":
+        pod |= workloads.on_node(NODE)
+    return body
+
+
+def _service(name: str) -> JsonObject:
+    spec = {"selector": {"app": "web"}, "ports": [{"name": "http", "port": 80}]}
+    return {"apiVersion": "v1", "kind": "Service", "metadata": {"name": name}, "spec": spec}
+
+
+def manifest_of(target: str) -> JsonObject:
+    """A new copy of the manifest of an object, such as `deployment/web`."""
+    kind, _, name = target.partition("/")
+    widget = {"metadata": {"name": name}, "spec": {"size": 1, "zones": ["a"]}}
+    manifest = {
+        "deployment": lambda: _workload("Deployment", name, replicas=2),
+        "statefulset": lambda: _workload("StatefulSet", name, replicas=2),
+        "daemonset": lambda: _workload("DaemonSet", name),
+        "service": lambda: _service(name),
+        "configmap": lambda: workloads.config_map(name, pool="5", mode="safe"),
+        "widget": lambda: workloads.widget() | widget,
+        "horizontalpodautoscaler": lambda: workloads.autoscaler(name, 2, 4),
+        "cronjob": lambda: workloads.cron_job(name),
+        "pod": lambda: workloads.pod(name),
+        "node": lambda: workloads.node(name),
+    }[kind]()
+    return json.loads(json.dumps(manifest))  # Shared maps would become anchors in YAML.

@@ -1,0 +1,135 @@
+"""A request leaves the objects as kubectl leaves them, or is rejected before it changes anything.
+
+`make test-twin SEED=1000 COUNT=200` tries other repairs.
+"""
+
+from __future__ import annotations
+
+import difflib
+import os
+import re
+import shlex
+from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+
+import pytest
+import yaml
+
+from countersign.operations.model.operation import OPERATIONS, Operation
+from countersign.parsing import parse
+from tests.support.cluster.caller import Caller, place
+from tests.support.eventually import eventually
+from tests.support.objects.workloads import WIDGET_CRD
+from tests.twin.repairs import Repair, generate
+from tests.twin.twins import release_of, start_of, twin
+
+FIRST, COUNT = int(os.environ.get("SEED") or 1), int(os.environ.get("COUNT") or 40)
+SEEDS = range(FIRST, FIRST + COUNT)
+NOT_IN_KUBECTL = {
+    *("EvictPod", "SetBounds", "SyncApplication", "RollbackApplication"),
+    *("SuspendFlux", "ResumeFlux", "ReconcileFlux"),
+    *("AbortArgoRollout", "RetryArgoRollout", "PromoteArgoRollout", "RestartArgoRollout"),
+}
+# The differences that are kept on purpose. docs/guides/steps.md lists them.
+REJECTED_ONLY_BY_US = {
+    "cannot be planned before the earlier steps have run": "It cannot be planned, because",
+}
+REJECTED_ONLY_BY_KUBECTL = {
+    "nothing to change": "is already paused|is not paused",
+}
+
+
+@dataclass(frozen=True)
+class Comparison:
+    repair: Repair
+    outcome: str
+    fault: str = ""
+
+
+def compare(cluster, directory, seed) -> Comparison:
+    repair = generate(seed)
+    with twin(cluster, repair, directory, executor=False) as plain:
+        start, error, kept = plain.state(), None, None
+        for command in repair.commands:
+            error = plain.kubectl(command)
+            if name := _named(REJECTED_ONLY_BY_KUBECTL, error):
+                error, kept = None, name
+            if error:
+                break
+        wanted = plain.state()
+    with twin(cluster, repair, directory, executor=True) as ours:
+        status = ours.countersign()
+        left = ours.state()
+    said = f"kubectl: {error or 'succeeded'}\nCountersign: {status['message']}\n"
+    if "plan" not in status:
+        kept = None if error else _named(REJECTED_ONLY_BY_US, status["message"])
+        if not (error or kept):
+            return Comparison(repair, "valid, but rejected", said)
+        outcome = f"on purpose: {kept}" if kept else "invalid, and rejected"
+        return Comparison(repair, outcome, _difference(start, left))
+    if error:
+        if not any("not validated" in text for text in status["plan"].get("warnings", ())):
+            return Comparison(repair, "invalid, but planned", said)
+        return Comparison(repair, "invalid, and planned as not validated")
+    if status["phase"] != "Succeeded" or status["plan"]["revision"] > 1:
+        return Comparison(repair, "valid, but failed or planned again", said)
+    if difference := _difference(wanted, left):
+        return Comparison(repair, "different objects", said + difference)
+    return Comparison(repair, f"on purpose: {kept}" if kept else "same objects")
+
+
+def _named(differences: dict[str, str], message: str | None) -> str | None:
+    names = (name for name, pattern in differences.items() if re.search(pattern, message or ""))
+    return next(names, None)
+
+
+def _difference(expected, actual) -> str:
+    lines = (yaml.safe_dump(state).splitlines(keepends=True) for state in (expected, actual))
+    return "".join(difflib.unified_diff(*lines, "expected", "after the request"))
+
+
+def report(comparison: Comparison) -> str:
+    """The fault, and commands that reproduce it in an empty namespace."""
+    repair = comparison.repair
+    files = ({"start.json": start_of(repair)} if repair.existing else {}) | repair.files
+    return "\n".join(
+        (
+            f"# Seed {repair.seed}: {comparison.outcome}",
+            *(f"# {line}" for line in comparison.fault.splitlines()),
+            *(f"printf %s {shlex.quote(text)} > {name}" for name, text in files.items()),
+            *(["kubectl apply -f start.json"] if repair.existing else []),
+            *map(release_of, repair.released),
+            f"kubectl countersign propose {shlex.quote(' && '.join(repair.commands))}",
+        )
+    )
+
+
+@pytest.mark.timeout(300 + 10 * COUNT)
+def test_random_repairs_agree_with_kubectl(cluster, operator, tmp_path, capsys):
+    cluster.kubectl("apply", "-f", "-", input=yaml.safe_dump(WIDGET_CRD))
+    widgets = place("Widget", "default")
+    eventually(lambda: Caller(cluster).ask("GET", widgets).code == 200, what="widgets to be served")
+
+    def compared(seed):
+        try:
+            return compare(cluster, tmp_path, seed)
+        except AssertionError as error:
+            return Comparison(generate(seed), "did not finish", str(error)[:500])
+
+    with ThreadPoolExecutor(6) as pool:
+        comparisons = list(pool.map(compared, SEEDS))
+    with capsys.disabled():
+        print(f"\n{COUNT} repairs from seed {FIRST}:")
+        for outcome, count in Counter(each.outcome for each in comparisons).most_common():
+            print(f"{count:6} {outcome}")
+    if faults := [report(comparison) for comparison in comparisons if comparison.fault]:
+        pytest.fail("\n\n".join(faults), pytrace=False)
+
+
+def test_the_repairs_use_every_operation_that_kubectl_has():
+    commands = {command for seed in range(400) for command in generate(seed).commands}
+    parsed = (parse(command) for command in commands)
+    used = {operation.type for operation in parsed if isinstance(operation, Operation)}
+    assert any(command.startswith("kubectl apply") for command in commands)
+    assert set(OPERATIONS) - used - NOT_IN_KUBECTL == {"Apply", "Exec"}  # Exec changes no object.
