@@ -3609,7 +3609,7 @@ spec:
                             maxLength: 400
                         risk:
                           type: string
-                          description: 'In format 3: the risk of this step; not part of the digest.'
+                          description: 'Format 3 or 4: the risk of this step; not part of the digest.'
                           enum:
                           - low
                           - medium
@@ -3617,22 +3617,28 @@ spec:
                           - critical
                         pods:
                           type: integer
-                          description: 'In format 3: how many pods of its target the step replaces or
+                          description: 'Format 3 or 4: how many pods of its target the step replaces or
                             removes; not part of the digest.'
                           minimum: 0
                         rollback:
                           type: boolean
-                          description: 'In format 3: true if a failure of the request runs the undo of
-                            this step.'
+                          description: 'Format 3 or 4: true if a failure of the request runs the undo
+                            of this step.'
                         undoneOperation:
                           type: string
-                          description: 'In format 3: the type of the operation that this step undoes (spec.undoes).'
+                          description: 'Format 3 or 4: the type of the operation that this step undoes
+                            (spec.undoes).'
                           maxLength: 63
                         verifiedAfter:
                           type: integer
                           description: The index of a later step without which this one cannot complete.
                             This step is verified after that one. Not part of the digest.
                           minimum: 1
+                        workload:
+                          type: string
+                          description: 'For the deletion of a pod: the workload that replaces it, for
+                            example StatefulSet shop/db. Not part of the digest.'
+                          maxLength: 400
                       required:
                       - operation
                       - target
@@ -3739,7 +3745,7 @@ spec:
                     format: date-time
                   safeguards:
                     type: object
-                    description: 'In format 3: what is approved in addition to the steps.'
+                    description: 'Format 3 or 4: what is approved in addition to the steps.'
                     properties:
                       holdSeconds:
                         type: integer
@@ -3748,6 +3754,10 @@ spec:
                       rollback:
                         type: boolean
                         description: True if a failure triggers the rollback of the steps that have one.
+                      verify:
+                        type: boolean
+                        description: True if the steps are verified although spec.verify.enabled is false,
+                          because a policy requires a safeguard.
                       observeSeconds:
                         type: integer
                         description: How long the workloads are observed after the last step. A restart
@@ -3920,6 +3930,10 @@ spec:
                           type: integer
                           description: How often the step was retried after a transient error.
                           minimum: 0
+                        uid:
+                          type: string
+                          description: The UID of the object that the step created.
+                          maxLength: 64
                         reversal:
                           type: object
                           description: 'For a rollback: what it changes.'
@@ -3996,6 +4010,14 @@ spec:
                       - step
                       - state
                       - startedAt
+                  podSpecs:
+                    type: object
+                    description: A digest of the pod spec that the request has left, by workload. A workload
+                      with another digest has had a later release.
+                    maxProperties: 64
+                    additionalProperties:
+                      type: string
+                      maxLength: 64
                   observedSince:
                     type: string
                     description: When the last step succeeded and the observation started.
@@ -4121,6 +4143,10 @@ spec:
                           type: integer
                           description: How often the step was retried after a transient error.
                           minimum: 0
+                        uid:
+                          type: string
+                          description: The UID of the object that the step created.
+                          maxLength: 64
                         reversal:
                           type: object
                           description: 'For a rollback: what it changes.'
@@ -4269,6 +4295,14 @@ spec:
                       required:
                       - target
                       - outcome
+                  podSpecs:
+                    type: object
+                    description: A digest of the pod spec that the request has left, by workload. A workload
+                      with another digest has had a later release.
+                    maxProperties: 64
+                    additionalProperties:
+                      type: string
+                      maxLength: 64
                 required:
                 - durationMilliseconds
                 - message
@@ -5503,7 +5537,8 @@ spec:
                     properties:
                       count:
                         type: integer
-                        description: Maximum number of approved requests in the period.
+                        description: Maximum number of approvals in the period. A request counts once
+                          for each object that it changes.
                         minimum: 1
                         maximum: 1000
                       per:
@@ -5692,7 +5727,8 @@ spec:
                       limitPerHour:
                         type: integer
                         description: Maximum number of automatic approvals per hour among the requests
-                          that the policy matches. Further requests require manual approval.
+                          that the policy matches. A request counts once for each object that it changes.
+                          Further requests require manual approval.
                         minimum: 1
                         maximum: 1000
                       during:

@@ -346,8 +346,9 @@ spec:
                         type: string
                       limitPerHour:
                         description: Maximum number of automatic approvals per hour
-                          among the requests that the policy matches. Further requests
-                          require manual approval.
+                          among the requests that the policy matches. A request counts
+                          once for each object that it changes. Further requests require
+                          manual approval.
                         maximum: 1000
                         minimum: 1
                         type: integer
@@ -743,7 +744,8 @@ spec:
                       are approved in a period.
                     properties:
                       count:
-                        description: Maximum number of approved requests in the period.
+                        description: Maximum number of approvals in the period. A
+                          request counts once for each object that it changes.
                         maximum: 1000
                         minimum: 1
                         type: integer
@@ -3749,7 +3751,7 @@ spec:
                     maxItems: 8
                     type: array
                   safeguards:
-                    description: 'In format 3: what is approved in addition to the
+                    description: 'Format 3 or 4: what is approved in addition to the
                       steps.'
                     properties:
                       checks:
@@ -3815,6 +3817,10 @@ spec:
                       rollback:
                         description: True if a failure triggers the rollback of the
                           steps that have one.
+                        type: boolean
+                      verify:
+                        description: True if the steps are verified although spec.verify.enabled
+                          is false, because a policy requires a safeguard.
                         type: boolean
                     type: object
                   steps:
@@ -4498,13 +4504,13 @@ spec:
                           - type
                           type: object
                         pods:
-                          description: 'In format 3: how many pods of its target the
-                            step replaces or removes; not part of the digest.'
+                          description: 'Format 3 or 4: how many pods of its target
+                            the step replaces or removes; not part of the digest.'
                           minimum: 0
                           type: integer
                         risk:
-                          description: 'In format 3: the risk of this step; not part
-                            of the digest.'
+                          description: 'Format 3 or 4: the risk of this step; not
+                            part of the digest.'
                           enum:
                           - low
                           - medium
@@ -4512,7 +4518,7 @@ spec:
                           - critical
                           type: string
                         rollback:
-                          description: 'In format 3: true if a failure of the request
+                          description: 'Format 3 or 4: true if a failure of the request
                             runs the undo of this step.'
                           type: boolean
                         serverWarnings:
@@ -5181,7 +5187,7 @@ spec:
                           - type
                           type: object
                         undoneOperation:
-                          description: 'In format 3: the type of the operation that
+                          description: 'Format 3 or 4: the type of the operation that
                             this step undoes (spec.undoes).'
                           maxLength: 63
                           type: string
@@ -5191,6 +5197,12 @@ spec:
                             one. Not part of the digest.
                           minimum: 1
                           type: integer
+                        workload:
+                          description: 'For the deletion of a pod: the workload that
+                            replaces it, for example StatefulSet shop/db. Not part
+                            of the digest.'
+                          maxLength: 400
+                          type: string
                       required:
                       - operation
                       - target
@@ -5332,6 +5344,15 @@ spec:
                       far.
                     maxLength: 8192
                     type: string
+                  podSpecs:
+                    additionalProperties:
+                      maxLength: 64
+                      type: string
+                    description: A digest of the pod spec that the request has left,
+                      by workload. A workload with another digest has had a later
+                      release.
+                    maxProperties: 64
+                    type: object
                   rollback:
                     description: The steps whose rollback has started, last step first.
                     items:
@@ -5448,6 +5469,10 @@ spec:
                           maximum: 31
                           minimum: 0
                           type: integer
+                        uid:
+                          description: The UID of the object that the step created.
+                          maxLength: 64
+                          type: string
                         verified:
                           description: True if the operator saw the change take effect,
                             and false if the verification failed.
@@ -5575,6 +5600,10 @@ spec:
                           maximum: 31
                           minimum: 0
                           type: integer
+                        uid:
+                          description: The UID of the object that the step created.
+                          maxLength: 64
+                          type: string
                         verified:
                           description: True if the operator saw the change take effect,
                             and false if the verification failed.
@@ -5621,6 +5650,15 @@ spec:
                     description: True if other writers had overwritten all changes
                       when the request ended.
                     type: boolean
+                  podSpecs:
+                    additionalProperties:
+                      maxLength: 64
+                      type: string
+                    description: A digest of the pod spec that the request has left,
+                      by workload. A workload with another digest has had a later
+                      release.
+                    maxProperties: 64
+                    type: object
                   steps:
                     description: The result of each step, if the plan has several.
                     items:

@@ -7,7 +7,7 @@ from typing import Any
 
 from pydantic import ConfigDict, Field
 
-from countersign.api.approval_request_spec import ApprovalRequestSpec
+from countersign.api.approval_request_spec import ApprovalRequestSpec, Verify
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.conditions import DRY_RUN, ConditionType
 from countersign.api.metadata import Metadata
@@ -94,6 +94,16 @@ class ApprovalRequest(Model):
     def progress(self) -> ExecutionProgress | None:
         """The record of its execution; None until that has started."""
         return progress_of(self.status)
+
+    @property
+    def verification(self) -> Verify:
+        """``spec.verify``, unless a policy requires the verification that it turns off."""
+        is_required = self.status.plan is not None and self.status.plan.safeguards.verify
+        return (
+            self.spec.verify.model_copy(update={"enabled": True})
+            if is_required
+            else self.spec.verify
+        )
 
     @property
     def steps(self) -> tuple[Step, ...]:

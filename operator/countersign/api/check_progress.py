@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import datetime
-from math import inf, isnan
+from math import inf, isfinite, isnan
 from typing import Any, Literal
 
 from pydantic import Field
@@ -53,9 +53,11 @@ class CheckProgress(Model):
         self, check: PlannedCheck, time: datetime, values: Sequence[float]
     ) -> CheckProgress:
         """After the next measurement has returned a value for each series."""
-        numbers = [each for each in values if not isnan(each)]
+        # An infinite value, such as that of 1/0, can fail a check, but is no evidence for it.
+        numbers = [v for v in values if isfinite(v) or not (isnan(v) or check.allows(v))]
+        problem = "the query returned an infinite value" if values else "the query returned no data"
+        problem = "the query returned NaN" if any(map(isnan, values)) else problem
         if not numbers:
-            problem = "the query returned NaN" if values else "the query returned no data"
             return self.without_data(check, problem)
         known = [*numbers, *(float(each) for each in (self.lowest, self.highest) if each)]
         worst = min(numbers, key=lambda each: _margin(check, each))
@@ -70,7 +72,7 @@ class CheckProgress(Model):
         if not check.allows(worst):
             return _with(measured, state="Failed")
         if len(numbers) < len(values):
-            return measured.without_data(check, "the query returned NaN")
+            return measured.without_data(check, problem)
         return _concluded(check, _with(measured, passed=(self.passed or 0) + 1))
 
     def without_data(self, check: PlannedCheck, problem: str) -> CheckProgress:

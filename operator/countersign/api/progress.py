@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Literal
+from typing import Annotated, Literal
 
 from pydantic import Field
 
@@ -18,6 +18,16 @@ from countersign.schema.models import Model, Time
 RollbackOutcome = Literal["rolled back", "partly rolled back", "rollback failed"]
 _OF_VERIFICATION = ("Degraded", "Superseded", "Timeout")
 """By these reasons alone, records of 0.3.0 show that a step failed its verification."""
+
+
+PodSpecs = Annotated[
+    dict[str, Annotated[str, Field(max_length=64)]],
+    Field(
+        description="A digest of the pod spec that the request has left, by workload. A workload "
+        "with another digest has had a later release.",
+        json_schema_extra={"maxProperties": 2 * MAX_STEPS},
+    ),
+]
 
 
 class Reversal(Model):
@@ -59,6 +69,9 @@ class StepProgress(Model):
     retries: int | None = Field(
         default=None, description="How often the step was retried after a transient error.", ge=0
     )
+    uid: str | None = Field(
+        default=None, description="The UID of the object that the step created.", max_length=64
+    )
     reversal: Reversal | None = Field(default=None, description="For a rollback: what it changes.")
 
     @property
@@ -95,6 +108,7 @@ class ExecutionProgress(Model):
     steps: tuple[StepProgress, ...] = Field(
         default=(), description="The steps that have started, in order.", max_length=MAX_STEPS
     )
+    pod_specs: PodSpecs = Field(default={})
     observed_since: Time | None = Field(
         default=None, description="When the last step succeeded and the observation started."
     )
@@ -139,6 +153,11 @@ class ExecutionProgress(Model):
         """The steps that made a change and were not rolled back."""
         changed = (each.step for each in self.steps if each.changed)
         return tuple(each for each in changed if each not in self.rolled_back)
+
+    @property
+    def created(self) -> dict[int, str]:
+        """The UIDs of the objects that steps have created, by step."""
+        return {entry.step: entry.uid for entry in self.steps if entry.uid}
 
     @property
     def overwritten(self) -> tuple[int, ...]:

@@ -9,6 +9,7 @@ from typing import Literal
 from pydantic import Field
 from pydantic.config import JsonDict
 
+from countersign.api.progress import PodSpecs
 from countersign.api.signature import MAX_SIGNATURES, USER_NAME_LIMIT
 from countersign.cluster.interface import OUTPUT_LIMIT
 from countersign.operations.model.plan import MAX_STEPS, VALUE_LIMIT
@@ -198,6 +199,7 @@ class Result(Model):
         description="The result of each step, if the plan has several.",
         max_length=MAX_STEPS,
     )
+    pod_specs: PodSpecs = Field(default={})
 
 
 class UndoneStep(Model):

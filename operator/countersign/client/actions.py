@@ -16,12 +16,13 @@ from countersign.client.proposing.manifests import ManifestFile, combined
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ConfigError, RejectedError
 from countersign.operations.model.operation import OPERATIONS, Operation
-from countersign.operations.objects.documents import DocumentError, document
+from countersign.operations.objects.documents import DocumentError
+from countersign.operations.objects.documents import documents as strict_documents
 from countersign.parsing import parse
 from countersign.parsing.kinds import find_kind
 from countersign.schema.models import Model, first_problem
 from countersign.schema.resources import API_VERSION, KIND
-from countersign.text.files import read_yaml
+from countersign.text.files import FILE_LIMIT, read_yaml
 
 _QUOTES = ('"', "'")
 
@@ -158,8 +159,8 @@ def _is_request(document: Any) -> bool:
 def _documents(file: ManifestFile) -> list[Any]:
     try:
         if file.text.lstrip().startswith("{"):
-            with suppress(DocumentError):  # JSON may be indented with tabs, unlike YAML.
-                return [document(file.text)]
+            with suppress(DocumentError):  # JSON may have tabs and several objects, unlike YAML.
+                return list(strict_documents(file.text, FILE_LIMIT))
         return read_yaml(file.text)
     except ConfigError as error:
         raise ClientError(f"Cannot read {file.name}: {error}.") from error

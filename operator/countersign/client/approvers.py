@@ -143,7 +143,9 @@ async def look_at_targets(client: Client, request: ApprovalRequest) -> Targets:
     plan = request.current_plan
     if plan is None:
         return Targets()
-    found = await gather(*(_look(client, step) for step in plan.steps))
+    # A later step on the same object starts from what the earlier ones leave.
+    first = {step.target.key: step for step in reversed(plan.steps)}
+    found = await gather(*(_look(client, step) for step in reversed(first.values())))
     changes = (each.change for each in found if each.change is not None)
     return Targets(all(each.deleted for each in found), next(changes, None))
 

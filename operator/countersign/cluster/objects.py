@@ -5,6 +5,7 @@ Fields may be missing or have a wrong type; then these functions return the defa
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from typing import Any
 
@@ -12,6 +13,11 @@ from countersign.cluster.interface import JsonObject
 
 ALLOWED_OPERATIONS = "countersign.dev/operations"
 """Annotation of a service account: a comma-separated list of the operations that may use it."""
+_TERM = re.compile(
+    r"(?P<absent>!\s*)?(?P<key>[^\s!=<>(),]+)\s*"
+    r"(?:(?P<operator>==?|!=|[<>]|in\b|notin\b)\s*(?P<values>\([^)]*\)|[^\s,]*))?"
+)
+_OPERATORS = {"=": "In", "==": "In", "in": "In", "!=": "NotIn", "notin": "NotIn", "<": "", ">": ""}
 
 
 def part(live: JsonObject | None, *path: str) -> JsonObject:
@@ -82,6 +88,16 @@ def selector_query(selector: JsonObject) -> str:
     terms = [f"{key}={value}" for key, value in strings(selector, "matchLabels").items()]
     terms += [_expression_query(each) for each in listed(selector, "matchExpressions")]
     return ",".join(sorted(terms))
+
+
+def parse_selector(query: str) -> JsonObject:
+    """The LabelSelector of a ``labelSelector`` that the API server has accepted."""
+    expressions = []
+    for term in _TERM.finditer(query):
+        operator = _OPERATORS.get(term["operator"], "DoesNotExist" if term["absent"] else "Exists")
+        values = [value.strip() for value in (term["values"] or "").strip("()").split(",")]
+        expressions.append({"key": term["key"], "operator": operator, "values": values})
+    return {"matchExpressions": expressions}
 
 
 def escape_field_value(value: str) -> str:

@@ -29,6 +29,17 @@ class Workload(NamedTuple):
     kind: str
     name: str
 
+    @classmethod
+    def parse(cls, described: str) -> Workload:
+        kind, _, key = described.partition(" ")
+        namespace, _, name = key.partition("/")
+        return cls(namespace, kind, name)
+
+    @property
+    def described(self) -> str:
+        """In a sentence: ``Deployment shop/web``."""
+        return f"{self.kind} {self.namespace}/{self.name}"
+
 
 def name_of(pod: JsonObject) -> tuple[str, str]:
     """Return a pod's namespace and name."""

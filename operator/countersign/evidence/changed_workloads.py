@@ -1,18 +1,68 @@
-"""The workloads and targets that are observed after a plan has been executed."""
+"""The workloads whose pods a plan changes, and which of their pods run the change."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
+from dataclasses import dataclass
+from datetime import datetime
 
+from countersign.cluster.interface import JsonObject
+from countersign.cluster.objects import part
 from countersign.cluster.pods import Workload
+from countersign.evidence.drift import drift
+from countersign.evidence.effect import REPLICAS
+from countersign.evidence.net_change import net_steps, writes
 from countersign.operations.bases.delete_operation import PodOperation
-from countersign.operations.bases.dry_run_operation import DryRunOperation
-from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.bases.pod_template import WORKLOADS
-from countersign.operations.delete_resource import DeleteResource
-from countersign.operations.model.operation import Polled
+from countersign.operations.model.affected_pods import USED_BY_PODS
+from countersign.operations.model.change import digest_of_changes
 from countersign.operations.model.plan import Plan, PlanStep
-from countersign.operations.scale import Scale
+from countersign.operations.objects.differences import differences
+from countersign.operations.objects.rollout_status import has_only_updated_pods
+from countersign.schema.models import format_seconds
+
+
+@dataclass(frozen=True, eq=False)
+class ChangedWorkload:
+    """A workload, and what the applied steps of a request have done to it."""
+
+    workload: Workload
+    indexes: tuple[int, ...]
+    """The steps that change its pods."""
+    writes: tuple[PlanStep, ...] = ()
+    """Those of them that write the workload itself, with their net changes."""
+    affects_all_pods: bool = False
+    """Whether pods that stay get another configuration, or the load of removed ones."""
+
+    @property
+    def changes_template(self) -> bool:
+        return any(c.field.startswith("spec.template") for s in self.writes for c in s.in_full)
+
+    @property
+    def is_stopped(self) -> bool:
+        """Whether the steps scale it to zero."""
+        return any((c.field, c.after) == (REPLICAS, "0") for s in self.writes for c in s.in_full)
+
+    def runs_change(self, live: JsonObject | None, pod: JsonObject) -> bool:
+        """Whether a pod has the planned values, or the revision: admission can alter values."""
+        if live is None or not self.changes_template or has_only_updated_pods(live):
+            return True
+        with_pod = {**live, "spec": {**part(live, "spec"), "template": pod}}
+        fields = (found.field for step in self.writes for found in drift(step, with_pod))
+        return not any(field.startswith("spec.template") for field in fields)
+
+    def has_changed(self, pod: JsonObject, began: datetime) -> bool:
+        """Whether the request, which ``began`` at that time, can have caused a fault of a pod."""
+        return self.affects_all_pods or is_created_since(pod, began)
+
+
+def is_created_since(pod: JsonObject, moment: datetime) -> bool:
+    return str(part(pod, "metadata").get("creationTimestamp")) >= format_seconds(moment)
+
+
+def pod_spec_digest(live: JsonObject) -> str:
+    """Tells a later release. It leaves out the values that a plan would hide."""
+    return digest_of_changes(differences({}, part(live, "spec", "template", "spec")))[-16:]
 
 
 def workloads_of(plan: Plan) -> tuple[Workload, ...]:
@@ -20,41 +70,60 @@ def workloads_of(plan: Plan) -> tuple[Workload, ...]:
     return tuple(dict.fromkeys(workload for _, workload in _workloads(plan)))
 
 
-def steps_on(plan: Plan, workload: Workload) -> list[int]:
-    """The indexes of the steps that change the pods of a workload."""
-    return [index for index, changed in _workloads(plan) if changed == workload]
+def changed_workloads(plan: Plan, applied: Collection[int]) -> list[ChangedWorkload]:
+    """The workloads whose pods the applied steps have changed, and that no later one deletes."""
+    net, indexes = net_steps(plan, applied), dict[Workload, list[int]]()
+    for index, workload in _workloads(plan):
+        if index in applied:
+            indexes.setdefault(workload, []).append(index)
+    for index, step in net.items():
+        deleted = workload_of(step) if "delete" in step.operation.verbs else None
+        if deleted in indexes and step.changes and max(indexes[deleted]) < index:
+            del indexes[deleted]
+    return [
+        ChangedWorkload(
+            workload,
+            tuple(own),
+            tuple(net[index] for index in own if workload_of(net[index]) == workload),
+            any(scales_down(net[index]) or _is_configuration(net[index]) for index in own),
+        )
+        for workload, own in indexes.items()
+    ]
+
+
+def workload_of(step: PlanStep) -> Workload | None:
+    """The target of a step, if it is a workload."""
+    target = step.target
+    is_workload = target.kind in WORKLOADS and target.api_version == "apps/v1"
+    return Workload(target.namespace or "", target.kind, target.name) if is_workload else None
+
+
+def scales_down(step: PlanStep) -> bool:
+    counts = ((c.before or "", c.after or "1") for c in step.in_full if c.field == REPLICAS)
+    return workload_of(step) is not None and any(
+        before.isdecimal() and after.isdecimal() and int(after) < int(before)
+        for before, after in counts
+    )
+
+
+def observes_consumers(plan: Plan) -> bool:
+    """Whether workloads are observed because they use an object that a step changes."""
+    return any(_is_configuration(plan.steps[index]) for index, _ in _workloads(plan))
+
+
+def _is_configuration(step: PlanStep) -> bool:
+    return step.target.kind in USED_BY_PODS and step.target.api_version == "v1"
 
 
 def _workloads(plan: Plan) -> Iterator[tuple[int, Workload]]:
+    listed = plan.blast_radius.affected if plan.blast_radius else ()
+    affected = [w for w in (Workload.parse(a.name) for a in listed) if w.kind in WORKLOADS]
     for index, step in enumerate(plan.steps):
-        target = step.target
         changes_spec = any(not change.field.startswith("metadata.") for change in step.changes)
-        is_workload = target.kind in WORKLOADS and target.api_version == "apps/v1"
-        if is_workload and changes_spec and writes(step) and step.operation.type != "PauseRollout":
-            yield index, Workload(target.namespace or "", target.kind, target.name)
-        if isinstance(step.operation, PodOperation) and plan.blast_radius:
-            for affected in plan.blast_radius.affected:
-                kind, _, key = affected.name.partition(" ")
-                namespace, _, name = key.partition("/")
-                if kind in WORKLOADS:
-                    yield index, Workload(namespace, kind, name)
-
-
-def watched_steps(plan: Plan, applied: Collection[int]) -> dict[int, PlanStep]:
-    """The applied steps whose targets show whether they last, with the changes that should."""
-    steps = enumerate(plan.lasting_steps)
-    return {index: step for index, step in steps if index in applied and _can_be_watched(step)}
-
-
-def _can_be_watched(step: PlanStep) -> bool:
-    operation = step.operation
-    # A custom kind is scaled through its subresource, and can keep its replicas in any field.
-    is_custom_scale = (
-        isinstance(operation, Scale) and operation.one.group_kind not in operation.kinds
-    )
-    has_fields = writes(step) and not isinstance(operation, Polled) and not is_custom_scale
-    return bool(step.changes) and (has_fields or isinstance(operation, DeleteResource))
-
-
-def writes(step: PlanStep) -> bool:
-    return isinstance(step.operation, (PatchOperation, DryRunOperation))
+        target = workload_of(step)
+        if target and changes_spec and writes(step) and step.operation.type != "PauseRollout":
+            yield index, target
+        elif isinstance(step.operation, PodOperation):
+            yield from ((index, w) for w in affected if step.workload in (None, w.described))
+        elif plan.safeguards.rollback and changes_spec and _is_configuration(step):
+            yield from ((index, w) for w in affected if w.namespace == step.target.namespace)

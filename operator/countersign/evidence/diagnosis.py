@@ -13,9 +13,10 @@ import structlog
 
 from countersign.cluster import pods
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.objects import escape_field_value, listed, part, selector_query
+from countersign.cluster.objects import escape_field_value, listed, part
 from countersign.cluster.pods import Workload
 from countersign.errors import ApiError, RejectedError
+from countersign.evidence.reading import pods_of
 from countersign.evidence.symptoms import (
     describe_event,
     describe_pod,
@@ -84,7 +85,9 @@ async def _diagnose_pods(api: Api, found: Sequence[JsonObject]) -> list[str]:
 
 async def _diagnose_workload(api: Api, kind: str, live: JsonObject) -> list[str]:
     namespace, name = pods.name_of(live)
-    warnings, found = await asyncio.gather(_warnings(api, namespace), pods_of(api, kind, live))
+    warnings, found = await asyncio.gather(
+        _warnings(api, namespace), readable_pods(api, kind, live)
+    )
     unready = [
         pod
         for pod in found
@@ -110,17 +113,14 @@ def _describe_pods(unready: list[JsonObject], warnings: list[JsonObject]) -> lis
     ]
 
 
-async def pods_of(api: Api, kind: str, live: JsonObject) -> list[JsonObject]:
+async def readable_pods(api: Api, kind: str, live: JsonObject) -> list[JsonObject]:
     """The pods of a workload; empty if they cannot be listed."""
-    selector = part(live, "spec").get("selector")
-    if kind == "ReplicationController":
-        selector = {"matchLabels": selector}
-    labels = selector_query(selector) if isinstance(selector, dict) else ""
-    if not labels:
-        return []  # An empty selector would match all pods of the namespace.
     namespace, name = pods.name_of(live)
-    found = await _read(api, ObjectPath("v1", "pods", namespace), labels=labels)
-    return [pod for pod in found if pods.workload_of(pod) == Workload(namespace, kind, name)]
+    try:
+        return await pods_of(api, Workload(namespace, kind, name), live)
+    except ApiError as error:
+        log.info("failed to read an object for the diagnosis", what="pods", error=str(error))
+        return []
 
 
 async def _diagnose_drain(api: Api, drain: DrainNode) -> list[str]:

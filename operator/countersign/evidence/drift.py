@@ -11,6 +11,7 @@ from typing import Any, Literal
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.errors import RejectedError
+from countersign.operations.bases.dry_run_changes import TEMPLATE_GENERATION
 from countersign.operations.bases.dry_run_operation import DryRunOperation
 from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.model.change import APPROVAL_TIME, Change, compact
@@ -21,6 +22,7 @@ from countersign.operations.objects.secrets import HIDDEN
 
 UID = "metadata.uid"
 _KEY = re.compile(r'\[("(?:[^"\\]|\\.)*"|[^\]]*)\]|\.?([A-Za-z0-9_-]+)')
+_STRING = re.compile(r'"(?:[^"\\]|\\.)*"')
 _CONTAINER = re.compile(r"spec\.[\w.]*[cC]ontainers\[[^\]]+\]")
 _SHORTENED = re.compile(r" \(sha256:[0-9a-f]+\)$")
 """Version 0.1.0 and very large plans end a shortened text with a digest."""
@@ -112,7 +114,7 @@ def _is_comparable(change: Change) -> bool:
     return not (
         "".join(each[0] for each in _KEY.finditer(field)) != field
         or field.partition(".")[0] == "status"
-        or field.endswith("[order]")
+        or field.endswith(("[order]", f"[{TEMPLATE_GENERATION}]"))
         or change.before == "…"  # What was in an emptied map or list has changes of its own.
         or _SHORTENED.search(change.after or "")
     )
@@ -142,11 +144,18 @@ def _texts(value: Any) -> set[str | None]:
     return written | {value} if isinstance(value, str) else written
 
 
+def keys_of(field: str) -> tuple[str, ...]:
+    """The parts of the path of a change. ``labels[app]`` and ``labels.app`` have the same."""
+    return tuple(
+        json.loads(entry) if _STRING.fullmatch(entry) else entry or name
+        for entry, name in _KEY.findall(field)
+    )
+
+
 def _value(live: JsonObject, field: str) -> Any:
     """The value at the path of a change; ``ABSENT`` if there is none."""
     value: Any = live
-    for entry, name in _KEY.findall(field):
-        key = json.loads(entry) if entry.startswith('"') else entry or name
+    for key in keys_of(field):
         if isinstance(value, list):
             value = _element(value, key)
         else:

@@ -11,14 +11,9 @@ from datetime import datetime
 
 from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
-from countersign.cluster.objects import listed, number, part
-from countersign.evidence.drift import drift
+from countersign.evidence.changed_workloads import ChangedWorkload, is_created_since
+from countersign.evidence.health import CRASH_LOOP_RESTARTS, crashes
 from countersign.evidence.symptoms import cannot_start
-from countersign.operations.model.plan import PlanStep
-from countersign.schema.models import format_seconds
-
-CRASH_LOOP_RESTARTS = 3
-"""A container may fail once or twice while it waits for something else to start."""
 
 
 @dataclass(frozen=True)
@@ -30,20 +25,29 @@ class WorkloadPods:
 
     @classmethod
     def of(
-        cls, step: PlanStep, live: JsonObject, found: Sequence[JsonObject], since: datetime
+        cls,
+        change: ChangedWorkload,
+        live: JsonObject,
+        own_pods: Sequence[JsonObject],
+        began: datetime,
     ) -> WorkloadPods:
-        """A pod is new if it was created after ``since`` and has the planned values."""
+        """A pod is new if it was created after the request ``began`` and runs the change."""
         new: list[JsonObject] = []
         old: list[JsonObject] = []
-        for pod in (each for each in found if not pods.is_leaving(each)):
-            is_recent = str(part(pod, "metadata").get("creationTimestamp")) >= format_seconds(since)
-            (new if is_recent and _has_values(step, live, pod) else old).append(pod)
+        for pod in (pod for pod in own_pods if not pods.is_leaving(pod)):
+            is_new = is_created_since(pod, began) and change.runs_change(live, pod)
+            (new if is_new else old).append(pod)
         return cls(new, old)
 
     @property
     def crash_loop(self) -> bool:
         """Whether a new pod keeps crashing."""
         return any(crashes(pod) >= CRASH_LOOP_RESTARTS for pod in self.new)
+
+    @property
+    def only_old_are_faulty(self) -> bool:
+        is_ready = pods.is_ready
+        return all(map(is_ready, self.new)) and not all(map(is_ready, self.old))
 
     @property
     def state(self) -> str:
@@ -59,27 +63,3 @@ class WorkloadPods:
             return f"{text}. No old pod is ready"
         old = "1 old pod is still ready" if ready == 1 else f"{ready} old pods are still ready"
         return f"{text}. {old}"
-
-
-def _has_values(step: PlanStep, live: JsonObject, pod: JsonObject) -> bool:
-    with_pod = {**live, "spec": {**part(live, "spec"), "template": pod}}
-    return not any(each.field.startswith("spec.template") for each in drift(step, with_pod))
-
-
-def crashes(pod: JsonObject, before: JsonObject | None = None) -> int:
-    """The most restarts of a container that is down after a crash, since the version ``before``."""
-    earlier = {each.get("name"): number(each, "restartCount") for each in _containers(before)}
-    return max(
-        (
-            number(each, "restartCount") - earlier.get(each.get("name"), 0)
-            for each in _containers(pod)
-            if part(each, "state", "waiting").get("reason") == "CrashLoopBackOff"
-            or number(part(each, "state", "terminated"), "exitCode")
-        ),
-        default=0,
-    )
-
-
-def _containers(pod: JsonObject | None) -> list[JsonObject]:
-    status = part(pod, "status")
-    return [*listed(status, "initContainerStatuses"), *listed(status, "containerStatuses")]

@@ -3,21 +3,26 @@
 from __future__ import annotations
 
 import asyncio
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 
 import structlog
 
 from countersign.api.metadata import Metadata
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.errors import ApiError, RejectedError
-from countersign.evidence.diagnosis import diagnose, pods_of
-from countersign.evidence.expectation import Expectation
+from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads, workload_of
+from countersign.evidence.completion import completion_of, interruption_of
+from countersign.evidence.diagnosis import diagnose, readable_pods
+from countersign.evidence.effect import effect_of
 from countersign.evidence.forced_rollback import deletion_of_blocking_pods
-from countersign.evidence.new_pods import CRASH_LOOP_RESTARTS, WorkloadPods, crashes
+from countersign.evidence.health import CRASH_LOOP_RESTARTS, crashes, is_released
+from countersign.evidence.new_pods import WorkloadPods
+from countersign.evidence.position import Position
+from countersign.evidence.removed_pods import RemovedPods
 from countersign.evidence.symptoms import cannot_start
+from countersign.evidence.verdicts import progress_of, with_advice
 from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.bases.patch_operation import PatchOperation
-from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.outcome import Outcome, Progress, StepContext
 from countersign.operations.model.plan import Plan, PlanStep
@@ -49,8 +54,11 @@ class Verifier:
     step: PlanStep
     context: StepContext
     request: Metadata
+    position: Position = field(default_factory=Position)
     seen: str = ""
     """The latest message about the progress."""
+    _live: JsonObject | None = None
+    """The latest version of the target."""
 
     async def verify(self, outcome: Outcome, seconds: float, stop: Stop) -> Progress:
         """Wait until the change succeeds or fails; it is still ``underway`` after a timeout.
@@ -65,13 +73,51 @@ class Verifier:
             return Progress("stopped", await self.stop(stop.reason, continues))
         if progress.state in ("done", "unverified"):
             return progress
+        if progress.state in ("underway", "degraded") and not progress.overwritten:
+            progress = await self._attributed(progress)
         if progress.state in ("reverted", "superseded"):
-            return self._expectation(outcome).with_advice(progress)
+            return with_advice(self.plan, progress)
         continues = self._continues() if progress.state == "underway" or progress.continues else ""
         return replace(progress, message=await self.explained(progress.message, outcome, continues))
 
-    def _expectation(self, outcome: Outcome) -> Expectation:
-        return Expectation(self.plan, self.step, outcome.written)
+    def _judged(self, outcome: Outcome, live: JsonObject) -> Progress:
+        """How far the change has taken effect."""
+        self._live, step = live, self.position.net or self.step
+        if isinstance(step.operation, DeleteOperation):
+            return completion_of(self.step, live, None)
+        effect = effect_of(
+            step,
+            live,
+            outcome.written,
+            request_uid=self.context.request_uid,
+            is_managed=self.plan.may_be_overwritten,
+        )
+        progress = progress_of(effect, "verification")
+        if progress is None and self.position.is_last_on_target:
+            progress = interruption_of(self.plan, step, live)
+        return progress or completion_of(step, live, outcome.live)
+
+    async def _attributed(self, failure: Progress) -> Progress:
+        """A rollout can also fail because of a later release, or of pods that it did not change."""
+        if self._live is None or (change := self._change) is None:
+            return failure
+        if is_released(self._live, self.position.pod_specs.get(change.workload.described)):
+            message = "a later release changed its pods before its rollout was complete"
+            return Progress("superseded", message, rolls_back=False)
+        if change.changes_template or change.affects_all_pods:
+            return failure
+        found = await self._pods(self._live)
+        return replace(failure, rolls_back=not found.only_old_are_faulty)
+
+    @property
+    def _change(self) -> ChangedWorkload | None:
+        """The target, if it is a workload whose rollout is watched."""
+        workload = workload_of(self.step)
+        if workload is None or isinstance(self.step.operation, DeleteOperation):
+            return None
+        changes = changed_workloads(self.plan, self.position.applied)
+        own = (change for change in changes if change.workload == workload)
+        return next(own, ChangedWorkload(workload, (), (self.step,)))
 
     async def explained(self, state: str, outcome: Outcome, continues: str = "") -> str:
         """The state of the target, the cause and the next step, without the last full stop.
@@ -91,11 +137,10 @@ class Verifier:
 
     async def _pods(self, live: JsonObject) -> WorkloadPods:
         """The pods of a workload whose rollout is watched; none for other targets."""
-        kind = self.step.target.kind
-        if kind not in WORKLOADS or self.step.operation.type == "DeleteResource":
+        if (change := self._change) is None:
             return WorkloadPods()
-        found = await pods_of(self.api, kind, live)
-        return WorkloadPods.of(self.step, live, found, self.context.approved_at)
+        own_pods = await readable_pods(self.api, change.workload.kind, live)
+        return WorkloadPods.of(change, self._live or live, own_pods, self.context.approved_at)
 
     async def stop(self, reason: str, continues: str = "") -> str:
         """Stop work in progress. Returns the reason, what was done, and the progress so far.
@@ -140,6 +185,25 @@ class Verifier:
         return f"Kubernetes continues to apply the change{how}"
 
     async def _wait(self, outcome: Outcome, seconds: float) -> Progress:
+        """Wait for the target, and then for the pods that the step has removed."""
+        if self.step.changes and self.position.net and not self.position.net.changes:
+            return Progress("done", "")  # Later steps have replaced its values, and were verified.
+        loop = asyncio.get_running_loop()
+        deadline = loop.time() + seconds
+        progress = await self._wait_for_target(outcome, seconds)
+        removed = RemovedPods(self.api, self.step, self.position, self.context.approved_at)
+        pause = _POLL_SECONDS
+        while progress.state in ("done", "unverified") and (left := await removed.look(self._live)):
+            if left.state != "underway":
+                return left
+            if loop.time() >= deadline:
+                return self._at_timeout(seconds, left)
+            self.seen = left.message
+            await asyncio.sleep(min(pause, deadline - loop.time()))
+            pause = min(_MAX_POLL_SECONDS, pause * 1.5)
+        return progress
+
+    async def _wait_for_target(self, outcome: Outcome, seconds: float) -> Progress:
         if isinstance(self.step.operation, Polled):
             return await self._poll(self.step.operation, outcome, seconds)
         if outcome.watched is None or outcome.live is None:
@@ -153,7 +217,12 @@ class Verifier:
             last = await self._read(outcome, outcome.watched)
             if last is not None and last.state != "underway":
                 return last
-            return self._timed_out(seconds, last.message if last else self.seen)
+            return self._at_timeout(seconds, last or Progress("underway", self.seen))
+
+    def _at_timeout(self, seconds: float, last: Progress) -> Progress:
+        if last.inconclusive:
+            return Progress("unverified", last.message)
+        return self._timed_out(seconds, last.message)
 
     def _timed_out(self, seconds: float, seen: str) -> Progress:
         late = f"it did not complete within {seconds:g} s (spec.verify.timeout)"
@@ -237,7 +306,7 @@ class Verifier:
         A failure is checked again a little later. It may be from before the change, until the
         object's controller has noticed that.
         """
-        progress: Progress | None = self._expectation(outcome).progress(live)
+        progress: Progress | None = self._judged(outcome, live)
         if progress is not None and progress.state == "degraded":
             await asyncio.sleep(_RECHECK_SECONDS)
             progress = await self._read(outcome, path)
@@ -251,4 +320,4 @@ class Verifier:
             live = await self.api.get(path)
         except ApiError as error:
             return self.step.operation.gone(self.step.planned) if error.not_found else None
-        return self._expectation(outcome).progress(live)
+        return self._judged(outcome, live)

@@ -90,7 +90,7 @@ class Reconciler:
         self._outbox = outbox
         self._clock = clock
         self._decider = decider
-        planner = Planner(cluster, is_writer)
+        planner = Planner(cluster, is_writer, has_prometheus=prometheus is not None)
         self._approval = ApprovalStage(planner, decider, outbox.messages, meter, clock)
         self._engine = Engine(
             cluster,

@@ -53,7 +53,15 @@ Observation = Annotated[
         "availability after the last step. Defaults to 120.",
     ),
 ]
-
+VerifyTimeout = Annotated[
+    int | None,
+    Field(
+        ge=1,
+        le=86_400,
+        description="How long each step may take before it fails, for example for a slow rollout. "
+        "Defaults to 300.",
+    ),
+]
 Hold = Annotated[
     int | None,
     Field(
@@ -72,6 +80,10 @@ def _safeguards(observe_seconds: int | None, *, rollback: bool) -> JsonObject:
     if not rollback:
         raise ClientError("Nothing was done: observe_seconds requires rollback_on_failure.")
     return {"rollbackOnFailure": True, "observeFor": f"{observe_seconds}s"}
+
+
+def _verification(seconds: int | None) -> JsonObject | None:
+    return None if seconds is None else {"timeout": f"{seconds}s"}
 
 
 class LabeledLink(Link):
@@ -125,6 +137,7 @@ class RequestTools(Tools):
         *,
         rollback_on_failure: Rollback = False,
         observe_seconds: Observation = None,
+        verify_timeout_seconds: VerifyTimeout = None,
         hold_minutes: Hold = None,
     ) -> RequestAnswer:
         """Propose a change to the cluster. Approvers review its plan and approve or deny it.
@@ -142,6 +155,7 @@ class RequestTools(Tools):
             "incident": incident.lower(),
             "confidence": confidence,
             "hold": hold_minutes and f"{hold_minutes}m",
+            "verify": _verification(verify_timeout_seconds),
         }
         async with self.client(context) as client:
             spec |= _safeguards(observe_seconds, rollback=rollback_on_failure)
@@ -162,6 +176,7 @@ class RequestTools(Tools):
         *,
         rollback_on_failure: Rollback = False,
         observe_seconds: Observation = None,
+        verify_timeout_seconds: VerifyTimeout = None,
         hold_minutes: Hold = None,
     ) -> RequestAnswer:
         """Propose a playbook, a repair that has worked before, for an incident.
@@ -173,6 +188,7 @@ class RequestTools(Tools):
             there = client.within(namespace)
             spec = _safeguards(observe_seconds, rollback=rollback_on_failure)
             spec["description"] = one_line(reason)
+            spec["verify"] = _verification(verify_timeout_seconds)
             spec["hold"] = hold_minutes and f"{hold_minutes}m"
             return await self._propose(there, await playbooks.repair_body(there, repair, spec))
 

@@ -1,13 +1,16 @@
 """Apply: create or change objects with manifests, by server-side apply or as kubectl does.
 
-With ``clientSide``, an existing object gets one merge patch that includes the stamp and kubectl's
-copy of the manifest. An operator that does not know this field plans a server-side apply instead.
+With ``clientSide``, a new object is created and an existing one gets one merge patch, both with the
+stamp and kubectl's copy of the manifest. An operator that does not know this field plans a
+server-side apply instead.
 """
 
 from __future__ import annotations
 
 import json
 import re
+from dataclasses import replace
+from typing import Any
 
 from pydantic import Field
 
@@ -115,7 +118,8 @@ class Apply(DryRunOperation):
         if live is not None:
             metadata |= {field: live["metadata"][field] for field in ("uid", "resourceVersion")}
         metadata["annotations"] = {**metadata.get("annotations", {}), STAMP: context}
-        return {**manifest, "metadata": metadata}
+        body = {**manifest, "metadata": metadata}
+        return _without_nulls(body) if live is None else body
 
     @property
     def _is_client_side(self) -> bool:
@@ -131,8 +135,14 @@ class Apply(DryRunOperation):
         *,
         dry_run: bool = False,
     ) -> JsonObject:
-        if live is None or not self._is_client_side:
+        if not self._is_client_side:
             return await super()._write(api, path, live, context, dry_run=dry_run)
+        if live is None:
+            body = self.body(None, context.stamp)
+            try:
+                return await api.create(replace(path, name=""), body, dry_run=dry_run)
+            except ApiError as error:
+                raise self.explain(error) from error
         executed = reference(path, self.one.kind, live).executed
         patch = apply_patch(self.body(live, stamp_after(context.stamp, executed)), live)
         after = await write(api, path, patch, live, context, form=PatchType.MERGE, dry_run=dry_run)
@@ -147,8 +157,8 @@ class Apply(DryRunOperation):
         return RejectedError(
             "Conflict",
             f"{self.one.described} has fields owned by other field managers: "
-            f"{clip(owners, _MESSAGE)}. Change them through their manager, remove them from the "
-            "manifest, or set apply.forceConflicts to take ownership. With the plugin, add "
+            f"{clip(owners, _MESSAGE)}. Change them through their manager, keep their values in "
+            "the manifest, or set apply.forceConflicts to take ownership. With the plugin, add "
             "--force-conflicts. To change only other fields, propose kubectl patch.",
         )
 
@@ -187,7 +197,7 @@ class Apply(DryRunOperation):
         """The fields that the dry run has changed; for a new object, those of the manifest."""
         if live is not None:
             return super().changes(live, after)
-        manifest = _manifest(self)
+        manifest = _without_nulls(_manifest(self))
         fields = {k: v for k, v in manifest.items() if k not in {"apiVersion", "kind"}}
         metadata = fields.pop("metadata")
         metadata = {k: v for k, v in metadata.items() if k not in {"name", "namespace"}}
@@ -222,6 +232,13 @@ def _with_last_applied_of(live: JsonObject, after: JsonObject) -> JsonObject:
     if (before := strings(live, "metadata", "annotations").get(LAST_APPLIED)) is not None:
         annotations[LAST_APPLIED] = before
     return {**after, "metadata": {**after["metadata"], "annotations": annotations}}
+
+
+def _without_nulls(value: Any) -> Any:
+    """Leave them out of a new object, like kubectl. A quantity would be stored as zero."""
+    if isinstance(value, dict):
+        return {key: _without_nulls(item) for key, item in value.items() if item is not None}
+    return list(map(_without_nulls, value)) if isinstance(value, list) else value
 
 
 def _is_field_conflict(error: ApiError) -> bool:

@@ -209,7 +209,10 @@ class TaintNode(PatchOperation):
         )
 
     def patch(self, live: JsonObject, approved_at: datetime) -> JsonObject:
-        return {"spec": {"taints": list(_afterwards(self, live).values())}}
+        """Like kubectl, put the added taints first."""
+        taints = _afterwards(self, live)
+        added = {key: taints[key] for key in ((t.key, t.effect) for t in self.parameters.add)}
+        return {"spec": {"taints": list((added | taints).values())}}
 
     def undo(self, live: JsonObject) -> Operation | None:
         before, after = _taints(live), _afterwards(self, live)

@@ -70,7 +70,7 @@ class ApprovalIndex:
         self, facts: RequestFacts, proposed_at: datetime, now: datetime
     ) -> Collection[PastApproval]:
         """The approvals on which a decision about a request depends."""
-        found = [*self._on_targets(facts, proposed_at), *self._at_limits(now)]
+        found = [*self._on_targets(facts, proposed_at), *self._at_limits(facts.size, now)]
         return {each.facts.uid: each for each in found}.values()
 
     def _on_targets(self, facts: RequestFacts, proposed_at: datetime) -> Iterator[PastApproval]:
@@ -80,11 +80,12 @@ class ApprovalIndex:
             since = bisect_left(known, proposed_at, key=_LAST_ACTIVE)
             yield from known[min(since, len(known) - 1) :]
 
-    def _at_limits(self, now: datetime) -> Iterator[PastApproval]:
-        """As many as a limit allows, if it is reached."""
+    def _at_limits(self, size: int, now: datetime) -> Iterator[PastApproval]:
+        """As many as a limit allows, if a request of this size would exceed it."""
         for limit in self._limits:
-            latest = limit.approvals[-limit.count :]
-            if len(latest) == limit.count and latest[0].approved_at > now - limit.period:
+            start = now - limit.period
+            latest = [a for a in limit.approvals[-limit.count :] if a.approved_at > start]
+            if sum(approval.facts.size for approval in latest) + size > limit.count:
                 yield from latest
 
 

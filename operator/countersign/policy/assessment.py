@@ -121,7 +121,9 @@ class Assessment:
     def safeguards(self) -> Safeguards:
         """What the plan includes, and what the policies require it to."""
         namespaces = replace(self.context.namespaces, live=self.facts.namespace)
-        required = (each.safeguards(self.facts, namespaces) for each in self.policies)
+        required = [policy.safeguards(self.facts, namespaces) for policy in self.policies]
+        if not self.request.spec.verify.enabled and any(s.rollback or s.checks for s in required):
+            required.append(Safeguards(verify=True))
         return reduce(Safeguards.combined, required, self.plan.safeguards)
 
     @property

@@ -15,6 +15,7 @@ from countersign.errors import OUTCOME_UNKNOWN
 from countersign.operations.model.change import digest_of
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.risk import Risk
+from countersign.operations.model.target import FUTURE_UID
 
 _CLOCK_SKEW = timedelta(minutes=5)
 
@@ -57,6 +58,8 @@ class RequestFacts:
     """The same for the undo operations that a failure would run."""
     reached: frozenset[str] = frozenset()
     """The namespaces in which a controller changes objects for it. They may not exist here."""
+    size: int = 1
+    """How often it counts toward a limit: once for each object that it changes."""
 
     @property
     def at_overall_risk(self) -> tuple[RequestFacts, ...]:
@@ -108,11 +111,14 @@ def _facts(request: ApprovalRequest, steps: Sequence[PlanStep], risk: Risk) -> R
         risk=risk,
         operations=tuple(dict.fromkeys(step.operation.type for step in steps)),
         targets=tuple(
-            TargetRef(each.kind, each.namespace, each.name, exists=each.uid is not None)
+            TargetRef(
+                each.kind, each.namespace, each.name, exists=each.uid not in (None, FUTURE_UID)
+            )
             for each in (step.target for step in steps)
         ),
         steps=frozenset(digest_of(step.operation.to_json()) for step in steps),
         undoes=request.spec.undoes,
+        size=len({step.target.key for step in steps if step.changes}) or 1,
         reached=frozenset(
             name for step in steps for name in step.operation.reached_namespaces(step.in_full)
         ),

@@ -20,6 +20,13 @@ _OUTCOMES: dict[RollbackOutcome, Phrase] = {
     "partly rolled back": Phrase("Only some of the changes were rolled back."),
     "rollback failed": Phrase("The rollback failed. Check the targets now."),
 }
+_NOT_ROLLED_BACK = Phrase("Not run: a canceled request or an unknown outcome is not rolled back.")
+_OTHER_PODS = Phrase("Not run: the fault is in pods that the request did not change.")
+_NOT_RUN = {
+    "Superseded": Phrase("Not run: an autoscaler or a later change has superseded the request."),
+    "Degraded": _OTHER_PODS,
+    "Timeout": _OTHER_PODS,
+}
 
 
 def rollback_section(request: ApprovalRequest, language: Language) -> Section | None:
@@ -61,6 +68,10 @@ def _planned(plan: Plan, language: Language) -> Iterator[Phrase]:
             "Observes {names} for {period} after the last step. A restart or lost availability "
             "is a failure."
         ).of(**observed)
+    elif plan.safeguards.observe_seconds:
+        yield Phrase(
+            "Nothing is observed after the last step, because no affected workload is known."
+        )
     if can_roll_back:
         yield from _limits(plan, language, set(range(len(plan.steps))))
 
@@ -95,10 +106,8 @@ def _changed(progress: ExecutionProgress) -> set[int]:
 def _after(
     failure: Failure, progress: ExecutionProgress, language: Language, *, has_ended: bool
 ) -> Phrase:
-    if not failure.roll_back and failure.reason == "Superseded":
-        return Phrase("Not run: an autoscaler or a later change has superseded the request.")
     if not failure.roll_back:
-        return Phrase("Not run: a canceled request or an unknown outcome is not rolled back.")
+        return _NOT_RUN.get(failure.reason, _NOT_ROLLED_BACK)
     if not has_ended:
         return Phrase("In progress. Error: {cause}").of(cause=language.translate(failure.message))
     if outcome := progress.rollback_outcome:

@@ -11,10 +11,12 @@ from countersign.view.hold import hold_section
 from countersign.view.model import Section
 from countersign.view.relayed import relayed_section
 from countersign.view.rollback import rollback_section
+from countersign.view.verification import verification_section
 
 SECTIONS: tuple[Callable[[ApprovalRequest, Language], Section | None], ...] = (
     checks_section,
     rollback_section,
+    verification_section,
     hold_section,
     relayed_section,
 )

@@ -4,7 +4,14 @@ from __future__ import annotations
 
 from typing import Any
 
-from countersign.cluster.objects import escape_field_value, matches, selector_query, selects
+from countersign.cluster.objects import (
+    escape_field_value,
+    matches,
+    parse_selector,
+    selector_query,
+    selects,
+)
+from tests.support.fakes.api_server.selectors import labels_match
 from tests.support.for_each import for_each
 
 LABELS = {"app": "web", "tier": "front", "empty": ""}
@@ -78,3 +85,15 @@ def test_a_selector_is_written_as_a_query() -> None:
 
 def test_a_value_of_a_field_selector_cannot_add_another_field() -> None:
     assert escape_field_value(r"node-1,spec.x=a\b") == r"node-1\,spec.x\=a\\b"
+
+
+@for_each(
+    "query",
+    [
+        *("", "app", "!app", "! zone", "app=web", "app == db", "app!=web", "zone!=a", "empty="),
+        *("app in (db, web)", "tier notin (front)", "app=web,!zone, tier in (front,back),inner"),
+    ],
+)
+def test_a_query_is_read_as_the_api_server_reads_it(query):
+    expected = labels_match(query, {"metadata": {"labels": LABELS}})
+    assert matches(parse_selector(query), LABELS) == expected

@@ -56,13 +56,16 @@ async def test_an_agent_proposes_steps_with_their_rollback() -> None:
     async with connected(*NOTHING_LIKE_IT, item()) as (agent, server):
         assert "requires rollback_on_failure" in await agent.refused("propose_action", **call)
         assert "is empty" in await agent.refused("propose_action", action=[], reason="?")
-        await agent.call("propose_action", **call, rollback_on_failure=True)
+        await agent.call(
+            "propose_action", **call, rollback_on_failure=True, verify_timeout_seconds=900
+        )
     assert server.calls[2].body["metadata"]["namespace"] == "pay"
     assert server.calls[2].body["spec"] == {
         "steps": [*({"action": each} for each in texts), {"operation": last}],
         "description": "Stuck.",
         "rollbackOnFailure": True,
         "observeFor": "0s",
+        "verify": {"timeout": "900s"},
     }
 
 

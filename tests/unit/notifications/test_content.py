@@ -62,6 +62,7 @@ def test_a_request_for_approval_reads_as_a_message() -> None:
     assert plain_text(sent).split("\n") == [
         f"{view.title} (shop/restart-web)",
         f"{view.effect} {view.undo}",
+        "Verification: A step fails if it is not complete within 5m.",
         "Requester's reason: It sends spam.",
         f"⚠️ {view.marks[0]}",
         f"⚠️ {HPA}",
@@ -184,5 +185,5 @@ def test_a_webhook_receives_the_view() -> None:
         "diffLinesOmitted": 0,
         "steps": [],
         "checks": [],
-        "sections": [],
+        "sections": [{"title": "Verification", "lines": list(view.sections[0].lines)}],
     }

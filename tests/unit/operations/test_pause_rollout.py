@@ -57,14 +57,14 @@ def test_what_was_held_back_is_waited_for() -> None:
 
 def set_image(kind: str) -> PlanStep:
     images = [{"container": "main", "image": "web:2"}]
-    return step_of(asked("SetImage", kind, setImage={"images": images}))
+    return step_of(asked("SetImage", kind, setImage={"images": images}), changes=())
 
 
 @for_each("of", [PAUSE, RESUME])
 def test_a_paused_deployment_has_nothing_to_wait_for(of: Any) -> None:
     live = workload(paused=True)
     live["status"] |= {"observedGeneration": 0, "updatedReplicas": 1}
-    progress = step_of(of).operation.progress(step_of(of).planned, live)
+    progress = of.progress(step_of(of, changes=()).planned, live)
     assert (progress.state, "paused" in progress.message) == ("done", True)
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 from countersign.api.approval_request import ApprovalRequest
@@ -148,3 +149,11 @@ def test_only_relevant_days_of_complete_requests_are_read(what: str) -> None:
     incomplete, *days = history_selectors(timedelta(hours=hours), now)
     assert incomplete == "status.completedOn="
     assert days == [f"status.completedOn=2026-12-{day}" for day in expected]
+
+
+def test_a_request_counts_toward_a_limit_once_for_each_object():
+    both = replace(past("a", -3000), facts=replace(past("a", 0).facts, size=2))
+    assert below_rate_at(3, HOUR, [both], START) is None
+    assert below_rate_at(2, HOUR, [both], START) == after(600)
+    assert below_rate_at(3, HOUR, [both], START, size=2) == after(600)
+    assert below_rate_at(3, HOUR, [], START, size=9) is None

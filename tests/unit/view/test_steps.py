@@ -104,13 +104,13 @@ def test_a_command_in_a_later_step_makes_the_effect_unknown():
 
 
 def test_approvers_see_the_observation_and_what_cannot_be_rolled_back():
-    [section] = view_of(sequence(setting(), RESTART)).sections
+    section, _ = view_of(sequence(setting(), RESTART)).sections
     assert section.lines == (
         "Rolls back on failure, without another approval.",
         "Observes web for 2m after the last step. A restart or lost availability is a failure.",
         "Step 2 cannot be rolled back: Restart web.",
     )
-    assert view_of(sequence(setting())).sections[0].lines == section.lines[:1]
+    assert view_of(sequence(setting())).sections[0].lines[1].startswith("Nothing is observed")
     assert view_of(sequence(RESTART)).sections[0].lines[0] == "No step can be rolled back."
     assert "stay applied" in view_of(sequence(*REPAIR, safeguards={})).sections[0].lines[0]
 

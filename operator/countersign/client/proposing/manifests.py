@@ -11,7 +11,8 @@ from typing import Any
 import yaml
 
 from countersign.client.errors import ClientError
-from countersign.cluster.objects import listed, part
+from countersign.cluster.objects import part
+from countersign.operations.bases.manifest import objects_in
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.change import compact
 from countersign.operations.model.parameters import MANIFEST_LIMIT
@@ -39,12 +40,7 @@ class ManifestFile:
             found = documents(self.text, FILE_LIMIT)
         except DocumentError as error:
             raise ClientError(f"Cannot read {self.name}: {error}.") from error
-        return [each for document in found for each in _items(document)]
-
-
-def _items(document: Any) -> list[Any]:
-    is_list = isinstance(document, dict) and document.get("kind") == "List"
-    return (listed(document, "items") if is_list else []) or [document]
+        return [item for document in found for item in objects_in(document) or [document]]
 
 
 def combined(files: Sequence[ManifestFile]) -> str:

@@ -23,6 +23,7 @@ from countersign.lifecycle.approval.stage import ApprovalStage, HeldBackError
 from countersign.lifecycle.approval.transitions import Transition, event_draft
 from countersign.lifecycle.execution import result, status
 from countersign.lifecycle.execution.journal import Journal, TakenOverError, journal_of
+from countersign.lifecycle.execution.looking import recheck
 from countersign.lifecycle.execution.next_action import (
     Abort,
     Apply,
@@ -32,7 +33,7 @@ from countersign.lifecycle.execution.next_action import (
     Verify,
     next_action,
 )
-from countersign.lifecycle.execution.observation import Observation, recheck
+from countersign.lifecycle.execution.observation import Observation
 from countersign.lifecycle.execution.step import Execution, RetryError, StepRunner, SuspendedError
 from countersign.lifecycle.followups.outbox import Outbox
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
@@ -123,15 +124,16 @@ class Engine:
         """Do what ``next_action`` chooses, until the journal has the outcome."""
         journal = execution.journal
         runner = cache(partial(StepRunner, execution))
-        is_resumed = journal.request.suspension is not None
+        is_resumed, is_rechecked = journal.request.suspension is not None, False
         while True:
             action = next_action(
                 journal.plan,
                 journal.progress,
-                journal.request.spec.verify,
+                journal.request.verification,
                 revert_watch=self._revert_watch,
                 is_stopped=execution.stop.is_set(),
                 is_resumed=is_resumed,
+                is_rechecked=is_rechecked,
             )
             is_resumed = False
             match action:
@@ -141,8 +143,9 @@ class Engine:
                     await runner(step).verify()
                 case Abort(step):
                     await runner(step).abort()
-                case Recheck():
-                    await recheck(execution)
+                case Recheck(is_final):
+                    await recheck(execution, is_final=is_final)
+                    is_rechecked = is_final
                 case Observe():
                     await Observation(execution, action, self._prometheus).complete()
                 case Finish():

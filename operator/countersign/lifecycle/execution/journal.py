@@ -23,11 +23,14 @@ from countersign.api.status import StepResult
 from countersign.api.step_states import step_results
 from countersign.cluster.interface import OUTPUT_LIMIT, ServiceAccount
 from countersign.errors import ApiError, CountersignError, is_transient
+from countersign.evidence.changed_workloads import pod_spec_digest, workload_of
+from countersign.evidence.net_change import writes
 from countersign.lifecycle.execution import status
 from countersign.lifecycle.execution.next_action import StepRef
 from countersign.lifecycle.followups.hold import hold_until
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
-from countersign.operations.model.outcome import StepContext
+from countersign.operations.bases.dry_run_operation import touches
+from countersign.operations.model.outcome import Outcome, StepContext
 from countersign.operations.model.plan import MAX_STEPS, PlanStep
 from countersign.timing.clock import Clock
 
@@ -50,13 +53,14 @@ class Journal(ABC):
     ) -> None:
         if request.status.plan is None or request.status.approved_at is None:
             raise ValueError("an approved request has no status.plan or no status.approvedAt")
-        self.request, self.plan, self.clock = request, request.status.plan, clock
-        self._approved_at = request.status.approved_at
+        self.request, self.clock = request, clock
+        self.approved_at = request.status.approved_at
         self._status_writer = status_writer
         # With a name of its own, two attempts can never both believe that they wrote a record.
         writer = secrets.token_hex(8)
         earlier = request.progress or ExecutionProgress(writer=writer)
         self.progress = earlier.model_copy(update={"writer": writer})
+        self.plan = request.status.plan.with_uids(self.progress.created)
 
     # --- Reading ------------------------------------------------------------------------------
 
@@ -80,13 +84,13 @@ class Journal(ABC):
     def context(self, ref: StepRef) -> StepContext:
         """What an operation needs to make the change of a step exactly once."""
         entry, now = self.entry(ref), self.clock.now()
-        position, started = None, self._approved_at
+        position, started = None, self.approved_at
         if self.is_stored:  # The position counts up through the steps and their rollback.
             position = 2 * MAX_STEPS - ref.index if ref.is_rollback else ref.index
             started = entry.started_at if entry else now
         return StepContext(
             self.request.metadata.uid,
-            self._approved_at,
+            self.approved_at,
             applied=bool(entry and entry.changed),
             age=now - started,
             position=position,
@@ -115,6 +119,20 @@ class Journal(ABC):
         entries[ref.index] = entries.get(ref.index, started).model_copy(update=fields)
         order = sorted(entries, reverse=ref.is_rollback)
         self.update(**{name: tuple(entries[index] for index in order)})
+
+    def note_target(self, index: int, outcome: Outcome) -> None:
+        """Keep what later steps and the observation need to know of the object that a step left."""
+        step, live = self.plan.steps[index], outcome.live
+        if live is None or not writes(step):
+            return
+        if step.target.uid is None:
+            self.note(StepRef(index), uid=live["metadata"].get("uid"))
+            self.plan = self.plan.with_uids(self.progress.created)
+        if (workload := workload_of(step)) is not None:
+            known, own = self.progress.pod_specs, {workload.described: pod_spec_digest(live)}
+            # A step that leaves the pods alone does not make a later release ours.
+            is_ours = outcome.written is not None and touches(step.in_full, "spec.template")
+            self.update(pod_specs=known | own if is_ours else own | known)
 
     def add_output(self, output: str) -> None:
         if output:

@@ -8,7 +8,8 @@ from datetime import timedelta
 
 from countersign.api.approval_request_spec import Verify as Verification
 from countersign.api.progress import ExecutionProgress
-from countersign.evidence.changed_workloads import watched_steps, workloads_of
+from countersign.evidence.changed_workloads import workloads_of
+from countersign.evidence.net_change import watched_steps
 from countersign.operations.model.plan import Plan
 
 
@@ -43,7 +44,9 @@ class Abort:
 
 @dataclass(frozen=True)
 class Recheck:
-    """Look at the applied steps again, because users may have changed them during a suspension."""
+    """Look at earlier steps again: after a suspension, or after the last step."""
+
+    is_final: bool = False
 
 
 @dataclass(frozen=True)
@@ -78,11 +81,13 @@ def next_action(
     revert_watch: timedelta,
     is_stopped: bool,
     is_resumed: bool = False,
+    is_rechecked: bool = False,
 ) -> Action:
     """The next action: each step in order, then the observation, or the rollback after a failure.
 
     ``revert_watch`` is how long a change is watched if a controller may overwrite it.
-    ``is_resumed`` means that this is the first action after a suspension.
+    ``is_resumed`` means that this is the first action after a suspension, and ``is_rechecked`` that
+    this attempt has made the final recheck.
     """
     if is_resumed and verification.enabled:
         return Recheck()
@@ -92,6 +97,10 @@ def next_action(
         unfinished = (entry.step for entry in progress.steps if not entry.has_ended)
         return Abort(StepRef(max((action.step.index, *unfinished)))) if is_stopped else action
     observe = _observation(plan, progress, verification, revert_watch)
+    has_earlier_steps = any(index < len(plan.steps) - 1 for index in progress.in_effect)
+    is_covered = is_rechecked or is_stopped or observe.safeguard or progress.observed_since
+    if has_earlier_steps and verification.enabled and not is_covered:
+        return Recheck(is_final=True)
     passed = sum(check.state == "Passed" for check in progress.checks)
     return observe if observe.period or passed < len(plan.safeguards.checks) else Finish()
 

@@ -46,7 +46,7 @@ def ending_of(
     failure = progress.failure
     verified: bool | None
     if failure is None:
-        verified = (request.spec.verify.enabled and not _unverified(plan, progress)) or None
+        verified = (request.verification.enabled and not _unverified(plan, progress)) or None
     else:
         verified = False if progress.failed_verification else None
     return Ending(
@@ -58,6 +58,7 @@ def ending_of(
         changed=any(entry.changed for entry in progress.steps),
         overwritten=0 < len(progress.overwritten) == len(progress.in_effect),
         output=progress.output or "",
+        pod_specs=progress.pod_specs,
     )
 
 
@@ -122,7 +123,7 @@ def _title(plan: Plan, ref: StepRef) -> str:
 
 
 def _action_done(request: ApprovalRequest, plan: Plan, progress: ExecutionProgress) -> str:
-    is_verified = request.spec.verify.enabled
+    is_verified = request.verification.enabled
     outcome = "applied, not verified" if is_verified and _unverified(plan, progress) else "done"
     text = f"{plan.steps[0].summary}: {outcome if progress.in_effect else 'nothing to change'}"
     if retries := len(request.status.attempts):
@@ -162,7 +163,9 @@ def _steps_done(plan: Plan, progress: ExecutionProgress) -> str:
     if not progress.in_effect:
         return "No step had anything to change."
     unverified = _listed({"Applied, not verified": _unverified(plan, progress)})
-    return " ".join((f"All {len(plan.steps)} steps succeeded.", *unverified))
+    entries = (progress.of_step(index) for index in _unverified(plan, progress))
+    reasons = [f"Step {e.step + 1}: {e.message}." for e in entries if e and e.message]
+    return " ".join((f"All {len(plan.steps)} steps succeeded.", *unverified, *reasons[:1]))
 
 
 def _unverified(plan: Plan, progress: ExecutionProgress) -> list[int]:

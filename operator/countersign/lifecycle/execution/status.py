@@ -5,7 +5,7 @@ All executions get their final status here, also one that was interrupted.
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
 from countersign.api.approval_request import ApprovalRequest
@@ -43,6 +43,7 @@ class Ending:
     overwritten: bool = False
     results: tuple[StepResult, ...] = ()
     output: str = ""
+    pod_specs: dict[str, str] = field(default_factory=dict)
 
     @property
     def success(self) -> bool:
@@ -188,6 +189,7 @@ def finished(request: ApprovalRequest, ending: Ending, now: datetime) -> Approva
             overwritten=ending.overwritten or None,
             output=ending.output or None,
             steps=ending.results,
+            pod_specs=ending.pod_specs,
         ),
     }
     return with_tasks(request.with_status(draft.done(ending.message)), now)

@@ -20,6 +20,7 @@ from countersign.errors import (
     StaleError,
     is_transient,
 )
+from countersign.evidence.position import Position, position_of
 from countersign.evidence.verification import Verifier
 from countersign.lifecycle.api_errors import explanation
 from countersign.lifecycle.approval.stage import ApprovalStage
@@ -187,6 +188,8 @@ class StepRunner:
             self._journal.add_output(output or labelled(printed.stdout, printed.stderr))
         self._execution.outcomes[self._ref] = outcome
         self._note(state="Applied", changed=outcome.changed or context.applied)
+        if not self._ref.is_rollback:
+            self._journal.note_target(self._ref.index, outcome)
         return outcome
 
     async def _limited(self, command: Coroutine[Any, Any, Outcome]) -> Outcome:
@@ -297,7 +300,7 @@ class StepRunner:
     @property
     def _needs_verification(self) -> bool:
         """A command has its exit status instead."""
-        return self._journal.request.spec.verify.enabled and self._operation.repeatable
+        return self._journal.request.verification.enabled and self._operation.repeatable
 
     @property
     def _operation(self) -> Operation:
@@ -330,4 +333,7 @@ class StepRunner:
     def _verifier(self, step: PlanStep) -> Verifier:
         journal = self._journal
         context = journal.context(self._ref)
-        return Verifier(self._api, journal.plan, step, context, journal.request.metadata)
+        position = Position()
+        if not self._ref.is_rollback:
+            position = position_of(journal.plan, journal.progress, self._ref.index)
+        return Verifier(self._api, journal.plan, step, context, journal.request.metadata, position)

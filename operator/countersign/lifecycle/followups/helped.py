@@ -2,25 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator
+from collections.abc import Iterator
 from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.helped import Helped
 from countersign.api.tasks import TaskResult, TaskState
-from countersign.cluster.interface import Api, JsonObject
-from countersign.errors import ApiError, RejectedError, is_transient
-from countersign.evidence.changed_workloads import workloads_of, writes
-from countersign.evidence.finding import CHANGED_LATER, IN_EFFECT, Finding, conclusion, deleted
-from countersign.evidence.health import read_if_exists, workload_health
-from countersign.evidence.reverts import value_findings
+from countersign.errors import is_transient
+from countersign.evidence.changed_workloads import changed_workloads
+from countersign.evidence.health import Period
+from countersign.evidence.net_change import watched_steps
+from countersign.evidence.reading import Evidence
+from countersign.evidence.verdicts import (
+    Finding,
+    changed_later,
+    conclusion,
+    finding_of_effect,
+    finding_of_health,
+)
 from countersign.incidents.knowledge import finished_at
 from countersign.incidents.repair import ExecutedRequest
 from countersign.incidents.withdrawal import is_routine
-from countersign.operations.bases.delete_operation import DeleteOperation, PodOperation
-from countersign.operations.bases.stamp import path_of
-from countersign.operations.model.plan import Plan, PlanStep
-from countersign.operations.objects.held_fields import state_on
+from countersign.operations.model.plan import Plan
 from countersign.text.untrusted import clip
 
 
@@ -35,53 +38,39 @@ async def check_helped(executed: ExecutedRequest) -> TaskResult:
     """Look at the planned values, the workloads and the incident's alerts again."""
     request, now = executed.request, executed.now
     since = finished_at(request) or now
-    api = executed.cluster.acting_as(request.service_account)
-    found: list[Finding] = []
-    state = TaskState.DONE
-    try:
-        async for each in _observe(api, request, since):
-            found.append(each)  # noqa: PERF401 - findings before an error are kept
-    except (ApiError, RejectedError) as error:
+    evidence = Evidence(executed.cluster.acting_as(request.service_account))
+    findings: list[Finding] = []
+    if (plan := request.status.plan) is not None:
+        plan = plan.with_uids(request.progress.created if request.progress else {})
+        await _read(evidence, request, plan, since, now)
+        findings += _findings(evidence, request, plan)
+    for error in evidence.errors:
         if is_transient(error):
-            raise
-        state = TaskState.SKIPPED
-        found.append(Finding("Unknown", "NotChecked", f"It could not be checked: {error}"))
+            raise error
+        findings.append(Finding("Unknown", "NotChecked", f"It could not be checked: {error}"))
     if alerts := await _alerts(executed, since):
-        found.append(alerts)
-    return task_result(conclusion(found), now, state)
+        findings.append(alerts)
+    state = TaskState.SKIPPED if evidence.errors else TaskState.DONE
+    return task_result(conclusion(findings), now, state)
 
 
-async def _observe(api: Api, request: ApprovalRequest, since: datetime) -> AsyncIterator[Finding]:
-    plan = request.status.plan
-    if plan is None:
-        return
-    for step in plan.lasting_steps:
-        if isinstance(step.operation, PodOperation):
-            continue  # Its controller is meant to replace the pod.
-        if step.changes and (writes(step) or isinstance(step.operation, DeleteOperation)):
-            live = await read_if_exists(api, await path_of(api, step.target))
-            for each in _step_findings(plan, step, live, request.metadata.uid):
-                is_expected = each.answer == "No" and is_routine(request)
-                if is_expected and not plan.may_be_overwritten:
-                    yield Finding("Unknown", CHANGED_LATER, each.message)
-                else:
-                    yield each
-    for workload in workloads_of(plan):
-        yield await workload_health(api, plan, workload, since)
+async def _read(
+    evidence: Evidence, request: ApprovalRequest, plan: Plan, since: datetime, now: datetime
+) -> None:
+    status, verification, applied = request.status, request.verification, range(len(plan.steps))
+    await evidence.add_effects(plan, watched_steps(plan, applied), request.metadata.uid)
+    began = status.approved_at or since
+    period = Period(began, since, now, verification.timeout, verification.enabled)
+    pod_specs = status.result.pod_specs if status.result else {}
+    await evidence.add_health(changed_workloads(plan, applied), period, pod_specs)
 
 
-def _step_findings(plan: Plan, step: PlanStep, live: JsonObject | None, uid: str) -> list[Finding]:
-    if not writes(step):
-        if live is None or live["metadata"]["uid"] == step.target.uid:
-            return [IN_EFFECT]
-        again = f"{step.described} was created again."
-        if plan.may_be_overwritten:
-            return [Finding("No", "Reverted", again)]
-        return [Finding("Unknown", CHANGED_LATER, again)]
-    if live is None:
-        return [deleted(step.described)]
-    found = value_findings(step, live, is_managed=plan.may_be_overwritten, hold=state_on(live, uid))
-    return list(found) or [IN_EFFECT]
+def _findings(evidence: Evidence, request: ApprovalRequest, plan: Plan) -> Iterator[Finding]:
+    for index, effect in evidence.effects.items():
+        finding = finding_of_effect(plan.steps[index], effect)
+        is_expected = is_routine(request) and not plan.may_be_overwritten
+        yield changed_later(finding.message) if finding.answer == "No" and is_expected else finding
+    yield from map(finding_of_health, evidence.health.values())
 
 
 async def _alerts(executed: ExecutedRequest, since: datetime) -> Finding | None:

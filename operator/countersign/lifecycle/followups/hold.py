@@ -12,10 +12,12 @@ from countersign.api.phase import Phase
 from countersign.api.tasks import HOLD, TaskResult, TaskState, pending
 from countersign.cluster.interface import JsonObject, PatchType
 from countersign.errors import ApiError, RejectedError, is_transient
-from countersign.evidence.drift import drift
+from countersign.evidence.effect import effect_of
+from countersign.evidence.net_change import net_steps
 from countersign.incidents.repair import ExecutedRequest
 from countersign.operations.bases.stamp import path_of, stamps_on
 from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.objects import held_fields
 from countersign.schema.models import format_seconds
 
@@ -96,7 +98,7 @@ def _warn_at(request: ApprovalRequest, until: datetime) -> datetime:
 
 def _targets(request: ApprovalRequest) -> Iterator[tuple[int, PlanStep]]:
     """The first step that patches each existing object."""
-    seen: set[str | None] = {None}
+    seen: set[str | None] = {None, FUTURE_UID}
     for index, step in enumerate(request.status.plan.steps if request.status.plan else ()):
         if step.changes and "patch" in step.operation.verbs and step.target.uid not in seen:
             seen.add(step.target.uid)
@@ -135,10 +137,11 @@ def _due(request: ApprovalRequest, live: JsonObject, until: datetime, now: datet
 
 def _is_undone(request: ApprovalRequest, live: JsonObject) -> bool:
     """Whether a later request has restored the previous values. It may still be running."""
-    steps = request.status.plan.steps if request.status.plan else ()
-    own = (each for each in steps if each.target.uid == live["metadata"]["uid"])
-    found = {each.how for step in own for each in drift(step, live)}
-    return found == {"reverted"} and not stamps_on(live)[0].startswith(request.metadata.uid)
+    plan, uid = request.status.plan, request.metadata.uid
+    steps = net_steps(plan, range(len(plan.steps))).values() if plan else ()
+    own = (step for step in steps if step.changes and step.target.uid == live["metadata"]["uid"])
+    states = {effect_of(step, live, request_uid=uid, is_managed=False).state for step in own}
+    return states - {"in-effect"} == {"restored"} and not stamps_on(live)[0].startswith(uid)
 
 
 def _message(request: ApprovalRequest, state: HoldState, until: datetime, *, is_soon: bool) -> str:

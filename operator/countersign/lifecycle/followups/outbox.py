@@ -17,7 +17,7 @@ from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.tasks import KNOWLEDGE, REVERT_CHECK, TaskResult, TaskState, pending
 from countersign.api.timeline import translated
 from countersign.errors import ApiError, CountersignError
-from countersign.evidence.finding import Finding
+from countersign.evidence.verdicts import Finding
 from countersign.incidents.backends import Backends
 from countersign.incidents.repair import ExecutedRequest, retry_conflicts
 from countersign.lifecycle.followups.helped import task_result

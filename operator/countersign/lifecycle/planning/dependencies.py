@@ -7,27 +7,66 @@ The order stays as proposed: a pod that is deleted first could be replaced, and 
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
 from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, part
 from countersign.operations.bases.delete_operation import DeleteOperation
+from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.model.operation import Draft, Operation
+from countersign.operations.objects.conventions import NOT_SEEN
+from countersign.operations.objects.rollout_status import rollout_progress
 
 Drafted = tuple[Operation, Draft]
 _CLAIM = "PersistentVolumeClaim"
 _NEEDED_BY_PODS = ("ServiceAccount", "ConfigMap", "Secret", _CLAIM)
 
 
-def verified_after(drafts: Sequence[Drafted]) -> list[int | None]:
-    """For each step, the index of the last step that it waits for; None if there is none."""
+def verified_after(drafts: Sequence[Drafted], repaired: Collection[str] = ()) -> list[int | None]:
+    """For each step, the index of the last step that it waits for; None if there is none.
+
+    The steps on a workload in ``repaired`` wait for all later ones that change it.
+    """
     found: list[int | None] = [None] * len(drafts)
     for index in reversed(range(len(drafts))):
-        later = range(index + 1, len(drafts))
-        awaited = (found[each] or each for each in later if _waits(drafts[index], drafts[each]))
+        step = drafts[index]
+        is_repair = step[1].target.described in repaired
+        awaited = (
+            found[at] or at
+            for at, later in enumerate(drafts[index + 1 :], index + 1)
+            if _waits(step, later) or (is_repair and _is_part_of_repair(step, later))
+        )
         found[index] = max(awaited, default=None)
     return found
+
+
+def unavailable_workloads(drafts: Sequence[Drafted]) -> set[str]:
+    """The targets that lack pods before the first step, so that one step may not repair them."""
+    first = {draft.target.described: draft for _, draft in reversed(drafts)}
+    return {
+        name
+        for name, draft in first.items()
+        if draft.live is not None and draft.target.kind in WORKLOADS
+        if draft.target.api_version == "apps/v1"
+        if (progress := rollout_progress(draft.target.kind, draft.live)) is not NOT_SEEN
+        if progress.state != "done"
+    }
+
+
+def _is_part_of_repair(step: Drafted, later_step: Drafted) -> bool:
+    """Scaling to zero completes however broken the pods are, and later steps may rely on it."""
+    (operation, draft), (_, later) = step, later_step
+    stops = any((change.field, change.after) == ("spec.replicas", "0") for change in draft.changes)
+    changes_spec = any(change.field.startswith("spec.") for change in draft.changes)
+    if stops or isinstance(operation, DeleteOperation) or not (changes_spec and later.changes):
+        return False
+    target = later.target
+    if target.namespace == draft.target.namespace and target.kind in _NEEDED_BY_PODS:
+        return target.name in pods.references(_pod_spec(draft.after), target.kind)
+    return target.key == draft.target.key and not all(
+        change.field.startswith("metadata.") for change in later.changes
+    )
 
 
 def _waits(step: Drafted, later_step: Drafted) -> bool:

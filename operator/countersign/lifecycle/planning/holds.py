@@ -14,6 +14,7 @@ from countersign.operations.bases.hold_marks import can_hold
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.impact.overwriting import Caution
 from countersign.operations.model.operation import Draft
+from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.objects.held_fields import fields_after, marks, unholdable
 from countersign.text.untrusted import clip
 
@@ -33,7 +34,8 @@ async def with_hold(
     api: Api, request: ApprovalRequest, drafts: Sequence[Drafted], cautions: list[Caution]
 ) -> list[Caution]:
     """Adapt the warnings about GitOps controllers. Raises ``RejectedError`` and ``ApiError``."""
-    patched = [(d, d.live, d.after) for _, d in drafts if d.live and d.after and d.changes]
+    existing = (draft for _, draft in drafts if draft.target.uid != FUTURE_UID)
+    patched = [(d, d.live, d.after) for d in existing if d.live and d.after and d.changes]
     if request.spec.hold is None:
         return _with_offer(request, cautions, patched)
     namespaced = next((d for d, _, _ in patched if d.target.namespace), None)

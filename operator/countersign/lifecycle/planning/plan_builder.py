@@ -1,4 +1,4 @@
-"""Collects the dry runs of a plan. In format 3, each sees the results of the earlier ones."""
+"""Collects the dry runs of a plan. From format 3 on, each sees the results of the earlier ones."""
 
 from __future__ import annotations
 
@@ -9,20 +9,33 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster import pods
 from countersign.cluster.interface import Api
 from countersign.errors import ApiError, RejectedError
-from countersign.lifecycle.planning.dependencies import Drafted, verified_after
+from countersign.lifecycle.planning.dependencies import (
+    Drafted,
+    unavailable_workloads,
+    verified_after,
+)
 from countersign.lifecycle.planning.dry_runs import dry_run, explained
+from countersign.lifecycle.planning.earlier_steps import (
+    changing,
+    check_draft,
+    check_operation,
+    replaced_pods,
+    why_not_validated,
+)
 from countersign.lifecycle.planning.reversal import check_may_delete, expected_reversal
+from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.bases.dry_run_operation import DryRunOperation, with_signed_times
-from countersign.operations.bases.patch_operation import DRY_RUN
-from countersign.operations.bases.simulation import Simulation, unplannable
+from countersign.operations.bases.simulation import Simulation
 from countersign.operations.bases.stamp import path_of
-from countersign.operations.delete_resource import signs_version
 from countersign.operations.drain_node import DrainNode
 from countersign.operations.impact.data_loss import with_data_loss
+from countersign.operations.model.affected_pods import POD_CONTROLLERS
+from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.plan import MAX_STEPS, STEPS_FORMAT, PlanStep
 from countersign.operations.model.risk import Risk
-from countersign.schema.models import format_time
+from countersign.operations.model.target import FUTURE_UID
+from countersign.operations.objects.secrets import HIDDEN
 
 _MAX_STEPS = MAX_STEPS - 1
 """The stored plan also has the guard against older operators."""
@@ -32,28 +45,36 @@ _MAX_STEPS = MAX_STEPS - 1
 class _DraftedStep:
     """A step after its dry run.
 
-    ``alone`` is the step as if no earlier one had changed its target, and ``reversal`` its
-    rollback. Both count toward the risk, so that no order of steps lowers it.
+    ``combined`` is one change from the present state of its target to what the step leaves, and
+    ``reversal`` its rollback. Both count toward the risk, so that splitting a change never lowers
+    it.
     """
 
     operation: Operation
     draft: Draft
     undone_operation: str | None = None
-    alone: Draft | None = None
+    combined: Draft | None = None
+    not_validated: str | None = None
     reversal: Drafted | None = None
 
     @property
     def assessed(self) -> list[Drafted]:
-        drafts = [(self.operation, each) for each in (self.draft, self.alone) if each is not None]
+        drafts = [
+            (self.operation, each) for each in (self.draft, self.combined) if each is not None
+        ]
         return drafts if self.reversal is None else [*drafts, self.reversal]
 
     @property
-    def pods(self) -> int:
-        """How many pods of its target, a workload, the step replaces or removes."""
-        if self.draft.live is None or not self.draft.changes:
-            return 0
-        disruption = self.operation.affected_pods(self.draft.changes, self.draft.live).disruption
-        return 0 if disruption is None else disruption.pods
+    def workload(self) -> str | None:
+        """The workload that replaces the pod that it deletes."""
+        live = self.draft.live
+        if not (isinstance(self.operation, DeleteOperation) and self.draft.changes and live):
+            return None
+        owner = pods.workload_of(live) if self.draft.target.kind == "Pod" else None
+        is_replaced = (
+            owner is not None and owner.kind in POD_CONTROLLERS and not pods.has_ended(live)
+        )
+        return owner.described if owner and is_replaced else None
 
 
 class PlanBuilder:
@@ -70,19 +91,35 @@ class PlanBuilder:
         self, request: ApprovalRequest, operation: Operation, undone_operation: str | None = None
     ) -> None:
         """Dry-run an operation on one object. Raises ``RejectedError``, ``ApiError``."""
+        if self._simulation is None:
+            draft = await dry_run(request, operation, self.view)
+            self._steps.append(_DraftedStep(operation, draft, undone_operation))
+            return
+        if len(self._steps) == _MAX_STEPS:
+            message = f"The steps change more than {_MAX_STEPS} objects. Use several requests."
+            raise RejectedError("Invalid", message)
+        earlier, combined = self.drafts, None
+        check_operation(earlier, operation)
         draft = await dry_run(request, operation, self.view)
-        step = _DraftedStep(operation, draft, undone_operation)
-        if self._simulation is not None:
-            self._check_can_follow(step)
-            present = self._simulation.present(await path_of(self._api, draft.target))
-            if present is not None and present != draft.live:
-                # The state of the target is reported once, by the first step.
-                step = replace(
-                    step, draft=replace(draft, state=None), alone=replace(draft, live=present)
-                )
-            step = replace(step, reversal=await self._reversal(request, draft))
-            self._simulation.next_step()
-        self._steps.append(step)
+        check_draft(earlier, operation, draft)
+        same = changing(earlier, draft)
+        present = self._simulation.present(await path_of(self._api, draft.target))
+        if same and present is not None and draft.live is not None:
+            combined = replace(draft, live=present, changes=_from_the_start(same, draft))
+        if same:  # The state of the target is reported once, by the first step.
+            draft = replace(draft, state=None)
+        if same and draft.live is None:  # Deleting it again would not bring the old object back.
+            draft = replace(draft, undo=None)
+        not_validated = why_not_validated(earlier, draft)
+        reversal = await self._reversal(request, draft)
+        self._simulation.next_step()
+        self._steps.append(
+            _DraftedStep(operation, draft, undone_operation, combined, not_validated, reversal)
+        )
+
+    @property
+    def combined(self) -> list[Drafted]:
+        return [(step.operation, step.combined) for step in self._steps if step.combined]
 
     @property
     def drafts(self) -> list[Drafted]:
@@ -97,18 +134,48 @@ class PlanBuilder:
     def warnings(self) -> Iterator[str]:
         for number, each in enumerate(self._steps, start=1):
             yield from each.draft.warnings
+            if each.not_validated:
+                yield f"Step {number} is not validated, because {each.not_validated}."
             if each.reversal is not None and (deleted := each.reversal[1].deletes):
                 yield f"The rollback of step {number} deletes the data of {', '.join(deleted)}."
+        yield from self._repair_warnings()
+
+    def _repair_warnings(self) -> Iterator[str]:
+        drafts, awaited = self.drafts, self._awaited
+        for name in sorted(unavailable_workloads(drafts)):
+            own = (
+                at for (_, d), at in zip(drafts, awaited, strict=True) if d.target.described == name
+            )
+            if (last := max(filter(None, own), default=None)) is not None:
+                yield (
+                    f"{name} is not fully available, so the steps that change it are verified "
+                    f"together after step {last + 1}."
+                )
+
+    @property
+    def _awaited(self) -> list[int | None]:
+        return verified_after(self.drafts, unavailable_workloads(self.drafts))
+
+    @property
+    def needs_newest_format(self) -> bool:
+        """Whether 0.3.0 would stop between two steps that this version completes."""
+        drafts = self.drafts
+        for index, (_, draft) in enumerate(drafts):
+            same = changing(drafts[:index], draft)
+            has_version = any((c.before or "").startswith(HIDDEN) for c in draft.changes)
+            if same and (has_version or draft.target.uid in (None, FUTURE_UID)):
+                return True
+        return self._awaited != verified_after(drafts)
 
     def plan_steps(self, risk_of: Callable[[Sequence[Drafted]], Risk]) -> tuple[PlanStep, ...]:
         steps = []
-        for each, awaited in zip(self._steps, verified_after(self.drafts), strict=True):
-            fields: dict[str, object] = {"verified_after": awaited}
+        for each, awaited in zip(self._steps, self._awaited, strict=True):
+            fields: dict[str, object] = {"verified_after": awaited, "workload": each.workload}
             if self._simulation is not None:
                 fields |= {
                     "format": STEPS_FORMAT,
                     "risk": risk_of(each.assessed),
-                    "pods": each.pods,
+                    "pods": replaced_pods(each.operation, each.draft),
                     "rollback": (each.reversal is not None) or None,
                     "undone_operation": each.undone_operation,
                 }
@@ -135,20 +202,10 @@ class PlanBuilder:
                 raise explained(request, undo, error) from error
         return undo, with_data_loss(undo, expected_reversal(draft))
 
-    def _check_can_follow(self, step: _DraftedStep) -> None:
-        draft = step.draft
-        if len(self._steps) == _MAX_STEPS:
-            message = f"The steps change more than {_MAX_STEPS} objects. Use several requests."
-            raise RejectedError("Invalid", message)
-        placeholder = format_time(DRY_RUN.approved_at)
-        if any(placeholder in (each.before or "") for each in draft.changes):
-            raise unplannable("an earlier step restarts the same object")
-        changed = (each.draft.target.uid for each in self._steps if each.draft.changes)
-        if signs_version(draft.changes) and draft.target.uid in changed:
-            raise unplannable("an earlier step changes the same object")
-        if draft.target.kind != "Pod" or draft.live is None:
-            return
-        targets = (each.draft.target for each in self._steps if each.pods)
-        replaced = {pods.Workload(each.namespace or "", each.kind, each.name) for each in targets}
-        if pods.workload_of(draft.live) in replaced:
-            raise unplannable("an earlier step replaces or removes the pod")
+
+def _from_the_start(earlier: Sequence[Draft], draft: Draft) -> tuple[Change, ...]:
+    """The changes of a step, with the values from before the first step on its target."""
+    first = {change.field: change.before for other in reversed(earlier) for change in other.changes}
+    return tuple(
+        c.model_copy(update={"before": first.get(c.field, c.before)}) for c in draft.changes
+    )

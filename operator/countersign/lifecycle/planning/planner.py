@@ -14,6 +14,7 @@ from countersign.api.approval_request_spec import RequestStep
 from countersign.api.duration import format_duration
 from countersign.cluster.interface import Cluster, ServiceAccount
 from countersign.errors import ApiError, RejectedError
+from countersign.evidence.changed_workloads import observes_consumers
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.lifecycle.planning.dry_runs import explained, split
 from countersign.lifecycle.planning.holds import with_hold
@@ -23,11 +24,13 @@ from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.impact import overwriting
 from countersign.operations.impact.assessment import assess_all
 from countersign.operations.impact.blast_radius import measure
+from countersign.operations.impact.duration import least_seconds
 from countersign.operations.impact.pod_code import account_of_new_code
 from countersign.operations.model.change import MAX_PLAN_BYTES, Change
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import (
     MAX_WARNINGS,
+    NEWEST_FORMAT,
     VALUE_LIMIT,
     MeasuredRadius,
     Plan,
@@ -57,7 +60,10 @@ IsWriter: TypeAlias = Callable[[ServiceAccount], Awaitable[bool]]
 class Planner:
     """Makes plans. It reads the cluster as the service account that will execute the request."""
 
-    def __init__(self, cluster: Cluster, is_writer: IsWriter | None = None) -> None:
+    def __init__(
+        self, cluster: Cluster, is_writer: IsWriter | None = None, *, has_prometheus: bool = True
+    ) -> None:
+        self._has_prometheus = has_prometheus
         self._cluster = cluster
         self._is_writer = is_writer
         self._measurements = asyncio.Semaphore(_MAX_MEASUREMENTS)
@@ -83,12 +89,13 @@ class Planner:
                 await self._draft(request, each, builder)
         drafts = builder.drafts
         async with self._measurements:
-            radius = await measure(api, drafts)
-            cautions = await overwriting.cautions(api, drafts)
+            radius = await measure(api, drafts, builder.combined)
+            cautions = await overwriting.cautions(builder.view, drafts)
         cautions = await with_hold(api, request, drafts, cautions)
         assess = await self._assessor(builder, radius)
         risk, reasons = _effective(request, *assess(builder.assessed))
-        warnings = _bounded((*builder.warnings, *(each.text for each in cautions)))
+        doomed = self._why_it_would_fail(request, drafts, safeguards)
+        warnings = _bounded((*doomed, *builder.warnings, *(each.text for each in cautions)))
         _reject_look_alikes(change for _, draft in drafts for change in draft.changes)
         steps = builder.plan_steps(lambda each: assess(each)[0])
         plan = Plan(
@@ -105,7 +112,30 @@ class Planner:
             planned_at=now,
             safeguards=safeguards,
         )
+        if is_sequence and (
+            builder.needs_newest_format or safeguards.verify or observes_consumers(plan)
+        ):
+            steps = tuple(step.model_copy(update={"format": NEWEST_FORMAT}) for step in steps)
+            digest = plan_digest(steps, revision, safeguards)
+            plan = plan.model_copy(update={"steps": steps, "digest": digest})
         return _of_limited_size(plan), risk
+
+    def _why_it_would_fail(
+        self, request: ApprovalRequest, drafts: Sequence[Drafted], safeguards: Safeguards
+    ) -> Iterator[str]:
+        if safeguards.checks and not self._has_prometheus:
+            yield (
+                "The operator has no Prometheus address (COUNTERSIGN_PROMETHEUS_URL), so the "
+                "metric checks cannot pass. The change would stay applied, with an unknown outcome."
+            )
+        timeout = request.spec.verify.timeout
+        for _, draft in drafts if request.spec.verify.enabled or safeguards.verify else ():
+            if (needed := timedelta(seconds=least_seconds(draft))) >= timeout:
+                yield (
+                    f"The rollout of {draft.target.described} takes at least "
+                    f"{format_duration(needed)}, and fails after {format_duration(timeout)}. "
+                    "Propose it with a longer --verify-timeout (spec.verify.timeout)."
+                )
 
     async def why_stale(self, request: ApprovalRequest, plan: Plan, now: datetime) -> str | None:
         """A sentence about the present risk if it is higher, or more data is deleted.
@@ -140,7 +170,7 @@ class Planner:
         if plan.is_sequence:
             builder.check_as_planned(plan.steps)
         async with self._measurements:
-            radius = await measure(api, builder.drafts)
+            radius = await measure(api, builder.drafts, builder.combined)
         assess = await self._assessor(builder, radius)
         found, reasons = _effective(request, *assess(builder.assessed))
         named = {name for step in plan.steps for name in step.deletes}

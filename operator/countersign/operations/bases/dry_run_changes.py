@@ -18,6 +18,8 @@ PATCH_LIMIT = 16_384
 _SET_BY_SERVER = ("managedFields", "resourceVersion", "generation", "uid", "creationTimestamp")
 _TEMPLATE = ("spec", "template")
 REVISION = "deployment.kubernetes.io/revision"
+TEMPLATE_GENERATION = "deprecated.daemonset.template.generation"
+"""The API server counts the templates of a DaemonSet in this annotation."""
 _ALLOCATES = re.compile(r"spec\.(?:clusterIPs?|healthCheckNodePort|ports\[[^\]]+\]\.nodePort)")
 _ALLOCATED = "what the API server allocates"
 

@@ -6,8 +6,8 @@ done; if other fields would change than in the plan, the plan is stale. The writ
 resourceVersion of the object that was read as a precondition.
 
 There is one gap: an object that does not exist has no version. If another client creates it just
-before an Apply does, the two are merged. Fields that both set are still a conflict, because
-creations are never forced.
+before a server-side apply does, the two are merged. Fields that both set are still a conflict,
+because creations are never forced.
 """
 
 from __future__ import annotations
@@ -36,6 +36,7 @@ from countersign.operations.bases.stamp import (
     path_of,
     reference,
     stamp_after,
+    stamps_on,
 )
 from countersign.operations.model import affected_pods as affected
 from countersign.operations.model import phrases, risk
@@ -48,6 +49,7 @@ from countersign.operations.model.affected_pods import (
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
+from countersign.operations.model.plan import MAX_STEPS
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
 from countersign.operations.model.target import Target
@@ -121,13 +123,13 @@ class DryRunOperation(Operation):
             found = affected.of_unknown_kind(self.one)
         elif kind in POD_CONTROLLERS:
             found = AffectedPods(disruption=_disruption(kind, changes, live))
-        elif kind == "Pod" and _touches(changes, "spec", "metadata.labels"):
+        elif kind == "Pod" and touches(changes, "spec", "metadata.labels"):
             found = affected.single_pod(live)
-        elif kind == "Job" and _touches(changes, "spec.suspend", "spec.parallelism"):
+        elif kind == "Job" and touches(changes, "spec.suspend", "spec.parallelism"):
             found = AffectedPods(disruption=affected.deleted(kind, live))
         elif kind == "Node" and any("NoExecute" in (each.after or "") for each in changes):
             found = affected.on_node(live, affected.runs)
-        elif kind == "Service" and _touches(changes, "spec"):
+        elif kind == "Service" and touches(changes, "spec"):
             found = AffectedPods(services=("/".join(pods.name_of(live)),))
         else:
             found = affected.that_use(self.one, changes)
@@ -163,9 +165,11 @@ class DryRunOperation(Operation):
             try:
                 with planned.stale_if_rejected():
                     after = await self._write(api, path, live, DRY_RUN, dry_run=True)
-                    changes = self.changes(live, after)
-                    planned.check_same_changes(with_signed_times(planned.changes, changes))
-                    if not planned.changes:
+                    changes = self.changes(_at_planned_version(live, planned, context), after)
+                    # A controller may have made the change of a later step.
+                    if changes or not context.position:
+                        planned.check_same_changes(with_signed_times(planned.changes, changes))
+                    if not changes:
                         return Outcome(changed=False, live=live, watched=path)
                     after = await self._write(api, path, live, context)
             except ApiError as error:
@@ -246,6 +250,17 @@ async def _read(api: Api, path: ObjectPath, *, may_be_absent: bool) -> JsonObjec
         raise
 
 
+def _at_planned_version(
+    live: JsonObject | None, planned: PlannedChange, context: StepContext
+) -> JsonObject | None:
+    """A plan has the object's version in place of hidden values, and earlier steps change that."""
+    is_later_step = 0 < (context.position or 0) < MAX_STEPS
+    if not (live and is_later_step and stamps_on(live)[0].startswith(context.request_uid)):
+        return live
+    version = {"resourceVersion": planned.target.resource_version}
+    return {**live, "metadata": live["metadata"] | version}
+
+
 def with_signed_times(signed: Sequence[Change], now: Sequence[Change]) -> tuple[Change, ...]:
     """The current changes, but with the timestamps of the approved plan.
 
@@ -274,12 +289,12 @@ def name_fields(changes: tuple[Change, ...]) -> str:
 
 def _disruption(kind: str, changes: Sequence[Change], live: JsonObject) -> Disruption | None:
     """The disruption of a workload by a change of these fields."""
-    strategy = _touches(changes, "spec.strategy", "spec.updateStrategy", "spec.paused")
+    strategy = touches(changes, "spec.strategy", "spec.updateStrategy", "spec.paused")
     replicas = next((each for each in changes if each.field == "spec.replicas"), None)
     found = None
-    if _touches(changes, "spec.template"):
+    if touches(changes, "spec.template"):
         found = affected.rollout(kind, live, strategy_changes=strategy)
-    elif _touches(changes, "spec.paused"):
+    elif touches(changes, "spec.paused"):
         found = affected.resumed_rollout(live)
     if replicas is not None:
         # Kubernetes' default is one. The worst is assumed for a value that is not a number.
@@ -289,7 +304,7 @@ def _disruption(kind: str, changes: Sequence[Change], live: JsonObject) -> Disru
     return found
 
 
-def _touches(changes: Sequence[Change], *fields: str) -> bool:
+def touches(changes: Sequence[Change], *fields: str) -> bool:
     """Whether one of the fields changes, or a field that contains it or is part of it."""
     return any(
         _is_within(change.field, field) or _is_within(field, change.field)

@@ -48,16 +48,25 @@ def read_manifest(text: str) -> tuple[JsonObject, ...]:
 
 
 def _expanded(document: Any) -> list[Any]:
-    """Return the items of a ``List``, or the document itself."""
-    if isinstance(document, dict) and document.get("kind") == "List":
-        items = document.get("items")
-        if document.get("apiVersion") != "v1" or not isinstance(items, list):
-            raise _rejected(
-                "A List must have apiVersion v1 and items. Provide the objects as separate "
-                "documents."
-            )
-        return items
-    return [document]
+    objects = objects_in(document)
+    if any(isinstance(item, dict) and item.get("kind") == "List" for item in objects):
+        raise _rejected(
+            "A List must have apiVersion v1 and items. Provide the objects as separate documents."
+        )
+    return objects
+
+
+def objects_in(document: Any) -> list[Any]:
+    """The items of a list such as ``List`` or ``ConfigMapList``, or else the document itself."""
+    if not isinstance(document, dict) or not isinstance(document.get("items"), list):
+        return [document]
+    kind, api_version = str(document.get("kind")), document.get("apiVersion")
+    if not kind.endswith("List") or (kind == "List" and api_version != "v1"):
+        return [document]
+    # The API server leaves these fields out of the items of a list of one kind.
+    implied = {} if kind == "List" else {"apiVersion": api_version, "kind": kind[: -len("List")]}
+    items = (implied | item if isinstance(item, dict) else item for item in document["items"])
+    return [inner for item in items for inner in objects_in(item)]
 
 
 def target_of(manifest: JsonObject) -> Target:

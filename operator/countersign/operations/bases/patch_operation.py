@@ -124,6 +124,8 @@ class PatchOperation(Operation):
                 if is_stamped(live, context):
                     return Outcome(changed=True, live=live, watched=path, earlier=True)
                 check_not_reverted(planned, context, live)
+                if context.position and self._is_already_so(planned, live):
+                    return Outcome(changed=False, live=live, watched=path)
                 self.check_as_planned(planned, live)
                 target = reference(path, self.one.kind, live)
             if not planned.changes:
@@ -151,6 +153,13 @@ class PatchOperation(Operation):
         with planned.stale_if_rejected():
             self.check(live)
         planned.check_same_changes(self.changes(live))
+
+    def _is_already_so(self, planned: PlannedChange, live: JsonObject) -> bool:
+        """A controller may have made the change of a later step, in response to an earlier one."""
+        planned.check_same_object(live)
+        with planned.stale_if_rejected():
+            self.check(live)
+        return not self.changes(live)
 
     def _body(self, live: JsonObject, target: ObjectReference, context: StepContext) -> JsonObject:
         """The patch with the stamp and the preconditions."""

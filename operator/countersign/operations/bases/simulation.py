@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import AsyncIterator, Sequence
 from contextlib import AbstractAsyncContextManager
 from dataclasses import dataclass, replace
+from typing import Any
 
+from countersign.cluster import pods
 from countersign.cluster.interface import (
     Api,
     CommandResult,
@@ -15,22 +17,35 @@ from countersign.cluster.interface import (
     Printed,
     ServiceAccount,
 )
-from countersign.cluster.kinds import Resource
-from countersign.cluster.objects import part, strings
-from countersign.errors import RejectedError
-from countersign.operations.bases.dry_run_changes import REVISION
+from countersign.cluster.kinds import Resource, built_in
+from countersign.cluster.objects import matches, parse_selector, part, strings
+from countersign.errors import ApiError, RejectedError
+from countersign.operations.bases.dry_run_changes import REVISION, TEMPLATE_GENERATION
 from countersign.operations.bases.stamp import STAMP
-from countersign.operations.objects.accumulation import UnpredictableError, carried_over, stacked
+from countersign.operations.model.target import FUTURE_UID
+from countersign.operations.objects.accumulation import (
+    InvalidPatchError,
+    carried_over,
+    merge_patched,
+    strategic_patched,
+)
 
 _COUNTS = ("replicas", "readyReplicas", "availableReplicas", "updatedReplicas")
+_SET_AT_CREATION = ("uid", "resourceVersion", "creationTimestamp", "generation", "managedFields")
+_ADDRESS = ("clusterIP", "clusterIPs")
+_CREATED = {"uid": FUTURE_UID, "resourceVersion": "1"}
+"""No object has this version, so the execution reads the object before it writes."""
 
 
 @dataclass(frozen=True)
 class _Simulated:
-    """An object before and after the steps so far."""
+    """An object before and after the steps so far. ``base`` is None if one of them creates it."""
 
-    base: JsonObject
-    changed: JsonObject
+    base: JsonObject | None
+    changed: JsonObject | None
+    """None if it is deleted."""
+    unpredictable: str = ""
+    """Why later steps cannot use it, if they cannot."""
 
 
 def unplannable(why: str) -> RejectedError:
@@ -42,15 +57,17 @@ def unplannable(why: str) -> RejectedError:
 class Simulation:
     """Implements ``Api`` for planning. It never writes anything.
 
-    The dry runs of a step become visible to the next one when you call ``next_step``.
+    The dry runs of a step become visible to the next one when you call ``next_step``. A later write
+    is validated by a dry run from the stored object to the result of all steps.
     """
 
     def __init__(self, api: Api) -> None:
         self._api = api
         self._read: dict[ObjectPath, JsonObject] = {}
-        self._earlier: dict[ObjectPath, _Simulated | str] = {}
-        """For an object that later steps cannot use, the reason."""
-        self._current: dict[ObjectPath, _Simulated | str] = {}
+        self._earlier: dict[ObjectPath, _Simulated] = {}
+        self._current: dict[ObjectPath, _Simulated] = {}
+        self._without_defaults: set[ObjectPath] = set()
+        """Objects that are deleted and created again, for which no dry run returns a result."""
 
     def next_step(self) -> None:
         self._earlier |= self._current
@@ -61,22 +78,34 @@ class Simulation:
         return self._read.get(path)
 
     async def get(self, path: ObjectPath) -> JsonObject:
-        if isinstance(why := self._earlier.get(replace(path, subresource="")), str):
-            raise unplannable(why)
+        earlier = self._earlier.get(replace(path, subresource=""))
+        if earlier is not None and earlier.unpredictable:
+            raise unplannable(earlier.unpredictable)
+        if earlier is not None and earlier.changed is None:
+            raise ApiError("an earlier step deletes the object", code=404, reason="NotFound")
+        if earlier is not None and earlier.base is None:
+            if path.subresource or path in self._without_defaults:
+                raise unplannable("an earlier step creates the object")
+            return earlier.changed or {}
         self._read[path] = await self._api.get(path)
         return self._as_left(path, self._read[path])
 
     async def select(
         self, path: ObjectPath, *, labels: str = "", fields: str = "", limit: int = 500
     ) -> list[JsonObject]:
-        """The objects that match now, without those that later steps cannot use."""
-        found = []
-        for live in await self._api.select(path, labels=labels, fields=fields, limit=limit):
-            metadata = live["metadata"]
-            own = replace(path, namespace=metadata.get("namespace"), name=metadata["name"])
-            if not isinstance(self._earlier.get(own), str):
-                found.append(self._as_left(own, live))
-        return found
+        """The objects that match after the earlier steps, without those that cannot be used."""
+        stored = await self._api.select(path, labels=labels, fields=fields, limit=limit)
+        objects = {_path_in(path, live): live for live in stored}
+        for own, earlier in self._earlier.items():
+            is_same_kind = (own.api_version, own.plural) == (path.api_version, path.plural)
+            if not is_same_kind or path.namespace not in (None, own.namespace):
+                continue
+            live = objects.pop(own, None)
+            if earlier.changed is None or earlier.unpredictable or (fields and live is None):
+                continue
+            if matches(parse_selector(labels), pods.labels_of(earlier.changed)):
+                objects[own] = self._as_left(own, live) if live else earlier.changed
+        return list(objects.values())
 
     async def patch(
         self,
@@ -89,44 +118,119 @@ class Simulation:
     ) -> JsonObject:
         _only_dry_runs(dry_run=dry_run)
         whole = replace(path, subresource="")
-        if path.subresource and whole in self._earlier:
+        earlier = self._earlier.get(whole)
+        if path.subresource and earlier is not None:
             raise unplannable("an earlier step changes the same object")
-        result = await self._api.patch(path, body, form=form, dry_run=True, force=force)
-        if path.subresource:
-            self._current[whole] = "an earlier step changes the same object"
-        elif (present := self._read.get(path)) is None:
-            self._current[path] = "an earlier step creates the object"
+        if earlier is None:
+            result = await self._api.patch(path, body, form=form, dry_run=True, force=force)
+        elif earlier.changed is None and isinstance(body, dict):
+            return await self.create(replace(path, name=""), body, dry_run=True)
+        elif earlier.base is None:
+            result = await self._patch_created(path, earlier.changed or {}, body, form)
         else:
-            earlier = self._as_left(path, present)
-            try:
-                result = stacked(present, earlier, result, body, form)
-            except UnpredictableError as error:
-                raise unplannable("an earlier step changes the same list") from error
-            self._current[path] = _Simulated(present, _settled(path, earlier, result))
+            result = await self._patch_changed(path, body, form, force=force)
+        if path.subresource:
+            self._current[whole] = _Simulated(None, None, "an earlier step changes the same object")
+        elif earlier is not None and earlier.base is None:
+            self._current[path] = _Simulated(None, _settled(path, earlier.changed or {}, result))
+        elif (present := self._read.get(path)) is None:
+            self._current[path] = _Simulated(None, _created(path, result))
+        else:
+            before = self._as_left(path, present)
+            self._current[path] = _Simulated(present, _settled(path, before, result))
         return result
+
+    async def _patch_changed(
+        self, path: ObjectPath, body: JsonObject | list[JsonObject], form: PatchType, *, force: bool
+    ) -> JsonObject:
+        present = self._read[path]
+        before = self._as_left(path, present)
+        if isinstance(body, list):
+            operations = _replacing(present, before) + body
+        elif form is PatchType.APPLY:
+            # Only the API server knows which fields an apply removes, and which ones conflict.
+            applied = await self._api.patch(path, body, form=form, dry_run=True, force=force)
+            merged = _patched(carried_over(present, before, applied), body, form)
+            operations = _replacing(present, merged)
+        else:
+            if form is PatchType.STRATEGIC and not _is_built_in(before):
+                await self._check_can_patch(path, form)
+            operations = _replacing(present, _patched(before, body, form))
+        result = await self._api.patch(path, operations, form=PatchType.JSON, dry_run=True)
+        return _as_successor(before, result)
+
+    async def _patch_created(
+        self, path: ObjectPath, before: JsonObject, body: JsonObject | list[Any], form: PatchType
+    ) -> JsonObject:
+        if isinstance(body, list) or form is PatchType.APPLY:
+            raise unplannable("an earlier step creates the object")
+        await self._check_can_patch(path, form)
+        wanted = _patched(before, body, form)
+        metadata = {k: v for k, v in wanted["metadata"].items() if k not in _SET_AT_CREATION}
+        spec = part(wanted, "spec") if wanted.get("kind") == "Service" else {}
+        # The address from a dry run is a placeholder, which the API server does not accept.
+        address = {k: spec[k] for k in _ADDRESS if k in spec and spec.get("clusterIP") != "None"}
+        new = merge_patched(wanted, {"spec": dict.fromkeys(address)}) if address else wanted
+        result = await self._create(replace(path, name=""), {**new, "metadata": metadata})
+        result = merge_patched(result, {"spec": address}) if address else result
+        kept = {k: v for k, v in before["metadata"].items() if k in _SET_AT_CREATION}
+        return _as_successor(before, {**result, "metadata": result["metadata"] | kept})
+
+    async def _check_can_patch(self, path: ObjectPath, form: PatchType) -> None:
+        """The API server checks permissions and the type of a patch before it reads the object."""
+        try:
+            await self._api.patch(path, {}, form=form, dry_run=True)
+        except ApiError as error:
+            if not error.not_found:
+                raise
 
     async def create(
         self, path: ObjectPath, body: JsonObject, *, dry_run: bool = False
     ) -> JsonObject:
         _only_dry_runs(dry_run=dry_run)
-        answer = await self._api.create(path, body, dry_run=True)
         if path.subresource == "eviction":
-            self._current[replace(path, subresource="")] = "an earlier step deletes the object"
+            answer = await self._api.create(path, body, dry_run=True)
+            self._record_deletion(replace(path, subresource=""))
+            return answer
+        answer = await self._create(path, body)
+        if name := part(body, "metadata").get("name"):
+            self._current[replace(path, name=name)] = _Simulated(None, _created(path, answer))
         return answer
+
+    async def _create(self, path: ObjectPath, body: JsonObject) -> JsonObject:
+        """A name that an earlier step frees is still taken. That is reported after validation."""
+        own = replace(path, name=part(body, "metadata").get("name", ""))
+        try:
+            return await self._api.create(path, body, dry_run=True)
+        except ApiError as error:
+            if not (error.conflict and own in self._earlier and own in self._read):
+                raise
+        self._without_defaults.add(own)
+        return body
 
     async def delete(
         self, path: ObjectPath, options: JsonObject, *, dry_run: bool = False
     ) -> JsonObject:
         _only_dry_runs(dry_run=dry_run)
+        if path in self._earlier and self._earlier[path].base is None:
+            raise unplannable("an earlier step creates the object")
         answer = await self._api.delete(path, options, dry_run=True)
-        self._current[path] = "an earlier step deletes the object"
+        self._record_deletion(path)
         return answer
+
+    def _record_deletion(self, path: ObjectPath) -> None:
+        """A controller may create another object with the same name, as a StatefulSet does."""
+        is_owned = pods.controller_of(self._read.get(path, {})) is not None
+        why = "an earlier step deletes the object" if is_owned else ""
+        self._current[path] = _Simulated(self._read.get(path), None, why)
 
     def _as_left(self, path: ObjectPath, present: JsonObject) -> JsonObject:
         earlier = self._earlier.get(path)
-        if not isinstance(earlier, _Simulated):
+        if earlier is None or earlier.changed is None:
             return present
-        return carried_over(earlier.base, earlier.changed, present)
+        if earlier.base is None:
+            return earlier.changed
+        return carried_over(earlier.base, present, earlier.changed)
 
     # --- What earlier steps do not affect ---------------------------------------------------------
 
@@ -164,6 +268,61 @@ def _only_dry_runs(*, dry_run: bool) -> None:
         raise AssertionError("a plan must not write")
 
 
+def _path_in(collection: ObjectPath, live: JsonObject) -> ObjectPath:
+    metadata = live["metadata"]
+    return replace(collection, namespace=metadata.get("namespace"), name=metadata["name"])
+
+
+def _is_built_in(live: JsonObject) -> bool:
+    return built_in(str(live.get("kind")), live.get("apiVersion")) is not None
+
+
+def _patched(live: JsonObject, patch: JsonObject, form: PatchType) -> JsonObject:
+    if form is PatchType.MERGE or (form is PatchType.APPLY and not _is_built_in(live)):
+        merged: JsonObject = merge_patched(live, patch)
+        return merged
+    try:
+        return strategic_patched(live, patch)
+    except InvalidPatchError as error:
+        raise RejectedError("Invalid", f"The patch is not valid: {error}.") from error
+
+
+def _replacing(present: JsonObject, wanted: JsonObject) -> list[JsonObject]:
+    """A JSON patch that turns an object into another one. The version is its precondition."""
+    if revision := strings(present, "metadata", "annotations").get(REVISION):
+        # Otherwise the dry run would take this annotation from the Deployment's controller.
+        wanted = merge_patched(wanted, {"metadata": {"annotations": {REVISION: revision}}})
+    removed = ({"op": "remove", "path": _pointer(key)} for key in present if key not in wanted)
+    added = ({"op": "add", "path": _pointer(key), "value": wanted[key]} for key in wanted)
+    return [*removed, *added]
+
+
+def _pointer(key: str) -> str:
+    return "/" + key.replace("~", "~0").replace("/", "~1")
+
+
+def _as_successor(before: JsonObject, result: JsonObject) -> JsonObject:
+    """Correct what the API server has derived from the stored object instead of from ``before``."""
+    if before.get("apiVersion") != "apps/v1":
+        return result
+    annotations = strings(result, "metadata", "annotations")
+    old = strings(before, "metadata", "annotations")
+    if REVISION in old:
+        annotations[REVISION] = old[REVISION]
+    if (count := old.get(TEMPLATE_GENERATION, "")).isdecimal():
+        annotations[TEMPLATE_GENERATION] = str(int(count) + _has_new_template(before, result))
+    metadata = {**result["metadata"], "annotations": annotations}
+    return {**result, "metadata": metadata, "status": before.get("status", {})}
+
+
+def _has_new_template(before: JsonObject, after: JsonObject) -> bool:
+    return part(before, "spec").get("template") != part(after, "spec").get("template")
+
+
+def _created(path: ObjectPath, result: JsonObject) -> JsonObject:
+    return _settled(path, {"metadata": {}}, {**result, "metadata": result["metadata"] | _CREATED})
+
+
 def _settled(path: ObjectPath, before: JsonObject, result: JsonObject) -> JsonObject:
     """The result of a dry run without its stamp, and as it is once its controller has acted."""
     old = strings(before, "metadata", "annotations")
@@ -172,22 +331,21 @@ def _settled(path: ObjectPath, before: JsonObject, result: JsonObject) -> JsonOb
     if STAMP in old:
         annotations[STAMP] = old[STAMP]
     spec, revision = part(result, "spec"), old.get(REVISION, "")
-    rolls_out = spec.get("template") != part(before, "spec").get("template")
-    if (
-        path.plural == "deployments"
-        and rolls_out
-        and not spec.get("paused")
-        and revision.isdecimal()
-    ):
+    is_deployment, has_new_template = (
+        path.plural == "deployments",
+        _has_new_template(before, result),
+    )
+    if is_deployment and has_new_template and not spec.get("paused") and revision.isdecimal():
         annotations[REVISION] = str(int(revision) + 1)
     metadata = {**result["metadata"], "annotations": annotations}
     if isinstance(generation := before["metadata"].get("generation"), int):
         # The annotations of a Deployment count too, and each step writes its stamp.
-        is_new = path.plural == "deployments" or spec != part(before, "spec")
-        metadata["generation"] = generation + is_new
-    settled = {**result, "metadata": metadata}
-    if path.api_version == "apps/v1" and spec.get("replicas") != part(before, "spec").get(
-        "replicas"
-    ):
-        settled["status"] = part(result, "status") | dict.fromkeys(_COUNTS, spec.get("replicas"))
-    return settled
+        metadata["generation"] = generation + (is_deployment or spec != part(before, "spec"))
+    if path.api_version != "apps/v1":
+        return {**result, "metadata": metadata}
+    status = part(result, "status") | {"observedGeneration": metadata.get("generation")}
+    if spec.get("replicas") != part(before, "spec").get("replicas"):
+        status |= dict.fromkeys(_COUNTS, spec.get("replicas"))
+    if has_new_template and spec.get("paused"):
+        status["updatedReplicas"] = 0
+    return {**result, "metadata": metadata, "status": status}

@@ -10,7 +10,7 @@ from __future__ import annotations
 import asyncio
 from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from http import HTTPStatus
 
 import structlog
@@ -98,18 +98,24 @@ class _Namespace:
     replicas: list[JsonObject]
 
 
-async def measure(api: Api, drafts: Sequence[tuple[Operation, Draft]]) -> MeasuredRadius:
-    """Measure the blast radius of several operations together. Never raises ``ApiError``."""
+async def measure(
+    api: Api,
+    drafts: Sequence[tuple[Operation, Draft]],
+    combined: Iterable[tuple[Operation, Draft]] = (),
+) -> MeasuredRadius:
+    """Measure the blast radius of several operations together. Never raises ``ApiError``.
+
+    ``combined`` are the later steps on an object, each as one change from its present state.
+    """
     existing = [(operation, draft) for operation, draft in drafts if draft.live is not None]
     affected = [each.affected_pods(draft.changes, draft.live or {}) for each, draft in existing]
     lists = _Lists(api, [each.unknown for each in affected if each.unknown])
     of_rollouts = await _rollouts_or_unknown(lists, drafts)
     found = await _find_pods(lists, affected)
     lists.unknown += _bound_volumes(found)
-    disruptions = [each.disruption for each in affected if each.disruption is not None]
-    disruptions = _per_workload(each for each in (*disruptions, *of_rollouts) if each.pods)
-    counted = {each.workload for each in disruptions}
-    disruptions += [each for each in _single_pods(found) if each.workload not in counted]
+    overall = (op.affected_pods(draft.changes, draft.live or {}) for op, draft in combined)
+    disruptions = [each.disruption for each in (*affected, *overall) if each.disruption is not None]
+    disruptions = _per_workload([*disruptions, *of_rollouts], _single_pods(found))
     namespaces = await _read_namespaces(lists, disruptions, _ready_pods(found))
     services = [name for each in affected for name in each.services]
     services += [name for each in namespaces for name in _services(each, disruptions)]
@@ -131,12 +137,15 @@ async def measure(api: Api, drafts: Sequence[tuple[Operation, Draft]]) -> Measur
     )
 
 
-def _per_workload(disruptions: Iterable[Disruption]) -> list[Disruption]:
-    """Steps on the same workload affect the same replicas, one step after the other."""
-    found: dict[str, Disruption] = {}
-    for each in disruptions:
-        found[each.workload] = found.get(each.workload, each).combined(each)
-    return list(found.values())
+def _per_workload(wholes: list[Disruption], single_pods: list[Disruption]) -> list[Disruption]:
+    """Steps on the same workload affect the same replicas, so its worst state counts."""
+    worst: dict[str, Disruption] = {}
+    for whole in (disruption for disruption in wholes if disruption.pods):
+        worst[whole.workload] = worst.get(whole.workload, whole).combined(whole)
+    for name, whole in worst.items():
+        stopped = sum(pod.unavailable for pod in single_pods if pod.workload == name)
+        worst[name] = whole.combined(replace(whole, pods=stopped, unavailable=stopped))
+    return [*worst.values(), *(pod for pod in single_pods if pod.workload not in worst)]
 
 
 async def _rollouts_or_unknown(
@@ -144,8 +153,12 @@ async def _rollouts_or_unknown(
 ) -> list[Disruption]:
     """The Argo Rollouts that use a changed template. Notes what is unknown of the other drafts."""
     found: dict[str, Disruption] = {}
+    states = ((d.target.key, state) for _, d in drafts for state in (d.live, d.after))
+    with_replicas = {key for key, state in states if part(state, "spec").get("replicas")}
     for operation, draft in drafts:
         is_template = is_only_a_template(operation, draft)
+        if is_template and draft.target.key in with_replicas:
+            continue  # It has none only between two steps.
         rollouts = await using_template(lists.api, draft.after or {}) if is_template else []
         found |= {each.workload: each for each in rollouts}
         if not rollouts and (unknown := unmeasured(operation, draft)):

@@ -25,7 +25,7 @@ from countersign.operations.model.target import Target
 POD_CONTROLLERS = frozenset(
     {"Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController"}
 )
-_USED_BY_PODS = frozenset({"ConfigMap", "PersistentVolumeClaim", "Secret", "ServiceAccount"})
+USED_BY_PODS = frozenset({"ConfigMap", "PersistentVolumeClaim", "Secret", "ServiceAccount"})
 _LABELS = "metadata.labels"
 _MARKS = (_LABELS, "metadata.annotations")
 
@@ -140,7 +140,7 @@ def that_use(target: Target, changes: Sequence[Change]) -> AffectedPods:
     matters = [
         each for each in changes if kind == "ServiceAccount" or not each.field.startswith(_MARKS)
     ]
-    if kind not in _USED_BY_PODS or not matters:
+    if kind not in USED_BY_PODS or not matters:
         return NO_PODS
 
     def uses(pod: JsonObject) -> bool:
@@ -163,8 +163,7 @@ def on_node(
 def workload_name(pod: JsonObject) -> str:
     """The workload of a pod, or the pod itself: ``Deployment shop/web``."""
     namespace, name = pods.name_of(pod)
-    found = pods.workload_of(pod) or pods.Workload(namespace, "Pod", name)
-    return f"{found.kind} {found.namespace}/{found.name}"
+    return (pods.workload_of(pod) or pods.Workload(namespace, "Pod", name)).described
 
 
 def runs(pod: JsonObject) -> bool:

@@ -85,6 +85,7 @@ class Progress:
     ``continues``: Kubernetes keeps trying, although the change is ``degraded``.
     ``overwritten``: the target is gone, or no longer has a planned value.
     ``rolls_back``: whether this failure triggers a rollback that was approved.
+    ``inconclusive``: if it is still ``underway`` at the timeout, that is no failure.
     """
 
     state: Literal[
@@ -96,3 +97,4 @@ class Progress:
     continues: bool = False
     overwritten: bool = False
     rolls_back: bool = True
+    inconclusive: bool = False

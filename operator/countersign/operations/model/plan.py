@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from pydantic import Field, SerializerFunctionWrapHandler, field_validator, model_serializer
@@ -13,7 +13,7 @@ from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import Safeguards
-from countersign.operations.model.target import ObjectReference
+from countersign.operations.model.target import FUTURE_UID, ObjectReference
 from countersign.operations.model.version_guard import guard, is_guard
 from countersign.schema.models import Model, Time
 from countersign.text.untrusted import clip
@@ -22,8 +22,11 @@ FORMAT = 2
 """The format of new plans. Approvals cover ``effect``; in format 1 they covered ``changes``."""
 STEPS_FORMAT = 3
 """The format of plans for ``spec.steps`` and of plans with safeguards."""
+NEWEST_FORMAT = 4
+"""Like format 3, for plans that 0.3.0 would execute differently from what their approvers saw."""
 SEVERAL_OPERATIONS = "Steps"
-"""The type of a plan of that format that has several steps."""
+"""The type of a plan of these formats that has several steps."""
+_WITH_DIGESTS = (FORMAT, STEPS_FORMAT, NEWEST_FORMAT)
 MAX_STEPS = 32
 MAX_NAMES = 32
 MAX_WARNINGS = 8
@@ -85,21 +88,21 @@ class PlanStep(Model):
         json_schema_extra={"items": {"type": "string", "maxLength": 400}},
     )
     risk: Risk | None = Field(
-        default=None, description="In format 3: the risk of this step; not part of the digest."
+        default=None, description="Format 3 or 4: the risk of this step; not part of the digest."
     )
     pods: int | None = Field(
         default=None,
-        description="In format 3: how many pods of its target the step replaces or removes; not "
+        description="Format 3 or 4: how many pods of its target the step replaces or removes; not "
         "part of the digest.",
         ge=0,
     )
     rollback: bool | None = Field(
         default=None,
-        description="In format 3: true if a failure of the request runs the undo of this step.",
+        description="Format 3 or 4: true if a failure of the request runs the undo of this step.",
     )
     undone_operation: str | None = Field(
         default=None,
-        description="In format 3: the type of the operation that this step undoes (spec.undoes).",
+        description="Format 3 or 4: the type of the operation that this step undoes (spec.undoes).",
         max_length=63,
     )
     verified_after: int | None = Field(
@@ -107,6 +110,12 @@ class PlanStep(Model):
         description="The index of a later step without which this one cannot complete. This step "
         "is verified after that one. Not part of the digest.",
         ge=1,
+    )
+    workload: str | None = Field(
+        default=None,
+        description="For the deletion of a pod: the workload that replaces it, for example "
+        "StatefulSet shop/db. Not part of the digest.",
+        max_length=400,
     )
 
     @classmethod
@@ -140,7 +149,7 @@ class PlanStep(Model):
     @property
     def planned(self) -> PlannedChange:
         """What the operation needs to execute the step."""
-        digest = self.changes_digest if self.format in (FORMAT, STEPS_FORMAT) else None
+        digest = self.changes_digest if self.format in _WITH_DIGESTS else None
         return PlannedChange(self.operation.type, self.target, self.in_full, digest)
 
 
@@ -261,7 +270,7 @@ class Plan(Model):
 
     safeguards: Safeguards = Field(
         default_factory=Safeguards,
-        description="In format 3: what is approved in addition to the steps.",
+        description="Format 3 or 4: what is approved in addition to the steps.",
     )
 
     @field_validator("steps", mode="before")
@@ -275,21 +284,27 @@ class Plan(Model):
         if not written.get("safeguards"):
             written.pop("safeguards", None)
         if self.is_sequence and "steps" in written:
-            written["steps"] = [guard(self.steps[0].target.namespace), *written["steps"]]
+            first = self.steps[0]
+            stop = guard(first.target.namespace, first.format or STEPS_FORMAT)
+            written["steps"] = [stop, *written["steps"]]
         return written
 
     @property
     def is_sequence(self) -> bool:
-        """Whether it has format 3, whose steps can differ in type and share a target."""
-        return self.steps[0].format == STEPS_FORMAT
+        """Whether it has format 3 or 4, whose steps can differ in type and share a target."""
+        return self.steps[0].format in (STEPS_FORMAT, NEWEST_FORMAT)
 
-    @property
-    def lasting_steps(self) -> tuple[PlanStep, ...]:
-        """The steps with only those changes that no later step replaces."""
-        if not self.is_sequence:
-            return self.steps
-        steps = self.steps
-        return tuple(_lasting(step, steps[at + 1 :]) for at, step in enumerate(steps))
+    def with_uids(self, created: Mapping[int, str]) -> Plan:
+        """The plan with the UIDs of the objects that its steps have created, by their indexes."""
+        uids: dict[tuple[str, str], str] = {}
+        steps = list(self.steps)
+        for index, step in enumerate(self.steps):
+            if index in created:
+                uids[step.target.key] = created[index]
+            elif step.target.uid == FUTURE_UID and step.target.key in uids:
+                target = step.target.model_copy(update={"uid": uids[step.target.key]})
+                steps[index] = step.model_copy(update={"target": target})
+        return self.model_copy(update={"steps": tuple(steps)}) if created else self
 
     def awaiting(self, index: int) -> list[int]:
         """The indexes of the earlier steps that are verified after this one."""
@@ -336,23 +351,13 @@ class Plan(Model):
         return any(step.changes for step in self.steps)
 
 
-def _lasting(step: PlanStep, later: Iterable[PlanStep]) -> PlanStep:
-    same = [each for each in later if each.target.uid == step.target.uid and each.changes]
-    if not same or step.target.uid is None:
-        return step
-    replaced = {change.field for each in same for change in each.in_full}
-    is_deleted = any("delete" in each.operation.verbs for each in same)
-    kept = () if is_deleted else tuple(c for c in step.in_full if c.field not in replaced)
-    return step.model_copy(update={"changes": kept, "all_changes": ()})
-
-
 def plan_digest(
-    steps: Iterable[PlanStep], revision: int, safeguards: Safeguards | None = None
+    steps: Sequence[PlanStep], revision: int, safeguards: Safeguards | None = None
 ) -> str:
     """Return the digest that approvals apply to. It changes whenever a new approval is required.
 
     It includes the revision, so that old approvals do not become valid again if a stale plan's
-    target returns to its old state. ``safeguards`` is None unless the plan has format 3.
+    target returns to its old state. ``safeguards`` is None unless the plan has format 3 or 4.
     """
     approved = [
         {
@@ -365,5 +370,8 @@ def plan_digest(
     ]
     whole = {"format": FORMAT, "steps": approved, "revision": revision}
     if safeguards is not None:
-        whole |= {"format": STEPS_FORMAT, "safeguards": safeguards.to_json()}
+        whole |= {
+            "format": max(STEPS_FORMAT, steps[0].format or 0),
+            "safeguards": safeguards.to_json(),
+        }
     return digest_of(whole)

@@ -28,6 +28,11 @@ class Safeguards(LeanModel):
         default=None,
         description="True if a failure triggers the rollback of the steps that have one.",
     )
+    verify: bool | None = Field(
+        default=None,
+        description="True if the steps are verified although spec.verify.enabled is false, because "
+        "a policy requires a safeguard.",
+    )
     observe_seconds: int | None = Field(
         default=None,
         description="How long the workloads are observed after the last step. A restart or lost "
@@ -51,6 +56,7 @@ class Safeguards(LeanModel):
         ]
         return Safeguards(
             rollback=self.rollback or other.rollback or None,
+            verify=self.verify or other.verify or None,
             observe_seconds=max(periods, default=None),
             checks=in_order((*self.checks, *other.checks)),
             hold_seconds=self.hold_seconds or other.hold_seconds,

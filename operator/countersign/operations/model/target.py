@@ -154,6 +154,10 @@ class Target(LeanModel):
         return self.model_copy(update={"namespace": self.namespace or namespace})
 
 
+FUTURE_UID = "created-by-an-earlier-step"
+"""In a plan, it stands for the UID of an object that does not exist yet."""
+
+
 class ObjectReference(Model):
     """The exact object that the plan was made for."""
 
@@ -183,6 +187,11 @@ class ObjectReference(Model):
         "recent first. Not part of the digest.",
         max_length=512,
     )
+
+    @property
+    def key(self) -> tuple[str, str]:
+        """Its API group and name, which an object that replaces it has too."""
+        return self.api_version.rpartition("/")[0], self.described
 
     @property
     def described(self) -> str:

@@ -1,133 +1,187 @@
-"""Predicts the result of a patch on an object that earlier patches have not changed yet.
+"""Applies patches to objects that exist only in a plan.
 
-The API server makes a dry run only on the object as it is. Its result is right for the fields that
-the patch names. For all others, the earlier changes are carried over. The execution compares the
-real changes with the prediction, so a wrong one stops the request instead of being applied.
+The API server applies a patch only to the object that it stores. The result here is a prediction:
+the API server validates it in a dry run, and the execution compares the real changes with it, so a
+wrong one stops the request instead of being applied.
 """
 
 from __future__ import annotations
 
-from typing import Any
+from collections.abc import Hashable, Sequence
+from typing import Any, TypeVar
 
-from countersign.cluster.interface import JsonObject, PatchType
+from countersign.cluster.interface import JsonObject
+from countersign.operations.model.change import compact
 from countersign.operations.objects.differences import ABSENT
 
-_WHOLE = object()
-"""In the outline of a patch: it sets or removes everything below this place."""
+_Key = TypeVar("_Key", bound=Hashable)
+_MERGE_KEYS = {
+    **dict.fromkeys(("containers", "initContainers", "ephemeralContainers", "env"), "name"),
+    **dict.fromkeys(("volumes", "imagePullSecrets", "resourceClaims", "schedulingGates"), "name"),
+    **dict.fromkeys(("secrets", "webhooks", "matchConditions", "variables", "drivers"), "name"),
+    "evictionResponders": "name",
+    "hostAliases": "ip",
+    "ownerReferences": "uid",
+    "topologySpreadConstraints": "topologyKey",
+    "volumeDevices": "devicePath",
+    "volumeMounts": "mountPath",
+    "finalizers": "",
+    "podCIDRs": "",
+}
+_REPLACED = {
+    ("MutatingAdmissionPolicy", "spec", "variables"),
+    ("Namespace", "spec", "finalizers"),
+    ("ServiceAccount", "imagePullSecrets"),
+}
+_ORDER, _DELETE = "$setElementOrder/", "$deleteFromPrimitiveList/"
 
 
-class UnpredictableError(Exception):
-    """The result depends on the order or the merge key of a list that was changed earlier."""
+class InvalidPatchError(ValueError):
+    """The API server would reject the strategic merge patch."""
 
 
-def stacked(
-    present: JsonObject,
-    earlier: JsonObject,
-    result: JsonObject,
-    patch: JsonObject | list[JsonObject],
-    form: PatchType,
-) -> JsonObject:
-    """The result of a patch on ``earlier``, given its ``result`` on ``present``."""
-    if isinstance(patch, list):
-        outline = _outline_of_json_patch(patch, present, earlier)
-    else:
-        outline = _outline(patch, merges_lists=form is not PatchType.MERGE)
-    found: JsonObject = _merge(present, earlier, result, outline)
-    return found
+def merge_key(kind: str, path: Sequence[str]) -> str | None:
+    """The key by which a strategic merge patch merges a list; None if it replaces the list.
+
+    It is empty for a set of plain values. A test compares this with the API server's schemas.
+    """
+    if path[-1] == "ports":
+        if len(path) > 1 and path[-2].lower().endswith("containers"):
+            return "containerPort"
+        return "port" if kind == "Service" else None
+    return None if (kind, *path) in _REPLACED else _MERGE_KEYS.get(path[-1])
 
 
-def carried_over(base: JsonObject, changed: JsonObject, present: JsonObject) -> JsonObject:
-    """``present`` with the changes that turned its older version ``base`` into ``changed``."""
-    found: JsonObject = _merge(base, changed, present, ABSENT)
-    return found
+def merge_patched(value: Any, patch: Any) -> Any:
+    """Apply a JSON merge patch (RFC 7386)."""
+    if not isinstance(patch, dict):
+        return patch
+    old = value if isinstance(value, dict) else {}
+    kept = {key: item for key, item in old.items() if key not in patch}
+    return kept | {k: merge_patched(old.get(k), v) for k, v in patch.items() if v is not None}
 
 
-def _merge(present: Any, earlier: Any, result: Any, outline: Any) -> Any:
-    if earlier == present or outline is _WHOLE:
-        return result
-    if outline is ABSENT and result == present:
-        return earlier
-    if isinstance(outline, list):  # A list without names is replaced, or merged by an unknown key.
-        if not isinstance(result, list) or len(result) != len(outline):
-            raise UnpredictableError
-        return result
-    values = (present, earlier, result)
-    maps = [found for each in values if (found := _as_map(each)) is not None]
-    if len(maps) < len(values):
-        return result
-    merged = {}
-    for key in {**maps[1], **maps[2]}:
-        below = ABSENT if outline is ABSENT else outline.get(key, ABSENT)
-        value = _merge(*(each.get(key, ABSENT) for each in maps), below)  # type: ignore[call-arg]
-        if value is not ABSENT:
-            merged[key] = value
-    if not merged and result is ABSENT:
+def strategic_patched(live: JsonObject, patch: JsonObject) -> JsonObject:
+    """Apply a strategic merge patch. Raises ``InvalidPatchError``."""
+    return _merged_map(str(live.get("kind")), (), live, patch)
+
+
+def _merged_map(kind: str, path: tuple[str, ...], value: Any, patch: JsonObject) -> JsonObject:
+    directive = patch.get("$patch")
+    if directive not in (None, "replace", "delete"):
+        raise InvalidPatchError(f"$patch: {directive}")
+    if directive == "delete":
+        return {}
+    old = value if isinstance(value, dict) and directive is None else {}
+    retained = _list(patch.get("$retainKeys", list(old)))
+    merged = {key: item for key, item in old.items() if key in retained}
+    for key, item in patch.items():
+        if key.startswith(_DELETE):
+            name = key.removeprefix(_DELETE)
+            merged[name] = [kept for kept in _list(merged.get(name, [])) if kept not in _list(item)]
+        elif key.startswith("$"):
+            continue
+        elif item is None:
+            merged.pop(key, None)
+        elif isinstance(item, dict):
+            merged[key] = _merged_map(kind, (*path, key), merged.get(key), item)
+        elif isinstance(item, list):
+            merged[key] = _merged_list(kind, (*path, key), merged.get(key) or [], item)
+        else:
+            merged[key] = item
+    for name in (name for name in merged if _ORDER + name in patch):
+        by, order = merge_key(kind, (*path, name)) or "", _list(patch[_ORDER + name])
+        merged[name] = _in_order(by, _list(merged[name]), order, old.get(name) or [])
+    return merged
+
+
+def _merged_list(kind: str, path: tuple[str, ...], old: Any, patch: list[Any]) -> list[Any]:
+    key = merge_key(kind, path)
+    if key is None:
+        return patch
+    if not key:
+        return _in_order(key, [*_list(old), *(new for new in patch if new not in old)], patch, old)
+    if {"$patch": "replace"} in patch:
+        return [element for element in patch if element != {"$patch": "replace"}]
+    merged = list(_list(old))
+    for element in patch:
+        identity = _identity(key, element)
+        matches = [at for at, present in enumerate(merged) if _identity(key, present) == identity]
+        if element.get("$patch") == "delete":
+            merged = [present for at, present in enumerate(merged) if at not in matches]
+        elif matches:
+            merged[matches[0]] = _merged_map(kind, path, merged[matches[0]], element)
+        else:
+            merged.append(_merged_map(kind, path, None, element))
+    return _in_order(key, merged, patch, old)
+
+
+def _list(value: Any) -> list[Any]:
+    if not isinstance(value, list):
+        raise InvalidPatchError("a list is in the wrong place")
+    return value
+
+
+def _identity(key: str, element: Any) -> str:
+    if key and not (isinstance(element, dict) and key in element):
+        raise InvalidPatchError(f"an element of a list has no {key}")
+    return compact(element[key] if key else element)
+
+
+def _in_order(key: str, merged: list[Any], patch: list[Any], old: list[Any]) -> list[Any]:
+    groups: dict[str, list[Any]] = {}
+    for element in merged:
+        groups.setdefault(_identity(key, element), []).append(element)
+    named = dict.fromkeys(_identity(key, element) for element in patch)
+    order = ordered(
+        [identity for identity in named if identity in groups],
+        [identity for identity in groups if identity not in named],
+        [_identity(key, element) for element in old],
+    )
+    return [element for identity in order for element in groups[identity]]
+
+
+def ordered(wanted: list[_Key], others: list[_Key], live: list[_Key]) -> list[_Key]:
+    """The order of a patch or manifest. Other elements stay ahead of those that they preceded."""
+    position = {key: index for index, key in enumerate(live)}
+    result, waiting = [], others[::-1]
+    for key in wanted:
+        while waiting and position.get(waiting[-1], len(live)) < position.get(key, -1):
+            result.append(waiting.pop())
+        result.append(key)
+    return result + waiting[::-1]
+
+
+def carried_over(base: JsonObject, source: JsonObject, target: JsonObject) -> JsonObject:
+    """``target`` with the changes from ``base`` to ``source``, unless it has changed the same."""
+    merged: JsonObject = _carried_over(base, source, target)
+    return merged
+
+
+def _carried_over(base: Any, source: Any, target: Any) -> Any:
+    if source == base:
+        return target
+    if target == base:
+        return source
+    old, ours, theirs = map(_as_map, (base, source, target))
+    if old is None or ours is None or theirs is None:
+        return target
+    merged = {
+        key: _carried_over(*(version.get(key, ABSENT) for version in (old, ours, theirs)))
+        for key in {**ours, **theirs}
+    }
+    kept = {key: value for key, value in merged.items() if value is not ABSENT}
+    if not kept and target is ABSENT:
         return ABSENT
-    return list(merged.values()) if any(isinstance(each, list) for each in values) else merged
+    is_list = any(isinstance(version, list) for version in (base, source, target))
+    return list(kept.values()) if is_list else kept
 
 
 def _as_map(value: Any) -> JsonObject | None:
     """A map, or the elements of a list by their unique names; None for other values."""
     if value is ABSENT or isinstance(value, dict):
         return {} if value is ABSENT else value
-    if not isinstance(value, list) or not all(isinstance(each, dict) for each in value):
+    if not isinstance(value, list) or not all(isinstance(element, dict) for element in value):
         return None
-    named = {each["name"]: each for each in value if isinstance(each.get("name"), str)}
+    named = {element["name"]: element for element in value if isinstance(element.get("name"), str)}
     return named if len(named) == len(value) else None
-
-
-def _outline(patch: Any, *, merges_lists: bool) -> Any:
-    """The places that a patch names, as maps within each other."""
-    if isinstance(patch, list) and not merges_lists:
-        return _WHOLE
-    found = _as_map(patch)
-    if isinstance(patch, list) and not found:
-        return patch if any(isinstance(each, dict) for each in patch) else _WHOLE
-    if found is None or "$patch" in found or "$retainKeys" in found:
-        return _WHOLE
-    return {key: _outline(value, merges_lists=merges_lists) for key, value in found.items()}
-
-
-def _outline_of_json_patch(
-    patch: list[JsonObject], present: JsonObject, earlier: JsonObject
-) -> JsonObject:
-    outline: JsonObject = {}
-    for each in patch:
-        if each.get("op") in ("copy", "move"):
-            raise UnpredictableError
-        if each.get("op") == "test":
-            continue
-        *parents, last = _keys(each, present, earlier)
-        place = outline
-        for key in parents:
-            if (place := place.setdefault(key, {})) is _WHOLE:
-                break
-        else:
-            place[last] = _WHOLE
-    return outline
-
-
-def _keys(operation: JsonObject, present: Any, earlier: Any) -> list[str]:
-    """The path of a JSON patch operation, with names instead of indexes.
-
-    It ends where the earlier patches have changed nothing.
-    """
-    keys: list[str] = []
-    parts = str(operation.get("path")).split("/")[1:]
-    for position, part in enumerate(parts, start=1):
-        if keys and present == earlier:
-            break
-        key = part.replace("~1", "/").replace("~0", "~")
-        before, after = _as_map(present), _as_map(earlier)
-        if before is None or after is None:
-            raise UnpredictableError
-        if isinstance(present, list) or isinstance(earlier, list):
-            is_replaced = position == len(parts) and operation.get("op") != "remove"
-            if is_replaced or not key.isdecimal() or list(before) != list(after):
-                raise UnpredictableError
-            key = list(before)[int(key)]
-        keys.append(key)
-        present, earlier = before.get(key, ABSENT), after.get(key, ABSENT)
-    if not keys:
-        raise UnpredictableError
-    return keys

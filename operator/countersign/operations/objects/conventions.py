@@ -6,6 +6,8 @@ the same manifest may have to provide, such as the first consumer of a claim.
 
 from __future__ import annotations
 
+import re
+
 from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, number, part
@@ -18,6 +20,8 @@ from countersign.text.untrusted import clip
 UNVERIFIED = Progress("unverified", "")
 NOT_SEEN = Progress("underway", "its controller has not seen the change yet")
 _MESSAGE_LIMIT = 300
+_UNFINISHED = ("Reconciling", "Degraded", "Failed")
+_ERROR = re.compile("fail|error|invalid|backoff", re.IGNORECASE)
 _STORAGE = "spec.resources.requests.storage"
 
 
@@ -34,7 +38,7 @@ def status_progress(planned: PlannedChange, live: JsonObject) -> Progress:
             grows = not is_new and any(each.field == _STORAGE for each in planned.changes)
             return _claim(live) if grows else UNVERIFIED
         case _:
-            return _reconciled(live)
+            return _reconciled(live, is_new=is_new)
 
 
 def job_progress(live: JsonObject) -> Progress:
@@ -118,7 +122,7 @@ def _bytes(quantity: object) -> float:
     return float(text[:-1]) / 1000 if text.endswith("m") else float(text)
 
 
-def _reconciled(live: JsonObject) -> Progress:
+def _reconciled(live: JsonObject, *, is_new: bool) -> Progress:
     """By ``observedGeneration`` and ``Ready``. Without the first, the second may be outdated."""
     spec, ready = part(live, "spec"), _condition(live, "Ready")
     seen = max(number(each, "observedGeneration") for each in (part(live, "status"), ready))
@@ -130,9 +134,27 @@ def _reconciled(live: JsonObject) -> Progress:
         return Progress("degraded", f"it is stalled ({_why(_condition(live, 'Stalled'))})")
     if not ready:
         return Progress("unverified", "its controller has seen the change")
-    if ready.get("status") == "True":
-        return Progress("done", "it is ready")
-    return Progress("underway", f"it is not ready ({_why(ready)})")
+    return _readiness(live, ready, is_new=is_new)
+
+
+def _readiness(live: JsonObject, ready: JsonObject, *, is_new: bool) -> Progress:
+    """A change can be meant to end the readiness, for example by stopping a virtual machine.
+
+    So it fails only if the controller also reports an error, or that it is still at work.
+    """
+    generation = number(live["metadata"], "generation")
+    unfinished = [
+        condition
+        for condition in (_condition(live, type_) for type_ in _UNFINISHED if _is_true(live, type_))
+        if number(condition, "observedGeneration", generation) >= generation
+    ]
+    if ready.get("status") != "True":
+        is_error = _ERROR.search(str(ready.get("reason"))) is not None
+        may_be_meant = ready.get("status") == "False" and not (is_new or is_error or unfinished)
+        return Progress("underway", f"it is not ready ({_why(ready)})", inconclusive=may_be_meant)
+    if unfinished:
+        return Progress("underway", f"it reports {unfinished[0]['type']} ({_why(unfinished[0])})")
+    return Progress("done", "it is ready")
 
 
 def _condition(live: JsonObject, type_: str) -> JsonObject:

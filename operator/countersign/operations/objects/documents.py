@@ -32,6 +32,7 @@ _WORDS: dict[str, bool | None] = {
     **dict.fromkeys(("true", "True", "TRUE"), True),
     **dict.fromkeys(("false", "False", "FALSE"), False),
 }
+_JSON_START = re.compile(r"[ \t\r\n]*(?=[{\[])")
 _INTEGER = re.compile(r"[-+]?(0|[1-9][0-9]*)", re.ASCII)
 _DECIMAL = re.compile(r"[-+]?(0|[1-9][0-9]*)\.[0-9]+([eE][-+]?[0-9]+)?", re.ASCII)
 _EXPONENT = re.compile(r"[0-9]+[eE][0-9]+")
@@ -81,16 +82,21 @@ def document(text: str) -> Any:
 
 
 def _parse_json(text: str) -> list[Any] | None:
-    """Return None if the text is not JSON, and may be YAML."""
-    if not text.lstrip().startswith(("{", "[")):
-        return None
-    try:
-        value = json.loads(
-            text, object_pairs_hook=_members, parse_int=_integer, parse_constant=_no_number
-        )
-    except json.JSONDecodeError:
-        return None
-    return [value]
+    """One JSON value or several in a row. Return None if the text is not JSON, and may be YAML."""
+    decoder = json.JSONDecoder(
+        object_pairs_hook=_members, parse_int=_integer, parse_constant=_no_number
+    )
+    values: list[Any] = []
+    position, end = 0, len(text.rstrip())
+    while position < end and len(values) <= MAX_DOCUMENTS:
+        if (start := _JSON_START.match(text, position)) is None:
+            return None
+        try:
+            value, position = decoder.raw_decode(text, start.end())
+        except json.JSONDecodeError:
+            return None
+        values.append(value)
+    return values
 
 
 def _members(pairs: Sequence[tuple[str, Any]]) -> dict[str, Any]:

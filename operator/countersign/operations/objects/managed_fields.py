@@ -15,6 +15,7 @@ from countersign.cluster.objects import listed, part
 from countersign.operations.model.change import compact
 
 MANAGER = "countersign"
+_HORIZONTAL_POD_AUTOSCALER = "kube-controller-manager"
 _DEFAULT_KEYS = {"protocol": "TCP"}
 """Keys that a manifest may omit."""
 
@@ -45,6 +46,25 @@ def taken_fields(live: JsonObject, after: JsonObject) -> Iterator[tuple[str, str
                 for version in (live, after)
             )
             yield from ((manager, path) for path in _missing(before, kept, ""))
+
+
+def is_autoscaled(live: JsonObject) -> bool:
+    """Whether an autoscaler has set the present number of replicas.
+
+    Autoscalers write the scale subresource, and so does ``kubectl scale``.
+    """
+    owning = (
+        entry for entry in _entries(live) if "f:replicas" in part(entry, "fieldsV1", "f:spec")
+    )
+    latest = sorted(owning, key=lambda entry: str(entry.get("time")))[-1:]
+    return any(
+        entry.get("manager") == _HORIZONTAL_POD_AUTOSCALER
+        or (
+            entry.get("subresource") == "scale"
+            and not str(entry.get("manager")).startswith("kubectl")
+        )
+        for entry in latest
+    )
 
 
 def list_keys(fields: JsonObject) -> tuple[str, ...] | None:

@@ -65,14 +65,34 @@ def rollout_progress(kind: str, live: JsonObject) -> Progress:
     status = part(live, "status")
     if number(status, "observedGeneration") < number(live["metadata"], "generation"):
         return NOT_SEEN
+    wanted, replaces_pods = wanted_pods(kind, live), not _keeps_pods(kind, live)
     if kind == "DaemonSet":
-        return _daemon_set(status)
-    wanted, replaces_pods = number(part(live, "spec"), "replicas", 1), not _keeps_pods(kind, live)
+        return _daemon_set(status, wanted, replaces_pods=replaces_pods)
     if kind == "Deployment" and replaces_pods:
         return _deployment(status, wanted)
     if kind == "StatefulSet" and replaces_pods:
         return _stateful_set(live, status, wanted)
     return _available(status, wanted)
+
+
+def wanted_pods(kind: str, live: JsonObject) -> int:
+    if kind == "DaemonSet":
+        return number(part(live, "status"), "desiredNumberScheduled")
+    return number(part(live, "spec"), "replicas", 1)
+
+
+def available_pods(live: JsonObject) -> int:
+    status = part(live, "status")
+    return number(status, "availableReplicas") or number(status, "numberAvailable")
+
+
+def has_only_updated_pods(live: JsonObject) -> bool:
+    """Whether the workload's controller reports pods, and that all have the present template."""
+    status = part(live, "status")
+    is_seen = number(status, "observedGeneration") >= number(live["metadata"], "generation")
+    updated = number(status, "updatedReplicas") or number(status, "updatedNumberScheduled")
+    total = number(status, "replicas") or number(status, "currentNumberScheduled")
+    return is_seen and updated >= max(total, 1)
 
 
 def change_progress(planned: PlannedChange, live: JsonObject) -> Progress:
@@ -83,10 +103,16 @@ def change_progress(planned: PlannedChange, live: JsonObject) -> Progress:
         return Progress("done", "it is changed")
     if kind not in _ROLLED_OUT:
         return status_progress(planned, live) if changes else Progress("done", "")
-    kept = _keeps_pods(kind, live)
-    if kept and (kind != "ReplicaSet" or _touches_template(changes)):
-        return Progress("unverified" if _touches_template(changes) else "done", "; ".join(kept))
-    return rollout_progress(kind, live)
+    kept, has_new_template = _keeps_pods(kind, live), _touches_template(changes)
+    if kept and has_new_template:
+        return Progress("unverified", "; ".join(kept))
+    if kept and kind != "ReplicaSet" and all(each.field != "spec.replicas" for each in changes):
+        return Progress("done", "; ".join(kept))
+    progress = rollout_progress(kind, live)
+    gets_template = above_partition(live) if kind == "StatefulSet" else wanted_pods(kind, live)
+    if progress.state == "done" and has_new_template and not gets_template:
+        return Progress("unverified", "no pod runs it yet")
+    return progress
 
 
 def _deployment(status: JsonObject, wanted: int) -> Progress:
@@ -107,6 +133,8 @@ def _stateful_set(live: JsonObject, status: JsonObject, wanted: int) -> Progress
     to_update = above_partition(live)
     if ready < wanted or number(status, "replicas") > wanted:
         return Progress("underway", f"{ready} of {wanted} replicas are ready")
+    if part(live, "spec").get("minReadySeconds") and available_pods(live) < wanted:
+        return _available(status, wanted)
     message = f"{ready} of {wanted} replicas are ready"
     if status.get("updateRevision") == status.get("currentRevision"):
         return Progress("done", message)
@@ -117,11 +145,10 @@ def _stateful_set(live: JsonObject, status: JsonObject, wanted: int) -> Progress
     return Progress("done", message)
 
 
-def _daemon_set(status: JsonObject) -> Progress:
-    wanted = number(status, "desiredNumberScheduled")
+def _daemon_set(status: JsonObject, wanted: int, *, replaces_pods: bool) -> Progress:
     updated = number(status, "updatedNumberScheduled")
     available = number(status, "numberAvailable")
-    if updated < wanted:
+    if replaces_pods and updated < wanted:
         return Progress("underway", f"{updated} of {wanted} pods are updated")
     if available < wanted:
         return Progress("underway", f"{available} of {wanted} pods are available")

@@ -21,12 +21,14 @@ from typing import Any
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part, strings
 from countersign.operations.model.change import compact
+from countersign.operations.objects.accumulation import merge_patched, ordered
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.managed_fields import (
     all_fields,
     applied_fields,
     element_fields,
     element_key,
+    is_autoscaled,
     list_keys,
 )
 
@@ -39,7 +41,10 @@ def apply_patch(manifest: JsonObject, live: JsonObject) -> JsonObject:
     owned = all_fields(live)
     # Annotations are removed one by one, because kubectl's own is never part of a manifest.
     metadata = {"annotations": {}, **manifest["metadata"]}
-    patch = _patch(_previous(live, owned), {**manifest, "metadata": metadata}, live, owned)
+    previous = _previous(live, owned)
+    if is_autoscaled(live):  # kubectl would scale to the default of one replica.
+        part(previous, "spec").pop("replicas", None)
+    patch = _patch(previous, {**manifest, "metadata": metadata}, live, owned)
     strategy = part(patch, "spec", "strategy")
     if live.get("kind") == "Deployment" and strategy:
         patch["spec"]["strategy"] = _exclusive(strategy, part(live, "spec", "strategy"))
@@ -111,9 +116,9 @@ def _list(field: str, previous: Any, wanted: list[Any], live: Any, owned: JsonOb
             patch = _patch(before.get(key), each, now.get(key), fields.get(key[0], {}))
             if field == "volumes":
                 patch = _exclusive(patch, now.get(key, {}))
-            merged[key] = _patched(now.get(key), patch)
+            merged[key] = merge_patched(now.get(key), patch)
     others = [key for key in merged if key not in after]
-    return [merged[key] for key in _ordered(list(after), others, list(now))]
+    return [merged[key] for key in ordered(list(after), others, list(now))]
 
 
 def _by_identity(elements: Any, keys: Sequence[str]) -> dict[_Identity, Any]:
@@ -124,25 +129,3 @@ def _by_identity(elements: Any, keys: Sequence[str]) -> dict[_Identity, Any]:
         found[key, seen[key]] = each
         seen[key] += 1
     return found
-
-
-def _ordered(
-    wanted: list[_Identity], others: list[_Identity], live: list[_Identity]
-) -> list[_Identity]:
-    """The manifest's order. Other elements stay ahead of those that they preceded."""
-    position = {key: index for index, key in enumerate(live)}
-    ordered, waiting = [], others[::-1]
-    for key in wanted:
-        while waiting and position[waiting[-1]] < position.get(key, -1):
-            ordered.append(waiting.pop())
-        ordered.append(key)
-    return ordered + waiting[::-1]
-
-
-def _patched(value: Any, patch: Any) -> Any:
-    """Apply a JSON merge patch (RFC 7386)."""
-    if not isinstance(patch, dict):
-        return patch
-    old = value if isinstance(value, dict) else {}
-    kept = {key: each for key, each in old.items() if key not in patch}
-    return kept | {k: _patched(old.get(k), v) for k, v in patch.items() if v is not None}

@@ -62,7 +62,8 @@ class AutoApproveConditions(ActionMatch):
     limit_per_hour: int | None = Field(
         default=None,
         description="Maximum number of automatic approvals per hour among the requests that "
-        "the policy matches. Further requests require manual approval.",
+        "the policy matches. A request counts once for each object that it changes. Further "
+        "requests require manual approval.",
         ge=1,
         le=1000,
     )
@@ -144,12 +145,14 @@ def _doubts(confidence: float | None, least: float) -> Iterator[Objection]:
 
 def _limit_reached(review: Review, limit: int) -> Iterator[Objection]:
     automatic = (each for each in review.earlier_under_policy() if each.automatic)
-    if (until := below_rate_at(limit, _HOUR, automatic, review.now)) is not None:
-        message = (
-            f"{limit} approved automatically within the last hour, which is its limit; the next "
-            f"is possible at {format_seconds(until)}"
-        )
-        yield Objection(message, until)
+    size = review.facts.size
+    if size > limit:
+        yield Objection(f"it changes {size} objects, and its limit is {limit} per hour")
+    elif (until := below_rate_at(limit, _HOUR, automatic, review.now, size)) is not None:
+        reached = f"{limit} approved automatically within the last hour, which is its limit"
+        if size > 1:
+            reached = f"{size} more objects would exceed its limit of {limit} per hour"
+        yield Objection(f"{reached}; the next is possible at {format_seconds(until)}", until)
 
 
 def _outside(windows: Collection[TimeWindow], now: datetime) -> Iterator[Objection]:

@@ -60,7 +60,10 @@ class Rate(LeanModel):
     )
 
     count: int = Field(
-        description="Maximum number of approved requests in the period.", ge=1, le=1000
+        description="Maximum number of approvals in the period. A request counts once for each "
+        "object that it changes.",
+        ge=1,
+        le=1000,
     )
     per: Duration = Field(description="Length of the period, for example 1h. At most 168h.")
 
@@ -77,7 +80,8 @@ class RateLimit(Requirement):
     def delays(self, review: Review) -> Iterator[Delay]:
         if (limit := self.rate_limit) is None:
             return
-        until = below_rate_at(limit.count, limit.per, review.earlier_under_policy(), review.now)
+        earlier = review.earlier_under_policy()
+        until = below_rate_at(limit.count, limit.per, earlier, review.now, review.facts.size)
         if until is not None:
             message = (
                 f"waits until {format_seconds(until)} (rate limit of {limit.count} in "
@@ -102,11 +106,16 @@ def cooled_down_at(
 
 
 def below_rate_at(
-    count: int, per: timedelta, past: Iterable[PastApproval], now: datetime
+    count: int, per: timedelta, past: Iterable[PastApproval], now: datetime, size: int = 1
 ) -> datetime | None:
-    """When there will be fewer than ``count`` approvals within ``per``; None if there are now."""
-    times = sorted(each.approved_at for each in past if each.approved_at > now - per)
-    return times[-count] + per if len(times) >= count else None
+    """When ``size`` more objects stay within ``count`` in ``per``; None if they do now.
+
+    If they are more than ``count``, it is when the period has no other approval.
+    """
+    recent = (approval for approval in past if approval.approved_at > now - per)
+    times = sorted(a.approved_at for a in recent for _ in range(a.facts.size))
+    too_many = max(count - size, 0) + 1
+    return times[-too_many] + per if len(times) >= too_many else None
 
 
 def flapping(

@@ -21,6 +21,11 @@ def test_a_rollback_makes_one_action_a_step(api: StoringApi) -> None:
     assert [each["spec"] for each in api.created] == [spec]
 
 
+def test_the_verification_timeout_can_be_set(api):
+    assert invoke(["propose", SCALE, "--verify-timeout", "20m", "-o", "name"]) == Exit.DONE
+    assert api.created[0]["spec"] == {"action": SCALE, "verify": {"timeout": "20m"}}
+
+
 def test_nothing_is_sent_if_a_step_or_an_option_is_rejected(
     api: StoringApi, capsys: pytest.CaptureFixture[str]
 ) -> None:

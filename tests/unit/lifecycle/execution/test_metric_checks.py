@@ -19,7 +19,7 @@ from countersign.network.prometheus import Query, QueryError
 from countersign.view.checks import checks_section
 from tests.support.for_each import for_each
 from tests.support.harnesses.reconciler import UNWATCHED, ReconcilerHarness
-from tests.support.objects.builders import policy, roll_out, under
+from tests.support.objects.builders import policy, roll_out, under, workload
 from tests.support.virtual_time import START, LoopClock, in_virtual_time
 
 CHECK = {"name": "errors", "query": 'e{app="$(name)"}', "atMost": 0.01, "duration": "1m"}
@@ -53,6 +53,8 @@ async def approved(metrics: StoredMetrics | None, **require: Any) -> ReconcilerH
     harness.prometheus = metrics
     harness.reconciler = harness.started()
     await harness.approve()
+    rolled_out = workload(replicas=5)["status"] | {"observedGeneration": 2}
+    harness.cluster.objects[harness.path]["status"] = rolled_out  # So the checks start at once.
     return harness
 
 
@@ -125,6 +127,7 @@ async def test_without_a_rollback_in_the_plan_a_failed_check_leaves_the_change()
     [
         (lambda time: [] if time == 75 else [0], "no data"),
         (lambda time: [0, nan] if time == 75 else [0], "NaN"),
+        (lambda time: [-inf] if time == 75 else [0], "an infinite value"),
         (unreachable(until=inf), "503"),
         (None, "COUNTERSIGN_PROMETHEUS_URL"),
     ],
@@ -152,7 +155,7 @@ async def test_measurements_are_taken_later_if_prometheus_recovers() -> None:
 
 @for_each(
     ("meanwhile", "verified", "replicas"),
-    [([0], None, 5), ([1], "False/CheckFailed", 3), ([], "False/OutcomeUnknown", 5)],
+    [([0], "True/Done", 5), ([1], "False/CheckFailed", 3), ([], "False/OutcomeUnknown", 5)],
 )
 @in_virtual_time
 async def test_a_time_without_an_operator_is_judged_by_what_prometheus_has_stored(
@@ -189,3 +192,10 @@ async def test_a_new_leader_does_not_extend_the_observation_period() -> None:
     await harness.reconcile()
     assert (harness.phase, harness.replicas) == ("Succeeded", 5)
     assert "Observed for 30s" in harness.message
+
+
+@for_each("metrics", [None, StoredMetrics(lambda _: [0])])
+@in_virtual_time
+async def test_the_plan_warns_if_there_is_no_prometheus(metrics):
+    warnings = (await approved(metrics)).request.status.plan.warnings
+    assert any("no Prometheus address" in text for text in warnings) == (metrics is None)

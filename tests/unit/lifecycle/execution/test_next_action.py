@@ -11,6 +11,7 @@ from countersign.lifecycle.execution.next_action import (
     Apply,
     Finish,
     Observe,
+    Recheck,
     StepRef,
     Verify,
     next_action,
@@ -82,8 +83,23 @@ def record(steps="", *, back="", roll_back=None, **fields):
 def test_steps_run_in_order_and_are_rolled_back_in_reverse(plan, progress, running, stopped):
     actions = [
         next_action(
-            plan, progress, Verification(), revert_watch=WATCH.period, is_stopped=is_stopped
+            plan,
+            progress,
+            Verification(),
+            revert_watch=WATCH.period,
+            is_stopped=is_stopped,
+            is_rechecked=True,
         )
         for is_stopped in (False, True)
     ]
     assert actions == [running, stopped]
+
+
+def test_earlier_steps_are_looked_at_again_after_the_last_one():
+    def action(plan, progress, **verification):
+        verify = Verification(**verification)
+        return next_action(plan, progress, verify, revert_watch=WATCH.period, is_stopped=False)
+
+    assert action(PLAN, record("Succeeded Succeeded")) == Recheck(is_final=True)
+    assert action(PLAN, record("Succeeded Succeeded"), enabled=False) == Finish()
+    assert action(plan_of(STEP), record("Succeeded")) == Finish()

@@ -171,7 +171,7 @@ async def test_a_later_release_that_crashes_counts_for_nothing() -> None:
     repair = Repair(incident="inc-2031")
     repair.report_alerts(290)
     await repair.succeed()
-    repair.write("helm", "template", {})
+    repair.write("helm", "template", {"spec": {"containers": [{"name": "web", "image": "web:9"}]}})
     repair.restart_pod()
     assert await repair.answer() == "Unknown/ChangedLater"
     assert (await repair.trust(), repair.counts) == (0, (0, 0))

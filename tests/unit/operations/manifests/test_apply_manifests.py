@@ -152,7 +152,7 @@ def test_what_the_server_has_written_is_dropped() -> None:
         ("{apiVersion: v2, kind: List, items: [1]}", "A List must have"),
         (
             "{apiVersion: v1, kind: List, items: [{apiVersion: v1, kind: List, items: []}]}",
-            "metadata",
+            "no object",
         ),
         (f"{CONFIG}\n---\n{CONFIG}", "ConfigMap shop/a twice"),
         (
@@ -199,3 +199,18 @@ def test_an_object_that_is_longer_as_json_has_to_fit_into_a_step_of_the_plan() -
 def test_a_secret_without_data_can_be_applied() -> None:
     text = "{apiVersion: v1, kind: Secret, metadata: {name: a, labels: {tier: web}}, data: {}}"
     assert apply(text).split("shop")[0].one.kind == "Secret"
+
+
+@for_each(
+    "text",
+    [
+        "".join(
+            f'{{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {{"name": "{name}"}}}}\r\n'
+            for name in "ab"
+        ),
+        "{apiVersion: v1, kind: ConfigMapList, items: [{metadata: {name: a}}, {metadata: {name: b}}]}",
+    ],
+)
+def test_json_objects_in_a_row_and_lists_of_one_kind_are_read(text):
+    objects = [(item["kind"], item["metadata"]["name"]) for item in read_manifest(text)]
+    assert objects == [("ConfigMap", "a"), ("ConfigMap", "b")]

@@ -69,3 +69,12 @@ HASH = "ab" * 32
 def test_the_name_of_a_secret_is_not_a_password(text: str, field: str | None) -> None:
     for written in (text, json.dumps(yaml.safe_load(text))):
         assert secret_field({"manifest": written}) == field
+
+
+@for_each(
+    ("manager", "patched"), [("kube-controller-manager", {}), ("kubectl", {"replicas": None})]
+)
+def test_replicas_that_leave_the_manifest_stay_with_an_autoscaler(manager, patched):
+    live = applied({"replicas": 2}, {"replicas": 4}, {"f:replicas": {}})
+    live["metadata"]["managedFields"][0] |= {"manager": manager, "subresource": "scale"}
+    assert apply_patch({"metadata": {}, "spec": {}}, live)["spec"] == patched

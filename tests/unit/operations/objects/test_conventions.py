@@ -89,3 +89,28 @@ def test_a_new_claim_does_not_wait_for_its_first_consumer() -> None:
 def test_another_kind_has_to_be_ready_at_its_generation(status: JsonObject, expected: str) -> None:
     assert state("Widget", OTHER, status) == expected
     assert state("Widget", OTHER, status, suspend=True) == "unverified"
+
+
+@for_each(
+    ("conditions", "uid", "expected"),
+    [
+        ({"Ready": "False"}, "1", ("underway", True)),
+        ({"Ready": "False"}, None, ("underway", False)),
+        ({"Ready": "False/UpgradeFailed"}, "1", ("underway", False)),
+        ({"Ready": "False", "Reconciling": "True"}, "1", ("underway", False)),
+        ({"Ready": "True", "Reconciling": "True"}, "1", ("underway", False)),
+        ({"Ready": "True", "Reconciling": "False"}, "1", ("done", False)),
+    ],
+)
+def test_readiness_alone_decides_neither_way(conditions, uid, expected):
+    listed = [
+        {"type": type_, "status": value.partition("/")[0], "reason": value.partition("/")[2]}
+        for type_, value in conditions.items()
+    ]
+    target = ObjectReference(api_version="example.com/v1", kind="Widget", name="a", uid=uid)
+    live = {
+        "metadata": {"generation": 2},
+        "status": {"observedGeneration": 2, "conditions": listed},
+    }
+    progress = change_progress(PlannedChange("Patch", target, (OTHER,), None), live)
+    assert (progress.state, progress.inconclusive) == expected

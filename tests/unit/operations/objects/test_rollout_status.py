@@ -227,3 +227,15 @@ def test_progress_is_judged_as_kubectl_does(what: str) -> None:
     progress = rollout_progress(kind, of)
     assert progress.state == state
     assert re.search(words, progress.message)
+
+
+def test_a_stateful_set_is_complete_when_its_pods_are_available():
+    live = workload("StatefulSet", minReadySeconds=60)
+    live["status"]["availableReplicas"] = 2
+    assert rollout_progress("StatefulSet", live).message == "2 of 3 replicas are available"
+
+
+def test_a_daemon_set_that_keeps_its_pods_needs_none_updated():
+    live = workload("DaemonSet", updateStrategy={"type": "OnDelete"})
+    live["status"]["updatedNumberScheduled"] = 0
+    assert rollout_progress("DaemonSet", live).state == "done"

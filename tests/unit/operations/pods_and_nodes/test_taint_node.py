@@ -49,11 +49,11 @@ def taint(
     ("operation", "before", "after"),
     [
         (taint(("dedicated=db:NoSchedule",)), [], [DB]),
-        (taint(("dedicated=db:NoSchedule",)), [OLD, OTHER], [OLD, OTHER, DB]),
+        (taint(("dedicated=db:NoSchedule",)), [OLD, OTHER], [DB, OLD, OTHER]),
         (
             taint(("new:NoExecute",)),
             [OLD],
-            [OLD, {"key": "new", "value": "", "effect": "NoExecute"}],
+            [{"key": "new", "value": "", "effect": "NoExecute"}, OLD],
         ),
         (taint(("dedicated=x:NoSchedule",), overwrite=True), [DB, OLD], [DB | {"value": "x"}, OLD]),
         (taint(("old:NoExecute",)), [OLD], [OLD]),
@@ -144,7 +144,7 @@ async def test_a_taint_that_comes_meanwhile_is_kept() -> None:
     )
     effect = await harness.execute(made)
     assert effect.changed
-    assert harness.live["spec"]["taints"] == [OLD, OTHER, DB]
+    assert harness.live["spec"]["taints"] == [DB, OLD, OTHER]
 
 
 async def test_a_taint_that_someone_else_removes_first_makes_the_plan_stale() -> None:

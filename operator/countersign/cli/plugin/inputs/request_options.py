@@ -112,6 +112,13 @@ class RequestFields:
             "availability after the last step. Defaults to 2m; at most 1h.",
         ),
     ] = None
+    verify_timeout: Annotated[
+        str | None,
+        typer.Option(
+            metavar="DURATION",
+            help="How long each step may take, for example for a rollout. Defaults to 5m.",
+        ),
+    ] = None
     hold: Annotated[
         str | None,
         typer.Option(
@@ -144,6 +151,9 @@ class RequestFields:
             "serviceAccountName": self.service_account,
             "rollbackOnFailure": self.rollback_on_failure or None,
             "observeFor": None if self.observe_for is None else _observation(self.observe_for),
+            "verify": None
+            if self.verify_timeout is None
+            else {"timeout": positive_duration(self.verify_timeout, "--verify-timeout")},
             "hold": None if self.hold is None else positive_duration(self.hold, "--hold"),
             "dryRun": self.dry_run or None,
         }

@@ -1,0 +1,149 @@
+"""Is a change in effect? Compares a live object with the UID and the values of a step."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import Literal
+
+from countersign.cluster.interface import FIELD_MANAGER, JsonObject
+from countersign.cluster.objects import listed, number, part
+from countersign.evidence.drift import Drift, drift
+from countersign.operations.bases.delete_operation import DeleteOperation
+from countersign.operations.impact.overwriting import manages
+from countersign.operations.model.change import Change
+from countersign.operations.model.plan import PlanStep
+from countersign.operations.objects.held_fields import state_on
+from countersign.operations.objects.managed_fields import is_autoscaled
+from countersign.operations.objects.secrets import HIDDEN
+
+REPLICAS = "spec.replicas"
+_SHORT_LIVED = (("v1", "Pod"), ("batch/v1", "Job"))
+
+State = Literal[
+    "in-effect",
+    "scaled-further",
+    "autoscaled-back",
+    "autoscaled",
+    "reverted",
+    "restored",
+    "changed",
+    "replaced",
+    "gone",
+    "ended",
+    "recreated",
+]
+
+
+@dataclass(frozen=True)
+class Effect:
+    """What has become of a change. ``verdicts.py`` has what follows from it.
+
+    ``scaled-further``: the replicas have moved on in the direction of the change.
+    ``autoscaled-back``, ``autoscaled``: an autoscaler has set the old number, or a third one.
+    ``reverted``: an old value is back, or a controller has recreated a deleted object.
+    ``restored``: a later request, or the end of a hold, has brought an old value back.
+    ``changed``: a field has a third value. ``replaced``: another object has the target's name.
+    ``ended``: the target is gone, as pods and Jobs are meant to be at some time.
+    ``recreated``: a deleted object exists again, and no controller is known to manage it.
+
+    ``change`` is the planned one that it is about; None if it is about the whole object.
+    ``manager`` has set the field's present value; empty if that is unknown.
+    """
+
+    state: State
+    change: Change | None = None
+    manager: str = ""
+    replicas: int = 0
+
+
+IN_EFFECT = Effect("in-effect")
+
+
+def effect_of(
+    step: PlanStep,
+    live: JsonObject | None,
+    written: JsonObject | None = None,
+    *,
+    request_uid: str,
+    is_managed: bool,
+) -> Effect:
+    """Judge one of ``net_steps``. ``live`` is None if its target does not exist.
+
+    ``written`` is the API server's response to the write, if you have it. ``is_managed`` means that
+    the plan has warned of a controller.
+    """
+    if isinstance(step.operation, DeleteOperation):
+        if live is None or live["metadata"].get("uid") == step.target.uid:
+            return IN_EFFECT
+        return Effect("reverted" if is_managed else "recreated")
+    if live is None:
+        is_short_lived = (step.target.api_version, step.target.kind) in _SHORT_LIVED
+        return Effect("ended" if is_short_lived else "gone")
+    drifts = list(drift(step, live, written))
+    if any(found.how == "replaced" for found in drifts):
+        return Effect("replaced")
+    hold = state_on(live, request_uid)
+    # A controller owns held fields although they have the new values.
+    if written is None and hold not in ("Held", "Persisted"):
+        drifts += _taken_over(step, live)
+    changes = {change.field: change for change in step.in_full}
+    is_expected = hold in ("Superseded", "Ended")
+    effects = [
+        _of_field(changes[found.field], found, live, is_managed=is_managed, is_expected=is_expected)
+        for found in drifts
+        if found.field != REPLICAS
+    ]
+    if effects or not drifts:  # A later release can also happen to restore some of the old values.
+        return max(effects, key=lambda effect: effect.state == "changed", default=IN_EFFECT)
+    effect = _of_field(
+        changes[REPLICAS], drifts[0], live, is_managed=False, is_expected=is_expected
+    )
+    return _of_replicas(step, changes[REPLICAS], live, effect)
+
+
+def _taken_over(step: PlanStep, live: JsonObject) -> Iterator[Drift]:
+    """The hidden values that another field manager has written since."""
+    for change in step.in_full:
+        managers = _managers(live, change.field) if change.after == HIDDEN else []
+        if managers and FIELD_MANAGER not in managers:
+            yield Drift(change.field, "changed")
+
+
+def _of_field(
+    change: Change, found: Drift, live: JsonObject, *, is_managed: bool, is_expected: bool
+) -> Effect:
+    """If the plan hides the old value, a write by a managing controller counts as a revert."""
+    managers = _managers(live, change.field)
+    manager = managers[-1] if managers else ""
+    is_hidden = any((value or "").startswith(HIDDEN) for value in (change.before, change.after))
+    is_taken = is_hidden and is_managed and bool(managers) and FIELD_MANAGER not in managers
+    if found.how != "reverted" and not is_taken:
+        return Effect("changed", change, manager)
+    is_chosen = is_expected or FIELD_MANAGER in managers
+    return Effect("restored" if is_chosen else "reverted", change, manager)
+
+
+def _of_replicas(step: PlanStep, change: Change, live: JsonObject, otherwise: Effect) -> Effect:
+    """The replicas are the only field without its planned value."""
+    now, by_autoscaler = number(part(live, "spec"), "replicas", 1), is_autoscaled(live)
+    before, after = (
+        int(value) if value and value.isdecimal() else None
+        for value in (change.before, change.after)
+    )
+    is_further = before is not None and after is not None and (now - after) * (after - before) > 0
+    if now and len(step.in_full) > 1 and (by_autoscaler or is_further):
+        return IN_EFFECT  # The other fields are what the step is about.
+    if now and (is_further or (by_autoscaler and before == after)):
+        return Effect("scaled-further", change, otherwise.manager, now)
+    if by_autoscaler:
+        state: State = "autoscaled" if otherwise.state == "changed" else "autoscaled-back"
+        return Effect(state, change, otherwise.manager, now)
+    return otherwise
+
+
+def _managers(live: JsonObject, field: str) -> list[str]:
+    """The field managers that own the present value of a field, the latest one last."""
+    entries = listed(part(live, "metadata"), "managedFields")
+    owning = (entry for entry in entries if manages(part(entry, "fieldsV1"), field))
+    return [str(entry.get("manager")) for entry in sorted(owning, key=lambda e: str(e.get("time")))]

@@ -1,0 +1,36 @@
+"""What the verification of a step needs to know about the other steps of its request."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+from countersign.api.progress import ExecutionProgress
+from countersign.evidence.net_change import net_steps
+from countersign.operations.model.plan import Plan, PlanStep
+
+
+@dataclass(frozen=True)
+class Position:
+    """Where a step stands in its request when it is verified. For a rollback, it is empty."""
+
+    net: PlanStep | None = None
+    """The step with its share of the net change."""
+    applied: tuple[int, ...] = ()
+    started: tuple[PlanStep, ...] = ()
+    following: tuple[PlanStep, ...] = ()
+    is_last_on_target: bool = True
+    pod_specs: Mapping[str, str] = field(default_factory=dict)
+
+
+def position_of(plan: Plan, progress: ExecutionProgress, index: int) -> Position:
+    started = {entry.step for entry in progress.steps}
+    applied, own = tuple(sorted({*progress.in_effect, index})), plan.steps[index].target.key
+    return Position(
+        net=net_steps(plan, applied)[index],
+        applied=applied,
+        started=tuple(step for at, step in enumerate(plan.steps) if at in started),
+        following=tuple(step for at, step in enumerate(plan.steps) if at not in started),
+        is_last_on_target=all(plan.steps[at].target.key != own for at in applied if at > index),
+        pod_specs=progress.pod_specs,
+    )

@@ -1,0 +1,160 @@
+"""What follows from the effect of a change and from the health of its pods, at each stage."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from typing import Literal, NamedTuple
+
+from countersign.api.helped import Answer
+from countersign.cluster.interface import FIELD_MANAGER
+from countersign.evidence.effect import Effect, State
+from countersign.evidence.health import Health
+from countersign.operations.model.outcome import Progress
+from countersign.operations.model.plan import Plan, PlanStep
+from countersign.text.untrusted import clip
+
+CHANGED_LATER = "ChangedLater"
+"""The reason if another change makes it impossible to judge this one."""
+Stage = Literal["verification", "watch", "observation"]
+"""Until a step is verified, while a controller may revert it, and until the request ends."""
+_NAME_LIMIT = 200
+
+
+@dataclass(frozen=True)
+class Finding:
+    """An answer with its evidence, as in ``status.helped``."""
+
+    answer: Answer
+    reason: str
+    message: str
+
+
+STILL_IN_EFFECT = Finding("Yes", "InEffect", "The change is still in effect.")
+_NOTHING = Finding("Unknown", "NotObservable", "There is no evidence of whether it helped.")
+
+
+class _Row(NamedTuple):
+    """A result, the stages in which it applies and rolls back, and the later check's answer.
+
+    In other stages, the step is only left unverified.
+    """
+
+    result: Literal["reverted", "degraded", "superseded", "unverified"]
+    applies: tuple[Stage, ...]
+    rolls_back: tuple[Stage, ...]
+    answer: Answer
+
+
+_ALWAYS: tuple[Stage, ...] = ("verification", "watch", "observation")
+_EARLY: tuple[Stage, ...] = ("verification", "watch")
+_EFFECTS: dict[State, _Row] = {
+    "scaled-further": _Row("unverified", _ALWAYS, (), "Unknown"),
+    "autoscaled-back": _Row("superseded", _ALWAYS, (), "Unknown"),
+    "autoscaled": _Row("superseded", _EARLY, (), "Unknown"),
+    "reverted": _Row("reverted", _ALWAYS, _ALWAYS, "No"),
+    "restored": _Row("reverted", _ALWAYS, _ALWAYS, "Unknown"),
+    "gone": _Row("degraded", _ALWAYS, _ALWAYS, "No"),
+    "replaced": _Row("superseded", _ALWAYS, _ALWAYS, "Unknown"),
+    "changed": _Row("superseded", _EARLY, ("verification",), "Unknown"),
+    "recreated": _Row("unverified", _ALWAYS, (), "Unknown"),
+}
+_HEALTH: dict[str, tuple[Answer, str]] = {
+    "crash-loop": ("No", "Unhealthy"),
+    "harm": ("No", "Unhealthy"),
+    "unready": ("No", "Unhealthy"),
+    "recovering": ("Unknown", "PartlyAvailable"),
+    "partly-available": ("Unknown", "PartlyAvailable"),
+    "healthy-in-part": ("Unknown", "PartlyAvailable"),
+    "released": ("Unknown", CHANGED_LATER),
+    "no-evidence": ("Unknown", "NotObservable"),
+    "stopped": ("Unknown", "NotObservable"),
+    "healthy": ("Yes", "Healthy"),
+}
+
+
+def progress_of(effect: Effect, stage: Stage) -> Progress | None:
+    """What an effect means for a running request; None if it goes on as planned."""
+    if (row := _EFFECTS.get(effect.state)) is None:
+        return None
+    if row.result == "unverified" or stage not in row.applies:
+        return Progress("unverified", _clause(effect))
+    rolls_back = stage in row.rolls_back
+    return Progress(row.result, _clause(effect), overwritten=True, rolls_back=rolls_back)
+
+
+def with_advice(plan: Plan, failure: Progress) -> Progress:
+    """A failure because of another writer, with the next step."""
+    advice = "Check the target before you propose the change again"
+    if plan.may_be_overwritten:
+        advice = "See the warnings of the plan before you propose the change again"
+    return replace(failure, message=f"{failure.message}. {advice}")
+
+
+def finding_of_effect(step: PlanStep, effect: Effect) -> Finding:
+    """What an effect means for the later check."""
+    if effect.state == "in-effect":
+        return STILL_IN_EFFECT
+    row = _EFFECTS.get(effect.state)
+    is_revert = row is not None and row.answer == "No"
+    message = _sentence(step.described, effect)
+    return Finding("No", "Reverted", message) if is_revert else changed_later(message)
+
+
+def finding_of_health(health: Health) -> Finding:
+    return Finding(*_HEALTH[health.state], health.message)
+
+
+def changed_later(message: str) -> Finding:
+    return Finding("Unknown", CHANGED_LATER, message)
+
+
+def conclusion(findings: Sequence[Finding]) -> Finding:
+    """Harm is never outweighed by an unknown. A later change can explain alerts, though."""
+
+    def rank(finding: Finding) -> tuple[bool, ...]:
+        return (
+            finding.reason == "Reverted",
+            finding.reason == "Unhealthy",
+            finding.reason == CHANGED_LATER,
+            finding.answer == "No",
+            finding.reason == "NotChecked",
+            finding.answer == "Unknown",
+            finding is not STILL_IN_EFFECT,
+        )
+
+    finding = max(findings, key=rank, default=_NOTHING)
+    healthy = sum(finding.reason == "Healthy" for finding in findings)
+    if finding.reason == "Healthy" and healthy > 1:
+        return replace(finding, message=f"{healthy} workloads are available, without new restarts.")
+    return finding
+
+
+def _clause(effect: Effect) -> str:
+    if effect.state == "scaled-further":
+        return f"it was scaled to {effect.replicas} since"
+    if effect.state == "gone":
+        return "the target was deleted in the meantime"
+    if effect.state == "replaced":
+        return "the target was deleted and created again"
+    if effect.change is None:
+        return "the target was created again"
+    field = clip(effect.change.field, _NAME_LIMIT)
+    is_other = effect.manager not in ("", FIELD_MANAGER)
+    by = f" by {clip(effect.manager, _NAME_LIMIT)}" if is_other else ""
+    if effect.state in ("changed", "autoscaled"):
+        return f"{field} was changed again{by}"
+    return f"{field} was changed back{by}"
+
+
+def _sentence(target: str, effect: Effect) -> str:
+    if effect.state in ("gone", "ended"):
+        return f"{target} was deleted after this request."
+    if effect.change is None:
+        return f"{target} was created again."
+    where = f"{effect.change.field} of {target}"
+    if effect.manager:
+        return f"{where} was changed again by {effect.manager}."
+    if effect.change.before is None:
+        return f"{where} was removed again."
+    return f"{target} was changed after this request."

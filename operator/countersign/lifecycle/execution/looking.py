@@ -1,0 +1,187 @@
+"""One look at the applied steps of a running request, and what the journal records of it."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from countersign.api.progress import Failure
+from countersign.errors import OUTCOME_UNKNOWN, is_transient
+from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads
+from countersign.evidence.health import Period
+from countersign.evidence.net_change import watched_steps
+from countersign.evidence.reading import Evidence
+from countersign.evidence.verdicts import (
+    Finding,
+    Stage,
+    changed_later,
+    conclusion,
+    finding_of_health,
+    progress_of,
+    with_advice,
+)
+from countersign.lifecycle.execution.journal import Journal
+from countersign.lifecycle.execution.metric_checks import PATIENCE, failure_of
+from countersign.lifecycle.execution.next_action import StepRef
+from countersign.lifecycle.execution.result import REASONS
+from countersign.lifecycle.execution.step import Execution
+from countersign.operations.model.outcome import Progress
+from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.text.untrusted import clip
+from countersign.timing.stopping import StoppedError, unless_stopped
+
+INTERVAL = timedelta(seconds=5)
+
+
+@dataclass(frozen=True)
+class Look:
+    """The evidence at one time, judged for a stage of the request."""
+
+    journal: Journal
+    evidence: Evidence
+    stage: Stage
+
+    @property
+    def may_recover(self) -> bool:
+        """Whether a target could not be read, and a retry may help."""
+        return any(map(is_transient, self.evidence.errors))
+
+    @property
+    def changed(self) -> dict[int, Progress]:
+        """The steps that are not simply in effect."""
+        judged = {i: progress_of(effect, self.stage) for i, effect in self.evidence.effects.items()}
+        return {index: progress for index, progress in judged.items() if progress is not None}
+
+    def failure(self, faults: Collection[str]) -> Failure | None:
+        """The failure, preferably one that triggers the rollback. Records the overwritten steps.
+
+        ``faults`` are the states of ``Health`` that count as one.
+        """
+        failures = [
+            failure_of("Degraded", health.message, roll_back=health.is_own)
+            for health in self.evidence.health.values()
+            if health.state in faults
+        ]
+        failures += (failure for _, failure in self.record_overwritten())
+        return max(failures, key=lambda failure: failure.roll_back, default=None)
+
+    def unreadable(self) -> Failure | None:
+        if not self.evidence.errors:
+            return None
+        error = self.evidence.errors[0]
+        message = f"The targets could not be read, so the outcome is unknown: {error}"
+        return failure_of(OUTCOME_UNKNOWN, message, roll_back=False)
+
+    def record_overwritten(self) -> Iterator[tuple[int, Failure]]:
+        """Record the steps that have lost their planned values, and yield the failure of each."""
+        for index, progress in self.changed.items():
+            if progress.state == "unverified":
+                continue
+            message = clip(with_advice(self.journal.plan, progress).message, VALUE_LIMIT)
+            self.journal.note(
+                StepRef(index), state="Failed", verified=False, overwritten=True, message=message
+            )
+            cause = self._about(index, message)
+            yield index, failure_of(REASONS[progress.state], cause, roll_back=progress.rolls_back)
+
+    def record_evidence(self) -> list[Finding]:
+        """A step is verified only while the evidence lasts. Returns what was found."""
+        journal, changed = self.journal, self.changed
+        unverified = set(changed)
+        for change, health in self.evidence.health.items():
+            if health.state not in ("healthy", "healthy-in-part", "stopped"):
+                unverified.update(change.indexes)
+            elif health.state != "stopped" and journal.request.verification.enabled:
+                self._record_pods_have_run(change)
+        for index in unverified:
+            journal.note(StepRef(index), verified=None, message=None)
+        findings = [changed_later(f"{self._about(i, p.message)}.") for i, p in changed.items()]
+        return findings + [finding_of_health(health) for health in self.evidence.health.values()]
+
+    def _record_pods_have_run(self, change: ChangedWorkload) -> None:
+        """A later step can start the first pods with a template, by scaling up or resuming."""
+        plan, progress = self.journal.plan, self.journal.progress
+        own = [
+            i for i in change.indexes if plan.steps[i].target.described == change.workload.described
+        ]
+        entries = [entry for index in own if (entry := progress.of_step(index))]
+        if entries and entries[-1].verified:
+            for entry in (entry for entry in entries if not entry.verified):
+                self.journal.note(StepRef(entry.step), verified=True, message=None)
+
+    def _about(self, index: int, message: str) -> str:
+        steps = self.journal.plan.steps
+        return message if len(steps) == 1 else f"{steps[index].described}: {message}"
+
+
+async def look(
+    execution: Execution,
+    stage: Stage,
+    workloads: Sequence[ChangedWorkload],
+    since: datetime,
+    *,
+    without_last: bool = False,
+) -> Look:
+    """Judge the applied steps, and the pods of some workloads. Restarts count from ``since``."""
+    journal, request = execution.journal, execution.journal.request
+    evidence = Evidence(execution.cluster.acting_as(request.service_account))
+    steps = watched_steps(journal.plan, journal.progress.in_effect)
+    if without_last:
+        steps.pop(len(journal.plan.steps) - 1, None)
+    outcomes = execution.outcomes.items()
+    written = {ref.index: outcome.written for ref, outcome in outcomes if not ref.is_rollback}
+    await evidence.add_effects(journal.plan, steps, request.metadata.uid, written)
+    verification, now = request.verification, execution.clock.now()
+    period = Period(journal.approved_at, since, now, verification.timeout, verification.enabled)
+    await evidence.add_health(workloads, period, journal.progress.pod_specs)
+    journal.update(pod_specs=evidence.pod_specs | journal.progress.pod_specs)
+    return Look(journal, evidence, stage)
+
+
+async def recheck(execution: Execution, *, is_final: bool) -> None:
+    """Judge the earlier steps, and record the first failure."""
+    try:
+        if is_final:
+            await unless_stopped(_after_last_step(execution), execution.stop)
+        else:
+            await _after_suspension(execution)
+    except StoppedError:
+        return
+
+
+async def _after_last_step(execution: Execution) -> None:
+    """The pods are judged as in a verification, because no observation period was approved."""
+    journal, since = execution.journal, execution.clock.now()
+    changes = changed_workloads(journal.plan, journal.progress.in_effect)
+    earlier = [c for c in changes if c.writes and c.indexes[0] < len(journal.plan.steps) - 1]
+    while True:
+        seen = await look(execution, "observation", earlier, since, without_last=True)
+        failure = seen.failure(("crash-loop",))
+        if failure or not seen.may_recover or execution.clock.now() > since + PATIENCE:
+            break
+        await asyncio.sleep(INTERVAL.total_seconds())
+    if failure := failure or (seen.unreadable() if seen.evidence.has_unread_steps else None):
+        journal.fail(failure)
+        return
+    verified = [entry.step for entry in journal.progress.steps if entry.verified]
+    findings = seen.record_evidence()
+    for entry in journal.progress.steps:
+        if entry.step in verified and not entry.verified:
+            why = conclusion(findings).message.removesuffix(".")
+            journal.note(StepRef(entry.step), message=clip(why, VALUE_LIMIT))
+
+
+async def _after_suspension(execution: Execution) -> None:
+    """A target that cannot be read is skipped: without the suspension, it would not be read."""
+    journal = execution.journal
+    seen = await look(execution, "watch", (), execution.clock.now())
+    if execution.stop.is_set():  # The request ends because it was canceled.
+        for index, progress in seen.changed.items():
+            journal.note(StepRef(index), overwritten=progress.overwritten or None)
+        return
+    seen.record_evidence()
+    for index, failure in seen.record_overwritten():
+        if journal.progress.failure is None:
+            journal.fail(failure.model_copy(update={"step": index}))

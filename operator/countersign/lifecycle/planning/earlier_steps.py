@@ -1,0 +1,76 @@
+"""When earlier steps of a plan keep a later one from being predicted or validated."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from countersign.cluster import pods
+from countersign.lifecycle.planning.dependencies import Drafted
+from countersign.operations.bases.dry_run_operation import DryRunOperation
+from countersign.operations.bases.patch_operation import DRY_RUN, PatchOperation
+from countersign.operations.bases.simulation import unplannable
+from countersign.operations.delete_resource import signs_version
+from countersign.operations.model.operation import Draft, Operation
+from countersign.operations.model.target import FUTURE_UID
+from countersign.operations.rollback_rollout import RollbackRollout
+from countersign.schema.models import format_time
+
+_ONE_WAY = ("immutable", "spec.activeDeadlineSeconds", "spec.resources.requests.storage")
+"""After a change of these fields, the API server rejects changes that it accepted before."""
+
+
+def changing(earlier: Sequence[Drafted], draft: Draft) -> list[Draft]:
+    """The earlier steps that change the target of a step."""
+    return [other for _, other in earlier if other.changes and other.target.key == draft.target.key]
+
+
+def check_operation(earlier: Sequence[Drafted], operation: Operation) -> None:
+    """Raise ``RejectedError`` if a step depends on what Kubernetes does after an earlier one."""
+    same = (draft for other, draft in earlier if other.one == operation.one)
+    fields = [change.field for draft in same for change in draft.changes]
+    if isinstance(operation, RollbackRollout) and any(
+        field.startswith(("spec.template", "spec.paused")) for field in fields
+    ):
+        raise unplannable("an earlier step creates a revision")
+    is_service = operation.one.kind == "Service" and isinstance(operation, DryRunOperation)
+    if is_service and any(field == "spec.type" or field.endswith(".nodePort") for field in fields):
+        raise unplannable("an earlier step allocates or releases ports")
+
+
+def check_draft(earlier: Sequence[Drafted], operation: Operation, draft: Draft) -> None:
+    """Raise ``RejectedError`` if a step would not make the changes that its dry run shows."""
+    same = changing(earlier, draft)
+    is_write = isinstance(operation, PatchOperation | DryRunOperation)
+    if draft.target.uid == FUTURE_UID and not (is_write and same):
+        raise unplannable("an earlier step creates the object")
+    placeholder = format_time(DRY_RUN.approved_at)
+    if any(placeholder in (change.before or "") for change in draft.changes):
+        raise unplannable("an earlier step restarts the same object")
+    if signs_version(draft.changes) and same:
+        raise unplannable("an earlier step changes the same object")
+    if draft.target.kind != "Pod" or draft.live is None:
+        return
+    targets = (step[1].target for step in earlier if replaced_pods(*step))
+    replaced = {pods.Workload(t.namespace or "", t.kind, t.name) for t in targets}
+    if pods.workload_of(draft.live) in replaced:
+        raise unplannable("an earlier step replaces or removes the pod")
+
+
+def why_not_validated(earlier: Sequence[Drafted], draft: Draft) -> str | None:
+    """A dry run validates a change from the stored object, not from what earlier steps leave."""
+    if not draft.changes:
+        return None
+    if draft.target.uid == FUTURE_UID:
+        return "an earlier step creates the object"
+    same = (other for _, other in earlier if other.target.uid == draft.target.uid is not None)
+    if any(change.field in _ONE_WAY for other in same for change in other.changes):
+        return "an earlier step restricts later changes"
+    return None
+
+
+def replaced_pods(operation: Operation, draft: Draft) -> int:
+    """How many pods of its target, a workload, a step replaces or removes."""
+    if draft.live is None or not draft.changes:
+        return 0
+    disruption = operation.affected_pods(draft.changes, draft.live).disruption
+    return 0 if disruption is None else disruption.pods

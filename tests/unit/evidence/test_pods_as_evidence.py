@@ -1,0 +1,229 @@
+"""Steps wait for their effect on pods, and the verdict rests on the pods that run the change."""
+
+from __future__ import annotations
+
+import asyncio
+from datetime import timedelta
+
+import pytest
+
+from countersign.view.request import view_of
+from tests.support.fakes.api_server import forbidden
+from tests.support.fakes.pod_controller import PodController
+from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.objects.builders import after, policy, under, workload
+from tests.support.virtual_time import LoopClock, in_virtual_time
+
+ENV, IMAGE = "set env deployment/web MODE=new", "set image deployment/web main=web:2"
+OTHER = "label deployment/other tier=a"
+
+
+def scale(replicas):
+    return f"scale deployment/web --replicas={replicas}"
+
+
+def proposed(*actions, count=2, **spec):
+    steps = [{"action": f"kubectl {action}"} for action in actions]
+    harness = ReconcilerHarness(clock=LoopClock(), action=None, steps=steps, **spec)
+    harness.cluster.put(workload(name="other", uid="other"))
+    return harness, PodController(harness, count=count, MODE="old")
+
+
+async def executed(harness):
+    await harness.approve()
+    await harness.reconcile()
+    return harness.condition("Verified")
+
+
+def started(harness, index):
+    return harness.request.progress.of_step(index).started_at
+
+
+def later(seconds, call, *arguments):
+    asyncio.get_running_loop().call_later(seconds, call, *arguments)
+
+
+def from_then_on(harness, seconds, fault, is_affected=lambda _name: True):
+    def fault_of(name, _container):
+        return fault if harness.clock.now() >= after(seconds) and is_affected(name) else None
+
+    return fault_of
+
+
+@in_virtual_time
+async def test_the_next_step_waits_until_the_pods_of_a_scale_down_are_gone():
+    harness, pods = proposed(scale(0), ENV, scale(2))
+    pods.shutdown = timedelta(seconds=90)
+    assert await executed(harness) == "True/Done"
+    assert after(90) < started(harness, 1) < after(100)
+
+
+@pytest.mark.parametrize(("then", "verified"), [((), None), ((ENV,), "False/Timeout")])
+@in_virtual_time
+async def test_pods_that_outlast_the_timeout_fail_a_request_only_if_a_step_follows(then, verified):
+    harness, pods = proposed(scale(0), *then)
+    pods.shutdown = timedelta(hours=1)
+    assert await executed(harness) == verified
+    assert "2 surplus replicas are pending termination" in harness.message
+
+
+@pytest.mark.usefixtures("form")
+@in_virtual_time
+async def test_a_ready_pod_is_deleted_only_after_the_previous_one_has_a_ready_replacement():
+    harness = ReconcilerHarness(clock=LoopClock(), action="kubectl delete pod web-0 web-1 web-2")
+    pods = PodController(harness, count=3)
+    pods.fault_of = lambda name, _: "unready" if name == "web-4" else None
+    assert await executed(harness) == "False/Timeout"
+    assert [pod.name for pod in pods.running] == ["web-2", "web-3", "web-4"]
+    assert harness.message.startswith("Step 2 of 3 failed.")
+
+
+@in_virtual_time
+async def test_pods_that_are_not_ready_are_deleted_without_waiting():
+    harness, pods = proposed("delete pod web-0", "delete pod web-1")
+    pods.fault_of = lambda *_: "crashes"
+    await asyncio.sleep(2)
+    assert await executed(harness) == "True/Done"
+
+
+@in_virtual_time
+async def test_a_repair_in_two_parts_is_verified_after_the_second():
+    harness, pods = proposed(ENV, OTHER, IMAGE)
+
+    def fault_of(_name, container):
+        return (
+            None
+            if (container["image"], container["env"][0]["value"]) == ("web:2", "new")
+            else "crashes"
+        )
+
+    pods.fault_of = fault_of
+    await asyncio.sleep(2)
+    assert await executed(harness) == "True/Done"
+    plan = harness.request.status.plan
+    assert [(step.format, step.verified_after) for step in plan.steps] == [
+        (4, 2),
+        (4, None),
+        (4, None),
+    ]
+    assert "verified together after step 3" in plan.warnings[0]
+
+
+@in_virtual_time
+async def test_a_broken_workload_is_still_stopped_before_the_next_step():
+    harness, pods = proposed(scale(0), ENV, scale(2))
+    pods.fault_of = lambda name, _: "crashes" if name in ("web-0", "web-1") else None
+    pods.shutdown = timedelta(seconds=90)
+    await asyncio.sleep(2)
+    assert await executed(harness) == "True/Done"
+    assert started(harness, 1) > after(90)
+
+
+@in_virtual_time
+async def test_a_template_that_no_pod_runs_is_not_verified():
+    harness, _ = proposed(IMAGE, count=0, rollback_on_failure=True)
+    assert (await executed(harness), harness.phase) == (None, "Succeeded")
+    assert "No pod of Deployment shop/web runs the change." in harness.message
+
+
+@pytest.mark.parametrize(
+    ("value", "verified", "says"),
+    [("old", "False/Degraded", "was changed back"), ("third", None, "was changed again")],
+)
+@in_virtual_time
+async def test_an_earlier_step_is_looked_at_again_after_the_last_one(value, verified, says):
+    harness, pods = proposed("label deployment/other tier=new --overwrite", ENV)
+    other = harness.cluster.put(workload(name="other", uid="other"))
+    harness.cluster.change(other, lambda live: live["metadata"].update(labels={"tier": "old"}))
+    harness.later(2, lambda live: live["metadata"].update(labels={"tier": value}), other)
+    assert await executed(harness) == verified
+    assert says in harness.message
+    assert pods.container["env"][0]["value"] == "new"
+
+
+@in_virtual_time
+async def test_the_value_from_before_the_first_step_is_the_old_one():
+    harness, pods = proposed(scale(0), scale(3), rollback_on_failure=True)
+    later(60, pods.write, "argocd-controller", lambda live: live["spec"].update(replicas=2))
+    assert await executed(harness) == "False/Degraded"
+    assert "spec.replicas was changed back" in harness.message
+
+
+@pytest.mark.parametrize(("replicas", "left"), [(3, 3), (1, 2)], ids=["up", "down"])
+@in_virtual_time
+async def test_a_fault_of_an_old_pod_rolls_back_only_if_it_took_more_load(replicas, left):
+    harness, pods = proposed(scale(replicas), rollback_on_failure=True)
+    pods.fault_of = from_then_on(harness, 60, "crashes", lambda name: name == "web-0")
+    assert (await executed(harness), harness.replicas) == ("False/Degraded", left)
+    reason = "Not run: the fault is in pods that the request did not change."
+    assert (reason in view_of(harness.request).sections[0].lines) == (replicas == left)
+
+
+@in_virtual_time
+async def test_an_old_pod_that_keeps_a_scale_up_from_completing_triggers_no_rollback():
+    harness, pods = proposed(scale(3), rollback_on_failure=True)
+    pods.fault_of = lambda name, _: "unready" if name == "web-0" else None
+    assert (await executed(harness), harness.replicas) == ("False/Timeout", 3)
+
+
+@pytest.mark.parametrize(("recovers", "verified"), [(True, "True/Done"), (False, "False/Degraded")])
+@in_virtual_time
+async def test_a_pod_that_stops_being_ready_at_the_end_gets_time_to_recover(recovers, verified):
+    harness, pods = proposed(ENV, rollback_on_failure=True)
+    pods.fault_of = from_then_on(harness, 120, "unready", lambda name: name == "web-2")
+
+    def recover():
+        pods.fault_of = lambda *_: None
+        pods.running[0].fault = pods.running[0].faulty_since = None
+
+    later(135 if recovers else 999, recover)
+    assert await executed(harness) == verified
+
+
+@in_virtual_time
+async def test_a_target_that_cannot_be_read_does_not_hide_harm_to_another():
+    harness, pods = proposed(OTHER, ENV, rollback_on_failure=True)
+    pods.fault_of = from_then_on(harness, 60, "crashes", lambda name: name == "web-2")
+    later(20, harness.cluster.faults["get"].append, forbidden())
+    assert await executed(harness) == "False/Degraded"
+    assert harness.request.rollback_outcome == "rolled back"
+
+
+@in_virtual_time
+async def test_a_required_rollback_implies_verification():
+    harness, pods = proposed(IMAGE, verify={"enabled": False})
+    harness.policies.circumstances = under(policy(rollbackOnFailure=True, observeFor="0s"))
+    pods.fault_of = lambda _, container: "unready" if container["image"] == "web:2" else None
+    assert await executed(harness) == "False/Timeout"
+    assert (pods.container["image"], harness.request.status.plan.steps[0].format) == ("web:1", 4)
+
+
+@pytest.mark.parametrize(("limit", "warns"), [("5m", True), ("10m", False)])
+@in_virtual_time
+async def test_the_plan_shows_the_timeout_and_warns_if_the_rollout_needs_longer(limit, warns):
+    harness, _ = proposed(IMAGE, count=8, verify={"timeout": limit})
+    slow = {"minReadySeconds": 50, "strategy": {"rollingUpdate": {"maxSurge": 1}}}
+    harness.cluster.change(harness.path, lambda live: live["spec"].update(slow))
+    await harness.reconcile()
+    view = view_of(harness.request)
+    assert view.sections[-1].lines == (f"A step fails if it is not complete within {limit}.",)
+    assert any("takes at least 6m40s" in text for text in view.warnings) == warns
+
+
+@in_virtual_time
+async def test_a_later_step_can_restore_a_field_that_its_plan_spells_differently():
+    patch = """patch deployment/other -p '{"metadata": {"labels": {"tier": null}}}'"""
+    harness, _ = proposed(OTHER, patch)
+    assert await executed(harness) == "True/Done"
+
+
+@pytest.mark.parametrize("action", [scale(4), """patch deploy/web -p '{"spec":{"replicas":4}}'"""])
+@pytest.mark.parametrize(("replicas", "phase"), [(4, "Succeeded"), (5, "Failed")])
+@in_virtual_time
+async def test_a_later_step_whose_value_is_already_there_succeeds(action, replicas, phase):
+    """An autoscaler can do that, after an earlier step has raised its minimum."""
+    harness, pods = proposed(ENV, action)
+    later(1.5, pods.write, "autoscaler", lambda live: live["spec"].update(replicas=replicas))
+    await executed(harness)
+    assert (harness.phase, harness.replicas) == (phase, replicas)
+    assert not harness.request.steps[1].applied
