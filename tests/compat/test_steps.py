@@ -1,4 +1,4 @@
-"""Operators before 0.3.0 execute no part of a plan of format 3, and their plugins can show it."""
+"""Older operators execute no part of a plan of a newer format, and their plugins can show it."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ import pytest
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.changes import status_changes
 from countersign.lifecycle.approval import transitions
-from devcluster import Cluster
 from tests.support.cluster.audit_trail import OPERATOR
 from tests.support.cluster.caller import FORMS, place
 from tests.support.cluster.policies import apply_policy, delete_policies
@@ -23,6 +22,8 @@ SCALE = "kubectl scale deployment/web --replicas=2"
 QUEUE = "kubectl set env deployment/web QUEUE=orders"
 SPECS = {"steps": steps(SCALE, QUEUE), "action": {"action": SCALE}}
 """A policy adds the rollback to both. An older operator can read the second one."""
+OF_FORMAT = {3: {}, 4: {"verify": {"enabled": False}}}
+"""0.3.0 would skip the verification that the policy requires."""
 
 
 def record_approval(team: Team, name: str) -> None:
@@ -50,21 +51,28 @@ def assert_shown(team: Team, release: str) -> None:
     assert all(each in shown for each in ("spec.replicas", "QUEUE", "rolls back on failure")), shown
 
 
-@pytest.mark.parametrize("release", released.BEFORE_STEPS)
-def test_its_operator_executes_no_part_of_a_sequence(upgraded: Cluster, release: str) -> None:
+@pytest.mark.parametrize(
+    ("release", "plan_format"), [*((old, 3) for old in released.BEFORE_STEPS), ("0.3.0", 4)]
+)
+def test_its_operator_executes_no_part_of_a_sequence(upgraded, release, plan_format):
     team = Team.new(upgraded, "all")
     team.add(workload("Deployment"))
     apply_policy(team, rollbackOnFailure=True)
     for name, spec in SPECS.items():
         for state in ("planned", "approved"):
-            team.propose(f"{state}-{name}", **spec)
-            assert team.planned(f"{state}-{name}")["plan"]["safeguards"]["rollback"]
+            team.propose(f"{state}-{name}", **spec, **OF_FORMAT[plan_format])
+            plan = team.planned(f"{state}-{name}")["plan"]
+            assert (plan["safeguards"]["rollback"], plan["steps"][1]["format"]) == (
+                True,
+                plan_format,
+            )
     assert_shown(team, release)
     with upgraded.operators_stopped():
         for name in SPECS:
             record_approval(team, f"approved-{name}")
         with released.operator(upgraded, release):
-            team.propose("new", **steps(SCALE, rollbackOnFailure=True))
+            if release in released.BEFORE_STEPS:
+                team.propose("new", **steps(SCALE, rollbackOnFailure=True))
             for name in SPECS:
                 team.approve(f"planned-{name}")
             ended = team.all_ended()

@@ -151,14 +151,14 @@ def test_every_interface_shows_the_steps_and_the_rollback(cluster, operator):
         team.when(name, lambda status: status.get("missingSignatures"))
         item = team.request(name)
         view = views[name] = view_of(ApprovalRequest.model_validate(item))
-        [rollback] = view.sections
+        rollback, *_ = view.sections
         facts = (view.title, view.effect, view.undo, *view.warnings, *view.unknown, *rollback.lines)
         assert not_shown(item, "signature-wanted-1", facts) == {}
     assert views["one-object"].title == "Run 3 steps on web"
     assert views["one-object"].effect.startswith("Removes 2 pods. Adds 2 pods.")
     assert views["restart"].title == "Change the labels of settings, then restart web"
     assert "Step 2 cannot be rolled back: Restart web." in views["restart"].sections[0].lines
-    assert len(views["no-workload"].sections[0].lines) == 1  # Nothing is observed.
+    assert views["no-workload"].sections[0].lines[1].startswith("Nothing is observed")
     assert "Adds 3 pods." in views["command"].effect
 
     failing = steps(LABEL, UNSCHEDULABLE, ACTIONS["scale-up"], **ROLLBACK)

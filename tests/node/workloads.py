@@ -21,6 +21,7 @@ SCRIPTS = {
     "web:deaf": _SERVE.replace("8080", "9090"),
     "web:crash": "echo 'FATAL: DATABASE_URL is not set' >&2; exit 3",
     "web:late": "trap 'exit 0' TERM; httpd -p 8080 -h /bin; sleep 30 & wait; exit 3",
+    "web:slow": "trap 'sleep 8; exit 0' TERM; httpd -p 8080 -h /bin; sleep 100000 & wait",
     "web:hungry": "sleep 2; exec dd if=/dev/zero of=/dev/null bs=200M count=100",
 }
 """What each image runs. Its name starts with `localhost/`."""

@@ -43,8 +43,9 @@ def _pod_patch(target, **spec):
     return _patch(target, {"spec": {"template": {"spec": spec}}})
 
 
-def _json_patch(target, op, path, *value):
-    return _patch(target, [{"op": op, "path": path, **{"value": v for v in value}}], "json")
+def _json_patch(target, op, path, value=None):
+    operation = {"op": op, "path": path} | ({} if value is None else {"value": value})
+    return _patch(target, [operation], "json")
 
 
 class _Generator:
@@ -240,7 +241,7 @@ class _Generator:
             edits += [
                 lambda: main.update(image="example/web:3"),
                 lambda: main.pop("args", None),
-                lambda: main["env"].reverse(),
+                main["env"].reverse,
                 lambda: main.update(env=[{"name": "MODE", "value": "slow"}]),
                 lambda: main["resources"]["limits"].update(cpu=None),
                 lambda: main["ports"].append(twice),

@@ -12,6 +12,7 @@ import shlex
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
+from functools import partial
 
 import pytest
 import yaml
@@ -22,7 +23,7 @@ from tests.support.cluster.caller import Caller, place
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import WIDGET_CRD
 from tests.twin.repairs import Repair, generate
-from tests.twin.twins import release_of, start_of, twin
+from tests.twin.twins import LAST_APPLIED, release_of, start_of, twin
 
 FIRST, COUNT = int(os.environ.get("SEED") or 1), int(os.environ.get("COUNT") or 40)
 SEEDS = range(FIRST, FIRST + COUNT)
@@ -31,13 +32,14 @@ NOT_IN_KUBECTL = {
     *("SuspendFlux", "ResumeFlux", "ReconcileFlux"),
     *("AbortArgoRollout", "RetryArgoRollout", "PromoteArgoRollout", "RestartArgoRollout"),
 }
-# The differences that are kept on purpose. docs/guides/steps.md lists them.
+# The differences that are kept on purpose. The guides steps.md and plugin.md list them.
 REJECTED_ONLY_BY_US = {
     "cannot be planned before the earlier steps have run": "It cannot be planned, because",
+    "a manifest has the same port of a Service twice": r"ports\[2\].name: Duplicate value",
+    "a selector matches nothing": "Check the labels and the namespace",
 }
-REJECTED_ONLY_BY_KUBECTL = {
-    "nothing to change": "is already paused|is not paused",
-}
+REJECTED_ONLY_BY_KUBECTL = {"nothing to change": "is already paused|is not paused"}
+ROLLOUT_COUNTERS = ("deployment.kubernetes.io/revision", "deprecated.daemonset.template.generation")
 
 
 @dataclass(frozen=True)
@@ -63,20 +65,86 @@ def compare(cluster, directory, seed) -> Comparison:
         left = ours.state()
     said = f"kubectl: {error or 'succeeded'}\nCountersign: {status['message']}\n"
     if "plan" not in status:
-        kept = None if error else _named(REJECTED_ONLY_BY_US, status["message"])
-        if not (error or kept):
-            return Comparison(repair, "valid, but rejected", said)
-        outcome = f"on purpose: {kept}" if kept else "invalid, and rejected"
-        return Comparison(repair, outcome, _difference(start, left))
+        return _without_plan(repair, error, said, _difference(start, left))
     if error:
         if not any("not validated" in text for text in status["plan"].get("warnings", ())):
             return Comparison(repair, "invalid, but planned", said)
         return Comparison(repair, "invalid, and planned as not validated")
     if status["phase"] != "Succeeded" or status["plan"]["revision"] > 1:
         return Comparison(repair, "valid, but failed or planned again", said)
-    if difference := _difference(wanted, left):
+    name, difference = _unexplained(status, wanted, left)
+    if difference:
         return Comparison(repair, "different objects", said + difference)
-    return Comparison(repair, f"on purpose: {kept}" if kept else "same objects")
+    return Comparison(repair, f"on purpose: {name or kept}" if name or kept else "same objects")
+
+
+def _unexplained(status, wanted, left) -> tuple[str | None, str]:
+    """The name of a difference that is kept on purpose, and what differs apart from those."""
+    kept = None
+    for name, applies, comparable in _differences_of_objects(status):
+        if wanted != left and applies and _closer(wanted, left, comparable):
+            wanted, left, kept = comparable(wanted), comparable(left), name
+    return kept, _difference(wanted, left)
+
+
+def _differences_of_objects(status):
+    """Each with whether it can occur in this plan, and a function that removes it from a state."""
+    steps = [step for step in status["plan"]["steps"] if step["operation"]["type"] == "Apply"]
+    on_existing = [step for step in steps if "uid" in step["target"]]
+    return [
+        (
+            "a manifest that changes no field is not recorded",
+            any(not step.get("changes") for step in on_existing),
+            partial(_without, [LAST_APPLIED]),
+        ),
+        (
+            "two ports with one number are both kept",
+            on_existing and any("metrics" in s["operation"]["apply"]["manifest"] for s in steps),
+            partial(_without, ["ports", *ROLLOUT_COUNTERS]),
+        ),
+        (
+            "a Job is deleted after a day",
+            any(step["operation"]["type"] == "RunJob" for step in status["plan"]["steps"]),
+            partial(_without, ["ttlSecondsAfterFinished"]),
+        ),
+        ("a variable that a manifest does not name moves", bool(on_existing), _with_others_last),
+    ]
+
+
+def _closer(wanted, left, comparable) -> bool:
+    def changed_lines(*states):
+        return sum(line.startswith(("+", "-")) for line in _difference(*states).splitlines())
+
+    return changed_lines(comparable(wanted), comparable(left)) < changed_lines(wanted, left)
+
+
+def _with_others_last(value):
+    """Only `HOST` and `URL`, which refers to it, keep their order."""
+    if isinstance(value, list):
+        return list(map(_with_others_last, value))
+    if not isinstance(value, dict):
+        return value
+    result = {key: _with_others_last(item) for key, item in value.items()}
+    if "env" in result:
+        result["env"].sort(key=lambda v: "" if v["name"] in ("HOST", "URL") else v["name"])
+    return result
+
+
+def _without_plan(repair: Repair, error: str | None, said: str, changed: str) -> Comparison:
+    if error:
+        return Comparison(repair, "invalid, and rejected", changed)
+    if kept := _named(REJECTED_ONLY_BY_US, said):
+        return Comparison(repair, f"on purpose: {kept}", changed)
+    return Comparison(repair, "valid, but rejected", said)
+
+
+def _without(unwanted, value):
+    """The value without some keys of its maps."""
+    if isinstance(value, dict):
+        return {key: _without(unwanted, item) for key, item in value.items() if key not in unwanted}
+    if isinstance(value, list):
+        return [_without(unwanted, item) for item in value]
+    return value
 
 
 def _named(differences: dict[str, str], message: str | None) -> str | None:

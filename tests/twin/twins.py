@@ -23,7 +23,7 @@ from tests.twin.repairs import Repair
 _WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet")
 _KINDS = (*_WORKLOADS, "Service", "ConfigMap", "Widget", "HorizontalPodAutoscaler", "CronJob")
 _KINDS += ("Job", "Pod")
-_LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
+LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 _VARYING = re.compile(
     r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"  # A UID.
     r"|[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:.]+(Z|[-+][0-9:]+)"
@@ -89,8 +89,8 @@ class Twin:
     def _comparable(self, live: JsonObject) -> JsonObject:
         annotations = live["metadata"].get("annotations", {})
         annotations.pop(STAMP, None)
-        if _LAST_APPLIED in annotations:
-            annotations[_LAST_APPLIED] = json.loads(annotations[_LAST_APPLIED])
+        if LAST_APPLIED in annotations:
+            annotations[LAST_APPLIED] = json.loads(annotations[LAST_APPLIED])
         metadata = {"labels": live["metadata"].get("labels", {}), "annotations": annotations}
         text = json.dumps({**live, "metadata": metadata, "status": None})
         text = text.replace(self.team.node, NODE).replace(self.team.namespace, "twin")
@@ -101,6 +101,9 @@ class Twin:
         return text.replace(NODE, self.team.node).replace(" -f ", f" -f {self.directory}/")
 
     def _is_settled(self) -> bool:
+        node = self.team.find("Node", self.team.node) or {}
+        if "node.kubernetes.io/not-ready" in str(node.get("spec")):
+            return False
         targets = " ".join((*self.repair.existing, *self.repair.files.values())).lower()
         kinds = (kind for kind in _WORKLOADS if kind.lower() in targets)
         return all(

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import json
-from datetime import UTC, datetime, timedelta
+from datetime import datetime
 
 import pytest
 
 from tests.support.cluster.policies import apply_policy
 from tests.support.cluster.steps import changes, env_of, planned_steps, states, steps
 from tests.support.cluster.team import JsonObject, Team, condition
-from tests.support.eventually import eventually, is_rolled_out
+from tests.support.eventually import is_rolled_out
 from tests.support.objects.workloads import config_map, workload
 
 DOWN, UP = (f"kubectl scale deployment/web --replicas={each}" for each in (0, 2))
@@ -110,12 +110,12 @@ def test_a_rollback_leaves_a_later_change_alone(web: Team) -> None:
 
 
 def test_a_user_who_scales_to_zero_during_the_observation_keeps_that(web: Team) -> None:
-    """Zero is also the value that the first step has set."""
-    observed(web, "fix", **steps(DOWN, QUEUE, UP, rollbackOnFailure=True))
+    """Zero is the value that the first step has set, but not the one from before the request."""
+    observed(web, "fix", **steps(DOWN, QUEUE, UP, rollbackOnFailure=True, observeFor="15s"))
     web.kubectl("scale", "deployment/web", "--replicas=0")
     status = web.ended("fix")
-    assert "Rollback of step 1: spec.replicas of Deployment" in status["message"]
-    assert (spec(web)["replicas"], env(web)) == (0, {})
+    assert "Applied, not verified: step 1, step 2, step 3." in status["message"]
+    assert (spec(web)["replicas"], env(web)) == (0, {"QUEUE": "orders"})
 
 
 def test_an_autoscaler_or_a_later_release_triggers_no_rollback(team: Team) -> None:
@@ -127,12 +127,11 @@ def test_an_autoscaler_or_a_later_release_triggers_no_rollback(team: Team) -> No
     for name in ("scaled", "released"):
         team.planned(name)
         team.approve(name)
-    since = max(observed_since(team, name) for name in ("scaled", "released"))
+    for name in ("scaled", "released"):
+        observed_since(team, name)
     quota = {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "full"}}
     team.create({**quota, "spec": {"hard": {"pods": "2"}}})
     team.becomes("ResourceQuota", "full", lambda live: live["status"].get("used"), "to count")
-    # Kubernetes records the time of a write only to the second.
-    eventually(lambda: datetime.now(UTC) > since + timedelta(seconds=2), what="a later second")
     team.patch("Deployment", "scaled", {"spec": {"replicas": 3}}, sub="scale", manager="autoscaler")
     team.kubectl("set", "image", "deployment/released", "main=example/web:2")
     for name in ("scaled", "released"):

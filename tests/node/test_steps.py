@@ -1,0 +1,47 @@
+"""Steps wait for real containers, and the verdict rests on them."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+
+from tests.node.workloads import deployment
+from tests.support.cluster.steps import steps
+from tests.support.objects.workloads import cron_job
+
+
+def test_a_job_starts_only_after_the_containers_of_a_scale_down_have_exited(team):
+    web, migration = deployment(), cron_job("migrate")
+    web["spec"]["template"]["spec"]["containers"][0]["image"] = "localhost/web:slow"
+    web["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = 60
+    team.add(web)
+    address = team.every("Pod")[0]["status"]["podIP"]
+    # The old container serves for eight more seconds. The Job succeeds only if it gets no answer.
+    is_stopped = f"! busybox timeout 5 wget -O /dev/null http://{address}:8080/busybox"
+    job_pod = migration["spec"]["jobTemplate"]["spec"]["template"]["spec"]
+    job_pod["containers"][0] |= {"image": "localhost/web:1", "command": ["sh", "-c", is_stopped]}
+    team.create(migration)
+    migrate = "kubectl create job {} --from=cronjob/migrate".format
+    assert team.executed("too-early", action=migrate("too-early"))["phase"] == "Failed"
+
+    scale = "kubectl scale deployment/web --replicas={}".format
+    status = team.executed("migrate", **steps(scale(0), migrate("migration"), scale(1)))
+
+    assert status["phase"] == "Succeeded", status["message"]
+    stop, job, _ = (datetime.fromisoformat(s["startedAt"]) for s in status["progress"]["steps"])
+    assert job - stop >= timedelta(seconds=8)
+
+
+def test_a_crash_is_found_although_another_client_has_annotated_the_template(team):
+    team.add(deployment())
+    release = "kubectl set image deployment/web main=localhost/web:late"
+    team.propose("release", **steps(release, rollbackOnFailure=True))
+    team.planned("release")
+    team.approve("release")
+    team.when("release", lambda status: status.get("progress", {}).get("observedSince"))
+
+    annotated = {"spec": {"template": {"metadata": {"annotations": {"example.com/config": "2"}}}}}
+    team.patch("Deployment", "web", annotated, manager="reloader")
+
+    message = team.ended("release")["message"]
+    assert message.startswith("Failed after the last step. Rolled back: step 1."), message
+    assert "restarted after the change" in message
