@@ -17,6 +17,7 @@ from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.model.affected_pods import USED_BY_PODS
 from countersign.operations.model.change import digest_of_changes
 from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.objects.differences import differences
 from countersign.operations.objects.rollout_status import has_only_updated_pods
 from countersign.schema.models import format_seconds
@@ -33,6 +34,8 @@ class ChangedWorkload:
     """Those of them that write the workload itself, with their net changes."""
     affects_all_pods: bool = False
     """Whether pods that stay get another configuration, or the load of removed ones."""
+    needs_restart: bool = False
+    """Whether they read that configuration only when they start."""
 
     @property
     def changes_template(self) -> bool:
@@ -80,12 +83,15 @@ def changed_workloads(plan: Plan, applied: Collection[int]) -> list[ChangedWorkl
         deleted = workload_of(step) if "delete" in step.operation.verbs else None
         if deleted in indexes and step.changes and max(indexes[deleted]) < index:
             del indexes[deleted]
+    affected = plan.blast_radius.affected if plan.blast_radius else ()
+    outdated = {workload.name for workload in affected if workload.needs_restart}
     return [
         ChangedWorkload(
             workload,
             tuple(own),
             tuple(net[index] for index in own if workload_of(net[index]) == workload),
             any(scales_down(net[index]) or _is_configuration(net[index]) for index in own),
+            workload.described in outdated,
         )
         for workload, own in indexes.items()
     ]
@@ -112,7 +118,10 @@ def observes_consumers(plan: Plan) -> bool:
 
 
 def _is_configuration(step: PlanStep) -> bool:
-    return step.target.kind in USED_BY_PODS and step.target.api_version == "v1"
+    """Whether pods can use its target already. A plan lists none for a new object."""
+    target = step.target
+    is_used = target.kind in USED_BY_PODS and target.api_version == "v1"
+    return is_used and target.uid not in (None, FUTURE_UID)
 
 
 def _workloads(plan: Plan) -> Iterator[tuple[int, Workload]]:

@@ -10,7 +10,11 @@ from typing import Literal
 from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, number, part
-from countersign.evidence.changed_workloads import ChangedWorkload, pod_spec_digest
+from countersign.evidence.changed_workloads import (
+    ChangedWorkload,
+    is_created_since,
+    pod_spec_digest,
+)
 from countersign.operations.objects.rollout_status import (
     available_pods,
     has_only_updated_pods,
@@ -98,6 +102,8 @@ def health_of(
         return worst
     if doubtful:
         return released
+    if change.needs_restart:
+        evidence = [pod for pod in evidence if is_created_since(pod, period.began)]
     if any(map(pods.is_ready, evidence)):
         return _with_ready_pods(change, live, own_pods)
     if live is None:

@@ -12,6 +12,7 @@ from tests.support.fakes.api_server import forbidden
 from tests.support.fakes.pod_controller import PodController
 from tests.support.harnesses.reconciler import ReconcilerHarness
 from tests.support.objects.builders import after, policy, under, workload
+from tests.support.objects.interrupted_requests import config_map
 from tests.support.virtual_time import LoopClock, in_virtual_time
 
 ENV, IMAGE = "set env deployment/web MODE=new", "set image deployment/web main=web:2"
@@ -227,3 +228,19 @@ async def test_a_later_step_whose_value_is_already_there_succeeds(action, replic
     await executed(harness)
     assert (harness.phase, harness.replicas) == (phase, replicas)
     assert not harness.request.steps[1].applied
+
+
+@pytest.mark.parametrize(
+    ("then", "says"),
+    [((), "No pod of Deployment shop/web runs the change"), ((IMAGE,), "without new restarts")],
+)
+@in_virtual_time
+async def test_pods_that_have_not_read_a_changed_config_map_are_no_evidence(then, says):
+    patch = """patch configmap/settings -p '{"data": {"new": "1"}}'"""
+    harness, _ = proposed(patch, *then, rollback_on_failure=True)
+    harness.cluster.put(config_map("settings"))
+    for path, live in harness.cluster.objects.items():
+        if path.plural == "pods":
+            live["spec"]["containers"][0]["envFrom"] = [{"configMapRef": {"name": "settings"}}]
+    await executed(harness)
+    assert says in harness.message
