@@ -244,3 +244,14 @@ async def test_pods_that_have_not_read_a_changed_config_map_are_no_evidence(then
             live["spec"]["containers"][0]["envFrom"] = [{"configMapRef": {"name": "settings"}}]
     await executed(harness)
     assert says in harness.message
+
+
+@in_virtual_time
+async def test_a_change_that_an_interrupted_attempt_has_made_is_no_later_release():
+    harness, pods = proposed(scale(3), ENV, rollback_on_failure=True)
+    await harness.approve()
+    await harness.crash_before_the_outcome()
+    pods.fault_of = lambda *_: "crashes"
+    await asyncio.sleep(2)
+    await harness.reconcile()
+    assert pods.container["env"][0]["value"] == "old", harness.message

@@ -130,8 +130,10 @@ class Journal(ABC):
             self.plan = self.plan.with_uids(self.progress.created)
         if (workload := workload_of(step)) is not None:
             known, own = self.progress.pod_specs, {workload.described: pod_spec_digest(live)}
-            # A step that leaves the pods alone does not make a later release ours.
-            is_ours = outcome.written is not None and touches(step.in_full, "spec.template")
+            # A step that leaves the pods alone, or was recorded before, adopts no later release.
+            entry = self.progress.of_step(index)
+            is_new = entry is None or entry.state == "Started"
+            is_ours = is_new and outcome.changed and touches(step.in_full, "spec.template")
             self.update(pod_specs=known | own if is_ours else own | known)
 
     def add_output(self, output: str) -> None:

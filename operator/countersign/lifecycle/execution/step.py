@@ -187,9 +187,9 @@ class StepRunner:
             printed = context.printed
             self._journal.add_output(output or labelled(printed.stdout, printed.stderr))
         self._execution.outcomes[self._ref] = outcome
-        self._note(state="Applied", changed=outcome.changed or context.applied)
         if not self._ref.is_rollback:
             self._journal.note_target(self._ref.index, outcome)
+        self._note(state="Applied", changed=outcome.changed or context.applied)
         return outcome
 
     async def _limited(self, command: Coroutine[Any, Any, Outcome]) -> Outcome:
