@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -11,7 +12,7 @@ from countersign.view.request import view_of
 from tests.support.fakes.api_server import forbidden
 from tests.support.fakes.pod_controller import PodController
 from tests.support.harnesses.reconciler import ReconcilerHarness
-from tests.support.objects.builders import after, policy, under, workload
+from tests.support.objects.builders import after, policy, roll_out, under, workload
 from tests.support.objects.interrupted_requests import config_map
 from tests.support.virtual_time import LoopClock, in_virtual_time
 
@@ -255,3 +256,54 @@ async def test_a_change_that_an_interrupted_attempt_has_made_is_no_later_release
     await asyncio.sleep(2)
     await harness.reconcile()
     assert pods.container["env"][0]["value"] == "old", harness.message
+
+
+@in_virtual_time
+async def test_a_step_does_not_wait_for_a_pod_that_an_autoscaler_adds():
+    harness, pods = proposed(ENV, rollback_on_failure=True)
+
+    def add_a_pod():
+        pods.next_start = timedelta(hours=1)
+        pods.write("autoscaler", lambda live: live["spec"].update(replicas=3), subresource="scale")
+
+    later(2.5, add_a_pod)
+    later(6, lambda: [pods.delete(pod) for pod in pods.running if pod.name in ("web-0", "web-1")])
+    assert await executed(harness) == "True/Done"
+
+
+@in_virtual_time
+async def test_a_rollout_that_a_later_release_breaks_is_not_rolled_back():
+    harness, pods = proposed(ENV, rollback_on_failure=True)
+    pods.fault_of = lambda _, container: "crashes" if container["image"] == "web:9" else None
+
+    def release(live):
+        live["spec"]["template"]["spec"]["containers"][0]["image"] = "web:9"
+
+    later(2.5, pods.write, "helm", release)
+    assert await executed(harness) == "False/Superseded"
+    assert pods.container["env"][0]["value"] == "new"
+
+
+@in_virtual_time
+async def test_a_pod_that_is_being_evicted_is_no_evidence():
+    harness, pods = proposed(ENV, rollback_on_failure=True)
+
+    def disrupt():
+        pod = next(live for path, live in harness.cluster.objects.items() if path.name == "web-2")
+        metadata = pod["metadata"] | {"name": "evicted", "uid": "evicted"}
+        conditions = [{"type": "Ready", "status": "False"}]
+        conditions.append({"type": "DisruptionTarget", "status": "True"})
+        harness.cluster.put({**pod, "metadata": metadata, "status": {"conditions": conditions}})
+
+    later(60, disrupt)
+    assert await executed(harness) == "True/Done"
+    assert pods.container["env"][0]["value"] == "new"
+
+
+@in_virtual_time
+async def test_a_crash_loop_after_an_earlier_step_fails_a_request_without_an_observation():
+    harness, pods = proposed(ENV, "scale deployment/other --replicas=4")
+    pods.fault_of = from_then_on(harness, 20, "crashes")
+    harness.later(90, roll_out, replace(harness.path, name="other"))
+    assert await executed(harness) == "False/Degraded"
+    assert harness.message.startswith("Failed after the last step.")

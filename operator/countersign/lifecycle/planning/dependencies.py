@@ -14,13 +14,13 @@ from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, part
 from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.bases.pod_template import WORKLOADS
+from countersign.operations.model.affected_pods import USED_BY_PODS
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.objects.conventions import NOT_SEEN
 from countersign.operations.objects.rollout_status import rollout_progress
 
 Drafted = tuple[Operation, Draft]
 _CLAIM = "PersistentVolumeClaim"
-_NEEDED_BY_PODS = ("ServiceAccount", "ConfigMap", "Secret", _CLAIM)
 
 
 def verified_after(drafts: Sequence[Drafted], repaired: Collection[str] = ()) -> list[int | None]:
@@ -62,7 +62,7 @@ def _is_part_of_repair(step: Drafted, later_step: Drafted) -> bool:
     if stops or isinstance(operation, DeleteOperation) or not (changes_spec and later.changes):
         return False
     target = later.target
-    if target.namespace == draft.target.namespace and target.kind in _NEEDED_BY_PODS:
+    if target.namespace == draft.target.namespace and target.kind in USED_BY_PODS:
         return target.name in pods.references(_pod_spec(draft.after), target.kind)
     return target.key == draft.target.key and not all(
         change.field.startswith("metadata.") for change in later.changes
@@ -83,9 +83,7 @@ def _waits(step: Drafted, later_step: Drafted) -> bool:
         return target.kind == _CLAIM and (is_deleted or is_scaled) and _mounts(later, target.name)
     kind = later.target.kind
     rolls_out = any(each.field.startswith("spec.template") for each in draft.changes)
-    is_missing = (
-        (rolls_out or draft.live is None) and later.live is None and kind in _NEEDED_BY_PODS
-    )
+    is_missing = (rolls_out or draft.live is None) and later.live is None and kind in USED_BY_PODS
     return is_missing and later.target.name in pods.references(_pod_spec(draft.after), kind)
 
 

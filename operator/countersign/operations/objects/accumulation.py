@@ -73,12 +73,12 @@ def _merged_map(kind: str, path: tuple[str, ...], value: Any, patch: JsonObject)
     if directive == "delete":
         return {}
     old = value if isinstance(value, dict) and directive is None else {}
-    retained = _list(patch.get("$retainKeys", list(old)))
+    retained = set(map(str, _list(patch.get("$retainKeys", list(old)))))
     merged = {key: item for key, item in old.items() if key in retained}
     for key, item in patch.items():
         if key.startswith(_DELETE):
             name = key.removeprefix(_DELETE)
-            merged[name] = [kept for kept in _list(merged.get(name, [])) if kept not in _list(item)]
+            merged[name] = _except(_list(merged.get(name, [])), _list(item))
         elif key.startswith("$"):
             continue
         elif item is None:
@@ -100,20 +100,30 @@ def _merged_list(kind: str, path: tuple[str, ...], old: Any, patch: list[Any]) -
     if key is None:
         return patch
     if not key:
-        return _in_order(key, [*_list(old), *(new for new in patch if new not in old)], patch, old)
+        return _in_order(key, [*_list(old), *_except(patch, old)], patch, old)
     if {"$patch": "replace"} in patch:
         return [element for element in patch if element != {"$patch": "replace"}]
-    merged = list(_list(old))
+    groups = _grouped(key, _list(old))
     for element in patch:
         identity = _identity(key, element)
-        matches = [at for at, present in enumerate(merged) if _identity(key, present) == identity]
         if element.get("$patch") == "delete":
-            merged = [present for at, present in enumerate(merged) if at not in matches]
-        elif matches:
-            merged[matches[0]] = _merged_map(kind, path, merged[matches[0]], element)
+            groups.pop(identity, None)
         else:
-            merged.append(_merged_map(kind, path, None, element))
-    return _in_order(key, merged, patch, old)
+            same = groups.setdefault(identity, [None])
+            same[0] = _merged_map(kind, path, same[0], element)
+    return _in_order(key, [element for same in groups.values() for element in same], patch, old)
+
+
+def _except(values: list[Any], unwanted: list[Any]) -> list[Any]:
+    identities = set(map(compact, unwanted))
+    return [value for value in values if compact(value) not in identities]
+
+
+def _grouped(key: str, elements: list[Any]) -> dict[str, list[Any]]:
+    groups: dict[str, list[Any]] = {}
+    for element in elements:
+        groups.setdefault(_identity(key, element), []).append(element)
+    return groups
 
 
 def _list(value: Any) -> list[Any]:
@@ -129,9 +139,7 @@ def _identity(key: str, element: Any) -> str:
 
 
 def _in_order(key: str, merged: list[Any], patch: list[Any], old: list[Any]) -> list[Any]:
-    groups: dict[str, list[Any]] = {}
-    for element in merged:
-        groups.setdefault(_identity(key, element), []).append(element)
+    groups = _grouped(key, merged)
     named = dict.fromkeys(_identity(key, element) for element in patch)
     order = ordered(
         [identity for identity in named if identity in groups],

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from countersign.operations.objects import accumulation
 from countersign.operations.objects.accumulation import (
     InvalidPatchError,
     carried_over,
@@ -44,3 +45,12 @@ def test_the_target_keeps_a_value_that_both_have_changed():
 def test_a_malformed_patch_is_rejected(patch):
     with pytest.raises(InvalidPatchError):
         strategic_patched(pod(), patch)
+
+
+def test_the_cost_of_a_patch_grows_with_its_size(monkeypatch):
+    """A requester chooses the size, and planning runs in the operator's event loop."""
+    compared, compact = [], accumulation.compact
+    monkeypatch.setattr(accumulation, "compact", lambda v: compared.append(v) or compact(v))
+    many = pod(**{f"V{number}": "1" for number in range(500)})
+    assert strategic_patched(many, many) == many
+    assert len(compared) < 10 * 500
