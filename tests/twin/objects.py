@@ -16,6 +16,7 @@ def _workload(kind: str, name: str, **spec) -> JsonObject:
     pod["containers"][0] |= {
         "args": ["--port=80"],
         "env": [{"name": "HOST", "value": "a"}, {"name": "URL", "value": "http://$(HOST)"}],
+        "envFrom": [{"configMapRef": {"name": "settings", "optional": True}}],
         "ports": [{"name": "http", "containerPort": 80}],
         "resources": {"requests": {"memory": "64Mi"}, "limits": {"memory": "128Mi"}},
     }
@@ -30,6 +31,14 @@ def _service(name: str) -> JsonObject:
     return {"apiVersion": "v1", "kind": "Service", "metadata": {"name": name}, "spec": spec}
 
 
+def _ingress(name: str) -> JsonObject:
+    backend = {"service": {"name": "web", "port": {"number": 80}}}
+    paths = [{"path": path, "pathType": "Prefix", "backend": backend} for path in ("/api", "/")]
+    spec = {"rules": [{"http": {"paths": paths}}]}
+    kind = {"apiVersion": "networking.k8s.io/v1", "kind": "Ingress"}
+    return {**kind, "metadata": {"name": name}, "spec": spec}
+
+
 def manifest_of(target: str) -> JsonObject:
     """A new copy of the manifest of an object, such as `deployment/web`."""
     kind, _, name = target.partition("/")
@@ -39,6 +48,7 @@ def manifest_of(target: str) -> JsonObject:
         "statefulset": lambda: _workload("StatefulSet", name, replicas=2),
         "daemonset": lambda: _workload("DaemonSet", name),
         "service": lambda: _service(name),
+        "ingress": lambda: _ingress(name),
         "configmap": lambda: workloads.config_map(name, pool="5", mode="safe"),
         "widget": lambda: workloads.widget() | widget,
         "horizontalpodautoscaler": lambda: workloads.autoscaler(name, 2, 4),

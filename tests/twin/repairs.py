@@ -16,6 +16,7 @@ _TARGETS = (
     *["statefulset/db"] * 3,
     *["daemonset/agent", "service/web", "configmap/settings", "widget/one"] * 2,
     *("horizontalpodautoscaler/web", "cronjob/report", "pod/debug", f"node/{NODE}"),
+    "ingress/web",
 )
 _WORKLOADS = ("deployment", "statefulset", "daemonset")
 
@@ -67,6 +68,10 @@ class _Generator:
             repair.existing.append(target)
             if kind in _WORKLOADS and self._random.random() < 0.6:
                 repair.released.append(target)
+        if repair.released and "configmap/settings" not in targets and self._random.random() < 0.4:
+            targets.append("configmap/settings")  # Their pods read it.
+            repair.existing.append("configmap/settings")
+            self._add(self._pick(self._configmap, self._apply)("configmap/settings"))
         if {f"node/{NODE}", "daemonset/agent"} & set(targets):
             repair.existing = list(dict.fromkeys([f"node/{NODE}", *repair.existing]))
         for _ in range(self._pick(1, 2, 2, 3, 3, 4)):
@@ -165,6 +170,16 @@ class _Generator:
             _patch(target, {"spec": {"selector": {"track": "stable"}}}),
             _patch(target, {"spec": {"type": self._pick("NodePort", "ClusterIP")}}),
             _json_patch(target, "replace", "/spec/ports/0/port", 8080),
+        )
+
+    def _ingress(self, target):
+        paths = "/spec/rules/0/http/paths"
+        return self._pick(
+            _json_patch(target, "replace", f"{paths}/0/backend/service/port/number", 8080),
+            _json_patch(target, "replace", f"{paths}/1/path", "/shop"),
+            _json_patch(target, "remove", f"{paths}/0"),
+            _json_patch(target, "add", "/spec/rules/0/host", "shop.example.com"),
+            _patch(target, {"spec": {"tls": [{"hosts": ["shop.example.com"]}]}}),
         )
 
     def _configmap(self, target):

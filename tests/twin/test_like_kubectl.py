@@ -5,28 +5,24 @@
 
 from __future__ import annotations
 
-import difflib
-import os
 import re
-import shlex
-from collections import Counter
-from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
 from functools import partial
 
 import pytest
-import yaml
 
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.parsing import parse
-from tests.support.cluster.caller import Caller, place
-from tests.support.eventually import eventually
-from tests.support.objects.workloads import WIDGET_CRD
+from tests.twin.comparisons import (
+    COUNT,
+    ROLLOUT_COUNTERS,
+    Comparison,
+    compare_all,
+    difference_of,
+    without,
+)
 from tests.twin.repairs import Repair, generate
-from tests.twin.twins import LAST_APPLIED, release_of, start_of, twin
+from tests.twin.twins import LAST_APPLIED, twin
 
-FIRST, COUNT = int(os.environ.get("SEED") or 1), int(os.environ.get("COUNT") or 40)
-SEEDS = range(FIRST, FIRST + COUNT)
 NOT_IN_KUBECTL = {
     *("EvictPod", "SetBounds", "SyncApplication", "RollbackApplication"),
     *("SuspendFlux", "ResumeFlux", "ReconcileFlux"),
@@ -39,14 +35,6 @@ REJECTED_ONLY_BY_US = {
     "a selector matches nothing": "Check the labels and the namespace",
 }
 REJECTED_ONLY_BY_KUBECTL = {"nothing to change": "is already paused|is not paused"}
-ROLLOUT_COUNTERS = ("deployment.kubernetes.io/revision", "deprecated.daemonset.template.generation")
-
-
-@dataclass(frozen=True)
-class Comparison:
-    repair: Repair
-    outcome: str
-    fault: str = ""
 
 
 def compare(cluster, directory, seed) -> Comparison:
@@ -65,7 +53,7 @@ def compare(cluster, directory, seed) -> Comparison:
         left = ours.state()
     said = f"kubectl: {error or 'succeeded'}\nCountersign: {status['message']}\n"
     if "plan" not in status:
-        return _without_plan(repair, error, said, _difference(start, left))
+        return _without_plan(repair, error, said, difference_of(start, left))
     if error:
         if not any("not validated" in text for text in status["plan"].get("warnings", ())):
             return Comparison(repair, "invalid, but planned", said)
@@ -84,7 +72,7 @@ def _unexplained(status, wanted, left) -> tuple[str | None, str]:
     for name, applies, comparable in _differences_of_objects(status):
         if wanted != left and applies and _closer(wanted, left, comparable):
             wanted, left, kept = comparable(wanted), comparable(left), name
-    return kept, _difference(wanted, left)
+    return kept, difference_of(wanted, left)
 
 
 def _differences_of_objects(status):
@@ -95,17 +83,17 @@ def _differences_of_objects(status):
         (
             "a manifest that changes no field is not recorded",
             any(not step.get("changes") for step in on_existing),
-            partial(_without, [LAST_APPLIED]),
+            partial(without, [LAST_APPLIED]),
         ),
         (
             "two ports with one number are both kept",
             on_existing and any("metrics" in s["operation"]["apply"]["manifest"] for s in steps),
-            partial(_without, ["ports", *ROLLOUT_COUNTERS]),
+            partial(without, ["ports", *ROLLOUT_COUNTERS]),
         ),
         (
             "a Job is deleted after a day",
             any(step["operation"]["type"] == "RunJob" for step in status["plan"]["steps"]),
-            partial(_without, ["ttlSecondsAfterFinished"]),
+            partial(without, ["ttlSecondsAfterFinished"]),
         ),
         ("a variable that a manifest does not name moves", bool(on_existing), _with_others_last),
     ]
@@ -113,7 +101,7 @@ def _differences_of_objects(status):
 
 def _closer(wanted, left, comparable) -> bool:
     def changed_lines(*states):
-        return sum(line.startswith(("+", "-")) for line in _difference(*states).splitlines())
+        return sum(line.startswith(("+", "-")) for line in difference_of(*states).splitlines())
 
     return changed_lines(comparable(wanted), comparable(left)) < changed_lines(wanted, left)
 
@@ -138,61 +126,14 @@ def _without_plan(repair: Repair, error: str | None, said: str, changed: str) ->
     return Comparison(repair, "valid, but rejected", said)
 
 
-def _without(unwanted, value):
-    """The value without some keys of its maps."""
-    if isinstance(value, dict):
-        return {key: _without(unwanted, item) for key, item in value.items() if key not in unwanted}
-    if isinstance(value, list):
-        return [_without(unwanted, item) for item in value]
-    return value
-
-
 def _named(differences: dict[str, str], message: str | None) -> str | None:
     names = (name for name, pattern in differences.items() if re.search(pattern, message or ""))
     return next(names, None)
 
 
-def _difference(expected, actual) -> str:
-    lines = (yaml.safe_dump(state).splitlines(keepends=True) for state in (expected, actual))
-    return "".join(difflib.unified_diff(*lines, "expected", "after the request"))
-
-
-def report(comparison: Comparison) -> str:
-    """The fault, and commands that reproduce it in an empty namespace."""
-    repair = comparison.repair
-    files = ({"start.json": start_of(repair)} if repair.existing else {}) | repair.files
-    return "\n".join(
-        (
-            f"# Seed {repair.seed}: {comparison.outcome}",
-            *(f"# {line}" for line in comparison.fault.splitlines()),
-            *(f"printf %s {shlex.quote(text)} > {name}" for name, text in files.items()),
-            *(["kubectl apply -f start.json"] if repair.existing else []),
-            *map(release_of, repair.released),
-            f"kubectl countersign propose {shlex.quote(' && '.join(repair.commands))}",
-        )
-    )
-
-
 @pytest.mark.timeout(300 + 10 * COUNT)
 def test_random_repairs_agree_with_kubectl(cluster, operator, tmp_path, capsys):
-    cluster.kubectl("apply", "-f", "-", input=yaml.safe_dump(WIDGET_CRD))
-    widgets = place("Widget", "default")
-    eventually(lambda: Caller(cluster).ask("GET", widgets).code == 200, what="widgets to be served")
-
-    def compared(seed):
-        try:
-            return compare(cluster, tmp_path, seed)
-        except AssertionError as error:
-            return Comparison(generate(seed), "did not finish", str(error)[:500])
-
-    with ThreadPoolExecutor(6) as pool:
-        comparisons = list(pool.map(compared, SEEDS))
-    with capsys.disabled():
-        print(f"\n{COUNT} repairs from seed {FIRST}:")
-        for outcome, count in Counter(each.outcome for each in comparisons).most_common():
-            print(f"{count:6} {outcome}")
-    if faults := [report(comparison) for comparison in comparisons if comparison.fault]:
-        pytest.fail("\n\n".join(faults), pytrace=False)
+    compare_all(compare, cluster, tmp_path, capsys)
 
 
 def test_the_repairs_use_every_operation_that_kubectl_has():

@@ -6,7 +6,7 @@ import json
 import re
 import shlex
 import threading
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
@@ -22,7 +22,7 @@ from tests.twin.repairs import Repair
 
 _WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet")
 _KINDS = (*_WORKLOADS, "Service", "ConfigMap", "Widget", "HorizontalPodAutoscaler", "CronJob")
-_KINDS += ("Job", "Pod")
+_KINDS += ("Ingress", "Job", "Pod")
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 _VARYING = re.compile(
     r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"  # A UID.
@@ -53,25 +53,47 @@ class Twin:
     def kubectl(self, command: str) -> str | None:
         """Run a command, and wait for the controllers as a careful user would. Returns its error."""
         done = self.team.kubectl(*shlex.split(self._own(command))[1:], check=False)
-        eventually(self._is_settled, what=f"the workloads of {self.team.namespace}")
+        self.settle()
         return done.stderr.strip() if done.returncode else None
 
     def countersign(self) -> JsonObject:
         """Propose the repair with the plugin, and approve it. Returns the request's status."""
-        text = " && ".join(map(self._own, self.repair.commands))
+        status = self.propose(self.repair.commands)
+        return self.approved("repair") if "plan" in status else status
+
+    def propose(self, commands: Sequence[str], *options: str) -> JsonObject:
+        """Returns the status of the request `repair` once it is planned or rejected."""
+        text = " && ".join(map(self._own, commands))
+        return self.request_by("repair", "propose", text, *options)
+
+    def request_by(self, name: str, *arguments: str) -> JsonObject:
+        if error := self.plugin(*arguments, f"--name={name}", "-o", "name"):
+            return {"phase": "Failed", "message": error}
+        return self.team.when(name, lambda s: "plan" in s or s.get("phase") in TERMINAL)
+
+    def plugin(self, *arguments: str) -> str | None:
+        """Returns its error."""
         with _PLUGIN:
-            said = People(self.team).run("agent", "propose", text, "--name=repair", "-o", "name")
-        if said.status:
-            return {"phase": "Failed", "message": said.err}
-        status = self.team.when("repair", lambda s: "plan" in s or s.get("phase") in TERMINAL)
-        while status["phase"] not in TERMINAL:
-            self.team.approve("repair")
+            said = People(self.team).run("agent", *arguments)
+        return said.err if said.status else None
+
+    def approved(self, name: str, until: Callable[[JsonObject], bool] = lambda _: False):
+        """Approve each plan of a request. Returns its status at the end, or when `until` holds."""
+        status = self.team.request(name)["status"]
+        while status["phase"] not in TERMINAL and not until(status):
+            self.team.approve(name)
             revision = status["plan"]["revision"]
             status = self.team.when(
-                "repair", lambda s, r=revision: s["phase"] in TERMINAL or s["plan"]["revision"] > r
+                name,
+                lambda s, r=revision: (
+                    s["phase"] in TERMINAL or s["plan"]["revision"] > r or until(s)
+                ),
             )
-        eventually(self._is_settled, what=f"the workloads of {self.team.namespace}")
+        self.settle()
         return status
+
+    def settle(self) -> None:
+        eventually(self._is_settled, what=f"the workloads of {self.team.namespace}")
 
     def state(self) -> dict[str, JsonObject]:
         """The objects, without what differs between two runs of the same commands."""
@@ -80,7 +102,7 @@ class Twin:
             for kind in _KINDS
             for live in self.team.every(kind)
             if not (kind == "Pod" and "ownerReferences" in live["metadata"])
-            and live["metadata"]["name"] != "kube-root-ca.crt"
+            and not live["metadata"]["name"].startswith(("kube-root-ca.crt", "countersign-"))
         }
         if node := self.team.find("Node", self.team.node):
             objects["Node"] = node
@@ -92,7 +114,8 @@ class Twin:
         if LAST_APPLIED in annotations:
             annotations[LAST_APPLIED] = json.loads(annotations[LAST_APPLIED])
         metadata = {"labels": live["metadata"].get("labels", {}), "annotations": annotations}
-        text = json.dumps({**live, "metadata": metadata, "status": None})
+        filled = {key: value for key, value in metadata.items() if value}
+        text = json.dumps({**live, "metadata": filled | {"name": "twin"}, "status": None})
         text = text.replace(self.team.node, NODE).replace(self.team.namespace, "twin")
         return json.loads(_VARYING.sub("0", text))
 
