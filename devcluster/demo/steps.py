@@ -419,7 +419,10 @@ kubectl countersign approve --context=alice --yes $(
                 """\
 kubectl --context=alice get approval ssd \\
   -o jsonpath='{.status.phase}: {.status.message}{"\\n"}'""",
-                shows=("^Failed: Step 3 of 3 failed", "Rolled back: step 1, step 2, step 3"),
+                shows=(
+                    "^Failed: Deployment shop/web has recovered",
+                    "Rolled back: step 1, step 2, step 3",
+                ),
             ),
             Run(SHOW_DEPLOYMENT, shows=(r"replicas: +4\nenv: *\nnodeSelector: *$",)),
         ),

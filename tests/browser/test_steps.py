@@ -33,3 +33,21 @@ def test_the_page_follows_the_steps_and_their_rollback(
     expect(listed.locator(".tag")).to_have_text(["Rolled back", "Failed, rolled back", "Not run"])
     expect(page.locator("#ask-undo")).to_have_count(0)
     check(page, "rolled-back-phone")
+
+
+def test_an_approver_stops_a_repair_and_rolls_it_back(cluster, operator, opened):
+    web = Team.new(cluster, account="all")
+    web.deploy()
+    web.settled()
+    web.propose("fix", **steps("kubectl set env deployment/web A=1", rollbackOnFailure=True))
+    web.planned("fix")
+    web.approve("fix")
+    web.when("fix", lambda status: status.get("progress", {}).get("observedSince"))
+    page = opened("alice", size={"width": 390, "height": 844})
+    show(page, web, "fix")
+    expect(page.locator("#ask-cancel")).to_be_in_viewport(ratio=1)
+    page.locator("#ask-roll-back").click()
+    check(page, "roll-back-phone")
+    page.get_by_role("button", name="Yes, roll it back").click()
+    expect(page.get_by_role("status")).to_contain_text("Failed, rolled back")
+    expect(page.get_by_role("region", name="Rollback")).to_contain_text("/web has recovered.")

@@ -155,7 +155,7 @@ class Stage:
             assert (state, web["metadata"]["generation"]) == ((2, {"QUEUE": "orders"}, False), 3)
             assert status["result"]["output"].count("it ran") == 1
         else:
-            assert message.startswith("Step 3 of 3 failed. Rolled back: step 1, step 2. E"), message
+            assert "has recovered. Step 3 of 3 failed. Rolled back: step 1, step 2. E" in message
             assert (status["phase"], changed) == ("Failed", [True, True, False])
             assert states(status, "rollback") == [(1, "Succeeded"), (0, "Succeeded")]
             assert (state, web["metadata"]["generation"]) == ((1, {}, True), 5)

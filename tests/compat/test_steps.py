@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from datetime import UTC, datetime
 
 import pytest
@@ -22,8 +23,6 @@ SCALE = "kubectl scale deployment/web --replicas=2"
 QUEUE = "kubectl set env deployment/web QUEUE=orders"
 SPECS = {"steps": steps(SCALE, QUEUE), "action": {"action": SCALE}}
 """A policy adds the rollback to both. An older operator can read the second one."""
-OF_FORMAT = {3: {}, 4: {"verify": {"enabled": False}}}
-"""0.3.0 would skip the verification that the policy requires."""
 
 
 def record_approval(team: Team, name: str) -> None:
@@ -51,21 +50,21 @@ def assert_shown(team: Team, release: str) -> None:
     assert all(each in shown for each in ("spec.replicas", "QUEUE", "rolls back on failure")), shown
 
 
-@pytest.mark.parametrize(
-    ("release", "plan_format"), [*((old, 3) for old in released.BEFORE_STEPS), ("0.3.0", 4)]
-)
-def test_its_operator_executes_no_part_of_a_sequence(upgraded, release, plan_format):
+@pytest.mark.parametrize("release", [*released.BEFORE_STEPS, "0.3.0"])
+def test_its_operator_executes_no_part_of_a_sequence(upgraded, release):
     team = Team.new(upgraded, "all")
     team.add(workload("Deployment"))
     apply_policy(team, rollbackOnFailure=True)
     for name, spec in SPECS.items():
         for state in ("planned", "approved"):
-            team.propose(f"{state}-{name}", **spec, **OF_FORMAT[plan_format])
+            team.propose(f"{state}-{name}", **spec)
             plan = team.planned(f"{state}-{name}")["plan"]
-            assert (plan["safeguards"]["rollback"], plan["steps"][1]["format"]) == (
-                True,
-                plan_format,
-            )
+            assert (plan["safeguards"]["rollback"], plan["steps"][1]["format"]) == (True, 4)
+    if release in released.BEFORE_STEPS:
+        other = Team.new(upgraded, "all")  # Without a policy, its plan has format 3.
+        other.add(workload("Deployment"))
+        other.propose("own", **steps(SCALE, rollbackOnFailure=True))
+        assert other.planned("own")["plan"]["steps"][1]["format"] == 3
     assert_shown(team, release)
     with upgraded.operators_stopped():
         for name in SPECS:
@@ -73,9 +72,54 @@ def test_its_operator_executes_no_part_of_a_sequence(upgraded, release, plan_for
         with released.operator(upgraded, release):
             if release in released.BEFORE_STEPS:
                 team.propose("new", **steps(SCALE, rollbackOnFailure=True))
+                other.approve("own")
+                assert other.ended("own", recorded=False)["phase"] == "Failed"
+                assert other.get("Deployment", "web")["metadata"]["generation"] == 1
             for name in SPECS:
                 team.approve(f"planned-{name}")
             ended = team.all_ended()
     delete_policies(team)
     assert {each["status"]["phase"] for each in ended.values()} == {"Failed"}
     assert team.get("Deployment", "web")["metadata"]["generation"] == 1
+
+
+def test_a_request_that_0_3_0_planned_keeps_its_rollback(upgraded):
+    """It reverses a changed list with `rollout undo`, and does not say that a policy requires it."""
+    team = Team.new(upgraded, "all")
+    team.add(workload("Deployment"))
+    before = team.get("Deployment", "web")["spec"]
+    pod = {"spec": {"containers": [{"name": "main", "args": ["--new"]}]}}
+    patch = f"kubectl patch deployment/web -p '{json.dumps({'spec': {'template': pod}})}'"
+    apply_policy(team, rollbackOnFailure=True)
+    with upgraded.operators_stopped(), released.operator(upgraded, "0.3.0"):
+        team.propose("fix", **steps(patch, QUEUE))
+        plan = team.planned("fix")["plan"]
+    assert plan["steps"][1]["undo"]["type"] == "RollbackRollout"
+    team.approve("fix")
+    team.when("fix", lambda status: status.get("progress", {}).get("observedSince"))
+    team.patch(
+        "ApprovalRequest", "fix", {"spec": {"cancelled": True, "rollBack": True}}, user="agent"
+    )
+    status = team.ended("fix")
+    delete_policies(team)
+    assert status["plan"]["digest"] == plan["digest"]
+    assert "Rolled back: step 1, step 2." in status["message"]
+    assert team.get("Deployment", "web")["spec"] == before
+
+
+@pytest.mark.parametrize("release", [*released.BEFORE_STEPS, "0.3.0"])
+def test_its_plugin_undoes_a_change_to_a_list(upgraded, release):
+    team = Team.new(upgraded, "all")
+    team.add(workload("Deployment"))
+    before = team.get("Deployment", "web")["spec"]
+    pod = {"spec": {"containers": [{"name": "main", "args": ["--new"]}]}}
+    team.executed(
+        "fix", action=f"kubectl patch deploy/web -p '{json.dumps({'spec': {'template': pod}})}'"
+    )
+    said = released.plugin(upgraded, "agent", "undo", "fix", "-n", team.namespace, version=release)
+    assert said.status == 0, said.err
+    [undo] = team.requests().keys() - {"fix"}
+    team.planned(undo)
+    team.approve(undo)
+    assert team.ended(undo)["phase"] == "Succeeded"
+    assert team.get("Deployment", "web")["spec"] == before

@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 
 from tests.node.workloads import deployment
 from tests.support.cluster.steps import steps
-from tests.support.objects.workloads import cron_job
+from tests.support.objects.workloads import config_map, cron_job
 
 
 def test_a_job_starts_only_after_the_containers_of_a_scale_down_have_exited(team):
@@ -43,5 +43,33 @@ def test_a_crash_is_found_although_another_client_has_annotated_the_template(tea
     team.patch("Deployment", "web", annotated, manager="reloader")
 
     message = team.ended("release")["message"]
-    assert message.startswith("Failed after the last step. Rolled back: step 1."), message
+    assert message.startswith(f"Deployment {team.namespace}/web has recovered."), message
+    assert "Failed after the last step. Rolled back: step 1." in message
     assert "restarted after the change" in message
+
+
+def test_pods_serve_with_the_old_value_again_after_a_bad_one_has_crashed_them(team):
+    web = deployment()
+    web["spec"]["strategy"] = {"type": "Recreate"}  # No old pod is left to serve.
+    serve = "[ $PORT -gt 0 ] || exit 3; trap 'exit 0' TERM; httpd -f -p $PORT -h /bin & wait"
+    web["spec"]["template"]["spec"]["containers"][0] |= {
+        "command": ["sh", "-c", serve],
+        "envFrom": [{"configMapRef": {"name": "settings"}}],
+    }
+    team.create(config_map(PORT="8080"))
+    team.add(web)
+    typo = """kubectl patch configmap/settings -p '{"data": {"PORT": "80 80"}}'"""
+    restart = "kubectl rollout restart deployment/web"
+    team.propose("port", **steps(typo, restart, rollbackOnFailure=True))
+    team.planned("port")
+    team.approve("port")
+    team.when("port", lambda status: status.get("progress", {}).get("failure"))
+
+    message = team.ended("port")["message"]
+
+    assert message.startswith(f"Deployment {team.namespace}/web has recovered."), message
+    assert "Rolled back: step 1, step 2." in message
+    [pod] = team.every("Pod")
+    fetch = "wget -q -O /dev/null http://127.0.0.1:$PORT/busybox && echo $PORT"
+    served = team.kubectl("exec", pod["metadata"]["name"], "--", "sh", "-c", fetch)
+    assert served.stdout.strip() == "8080"

@@ -107,15 +107,25 @@ def _judged(repair, status, start, left, configurations, message) -> Comparison:
     expected, actual = (_comparable(state, named) for state in (start, left))
     if difference := difference_of(expected, actual):
         return Comparison(repair, "not restored", message + difference)
+    outcome = "restored" if applied else "nothing to restore"
     if "ConfigMap/settings" in expected:
         old = expected["ConfigMap/settings"].get("data", {})
-        if new := {pod: data for pod, data in configurations.items() if without_marks(data) != old}:
-            return Comparison(repair, "pods run the new configuration", f"{message}{new}")
+        new = [pod for pod, data in configurations if without_marks(data) != old]
+        if names := [pod["metadata"]["name"] for pod in new if not _is_theirs(pod, applied)]:
+            return Comparison(repair, "pods run the new configuration", f"{message}{names}")
+        if new:
+            outcome = "restored, except for pods that another writer restarted"
     if _comparable(start, set()) != _comparable(left, set()):
-        return Comparison(repair, "the plan named the step that stays")
-    if "not recovered" in message or "Rollback of step" in message:
+        outcome = "the plan named the step that stays"
+    elif "not recovered" in message or "Rollback of step" in message:
         return Comparison(repair, "restored, but reported as failed", message)
-    return Comparison(repair, "restored" if applied else "nothing to restore")
+    return Comparison(repair, outcome)
+
+
+def _is_theirs(pod, applied) -> bool:
+    """Whether only the other writer has restarted it. No approval covers another restart then."""
+    own = (step for step in applied if pod["metadata"]["name"].startswith(step["target"]["name"]))
+    return bool(marks_in({"pod": pod})) and not any(step.get("restartAfter") for step in own)
 
 
 def _name(step) -> str:

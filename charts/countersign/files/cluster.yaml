@@ -1065,8 +1065,9 @@ spec:
               cancelled:
                 default: false
                 description: Set to true to cancel a pending request or to stop a
-                  running one. Changes that were already made are not undone. It cannot
-                  be set back to false.
+                  running one. Changes that were already made stay, unless you set
+                  rollBack, or you proposed the request and a policy requires its
+                  rollback. It cannot be set back to false.
                 type: boolean
                 x-kubernetes-validations:
                 - message: spec.cancelled cannot be set back to false; create a new
@@ -1458,6 +1459,22 @@ spec:
                         - merge
                         - json
                         type: string
+                      valuesFrom:
+                        description: 'Only for an undo: the ConfigMap with the old
+                          values that the patch restores.'
+                        properties:
+                          name:
+                            description: Name of the ConfigMap.
+                            maxLength: 253
+                            pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                            type: string
+                          uid:
+                            description: Its UID. Absent until the step has run.
+                            maxLength: 64
+                            type: string
+                        required:
+                        - name
+                        type: object
                     required:
                     - patch
                     type: object
@@ -2186,6 +2203,10 @@ spec:
                 - message: spec.riskLevel cannot be changed after creation; create
                     a new request.
                   rule: self == oldSelf
+              rollBack:
+                description: Set to true in the same update as cancelled to run the
+                  approved rollback. The plan must have one.
+                type: boolean
               rollbackOnFailure:
                 description: If true, the plan includes the undo of each step that
                   has one. A failed step or check, or a restart or lost availability
@@ -2541,6 +2562,23 @@ spec:
                               - merge
                               - json
                               type: string
+                            valuesFrom:
+                              description: 'Only for an undo: the ConfigMap with the
+                                old values that the patch restores.'
+                              properties:
+                                name:
+                                  description: Name of the ConfigMap.
+                                  maxLength: 253
+                                  pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                                  type: string
+                                uid:
+                                  description: Its UID. Absent until the step has
+                                    run.
+                                  maxLength: 64
+                                  type: string
+                              required:
+                              - name
+                              type: object
                           required:
                           - patch
                           type: object
@@ -3818,6 +3856,10 @@ spec:
                         description: True if a failure triggers the rollback of the
                           steps that have one.
                         type: boolean
+                      rollbackRequired:
+                        description: 'Format 4: true if a policy requires the rollback.
+                          It then also runs if the requester cancels the request.'
+                        type: boolean
                       verify:
                         description: True if the steps are verified although spec.verify.enabled
                           is false, because a policy requires a safeguard.
@@ -3888,6 +3930,11 @@ spec:
                             type: string
                           maxItems: 32
                           type: array
+                        deletesStuckPods:
+                          description: 'Format 4: true if the rollback deletes the
+                            pods of this StatefulSet that the request has created
+                            and that are not ready. Kubernetes does not replace those.'
+                          type: boolean
                         effect:
                           description: SHA-256 digest of all changes in full. It does
                             not depend on how they are worded.
@@ -4099,6 +4146,23 @@ spec:
                                   - merge
                                   - json
                                   type: string
+                                valuesFrom:
+                                  description: 'Only for an undo: the ConfigMap with
+                                    the old values that the patch restores.'
+                                  properties:
+                                    name:
+                                      description: Name of the ConfigMap.
+                                      maxLength: 253
+                                      pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                                      type: string
+                                    uid:
+                                      description: Its UID. Absent until the step
+                                        has run.
+                                      maxLength: 64
+                                      type: string
+                                  required:
+                                  - name
+                                  type: object
                               required:
                               - patch
                               type: object
@@ -4508,6 +4572,14 @@ spec:
                             the step replaces or removes; not part of the digest.'
                           minimum: 0
                           type: integer
+                        restartAfter:
+                          description: The indexes of earlier steps that change a
+                            ConfigMap, with whose values this step starts pods. If
+                            one is rolled back or undone, the workload is restarted.
+                          items:
+                            type: integer
+                          maxItems: 32
+                          type: array
                         risk:
                           description: 'Format 3 or 4: the risk of this step; not
                             part of the digest.'
@@ -4782,6 +4854,23 @@ spec:
                                   - merge
                                   - json
                                   type: string
+                                valuesFrom:
+                                  description: 'Only for an undo: the ConfigMap with
+                                    the old values that the patch restores.'
+                                  properties:
+                                    name:
+                                      description: Name of the ConfigMap.
+                                      maxLength: 253
+                                      pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                                      type: string
+                                    uid:
+                                      description: Its UID. Absent until the step
+                                        has run.
+                                      maxLength: 64
+                                      type: string
+                                  required:
+                                  - name
+                                  type: object
                               required:
                               - patch
                               type: object
@@ -5353,6 +5442,173 @@ spec:
                       release.
                     maxProperties: 64
                     type: object
+                  recovery:
+                    description: The workloads after the rollback, once the operator
+                      has waited for them.
+                    items:
+                      description: The state of a workload after the rollback.
+                      properties:
+                        deletedPods:
+                          description: The stuck pods that the rollback has deleted.
+                          items:
+                            maxLength: 253
+                            type: string
+                          maxItems: 32
+                          type: array
+                        message:
+                          description: Why it is not known to have recovered.
+                          maxLength: 1024
+                          type: string
+                        recovered:
+                          description: Whether its rollout is complete and its pods
+                            are ready. Absent if that is unknown.
+                          type: boolean
+                        workload:
+                          description: For example, Deployment shop/web.
+                          maxLength: 400
+                          type: string
+                      required:
+                      - workload
+                      type: object
+                    maxItems: 64
+                    type: array
+                  restarts:
+                    description: The restarts after the rollback of a ConfigMap, by
+                      the step that had started the pods.
+                    items:
+                      description: The state of a step, or of its rollback.
+                      properties:
+                        changed:
+                          description: Whether the step changed anything. Absent if
+                            that is unknown.
+                          type: boolean
+                        copyUid:
+                          description: The UID of the ConfigMap in which the step
+                            saved the values that it replaced.
+                          maxLength: 64
+                          type: string
+                        message:
+                          description: The result.
+                          maxLength: 1024
+                          type: string
+                        overwritten:
+                          description: True if another writer has since replaced the
+                            target or a planned value.
+                          type: boolean
+                        retries:
+                          description: How often the step was retried after a transient
+                            error.
+                          minimum: 0
+                          type: integer
+                        reversal:
+                          description: 'For a rollback: what it changes.'
+                          properties:
+                            changes:
+                              description: The fields that are restored.
+                              items:
+                                description: One field that the action changes.
+                                properties:
+                                  after:
+                                    description: The value after the change. Absent
+                                      if the field is removed.
+                                    maxLength: 524288
+                                    type: string
+                                  before:
+                                    description: The value before the change. Absent
+                                      if the field is not set.
+                                    maxLength: 524288
+                                    type: string
+                                  field:
+                                    description: Path of the field, for example spec.replicas.
+                                    maxLength: 524288
+                                    type: string
+                                required:
+                                - field
+                                type: object
+                              maxItems: 64
+                              type: array
+                            effect:
+                              description: SHA-256 digest of all changes in full.
+                              maxLength: 80
+                              type: string
+                            target:
+                              description: The object that is restored.
+                              properties:
+                                apiVersion:
+                                  description: API version, for example apps/v1.
+                                  maxLength: 128
+                                  type: string
+                                executed:
+                                  description: UIDs of the requests that were previously
+                                    executed on the object, most recent first. Not
+                                    part of the digest.
+                                  maxLength: 512
+                                  type: string
+                                kind:
+                                  description: Kind of the object, for example Deployment.
+                                  maxLength: 63
+                                  type: string
+                                name:
+                                  description: Name of the object.
+                                  maxLength: 253
+                                  type: string
+                                namespace:
+                                  description: Namespace of the object. Absent if
+                                    it is cluster-scoped.
+                                  maxLength: 63
+                                  type: string
+                                resourceVersion:
+                                  description: The resourceVersion of the object when
+                                    the plan was made. Not part of the digest.
+                                  maxLength: 64
+                                  type: string
+                                uid:
+                                  description: UID of the object, which distinguishes
+                                    it from a later object with the same name. Absent
+                                    if the object does not exist yet.
+                                  maxLength: 64
+                                  type: string
+                              required:
+                              - apiVersion
+                              - kind
+                              - name
+                              type: object
+                          required:
+                          - target
+                          type: object
+                        startedAt:
+                          description: When the step started.
+                          format: date-time
+                          type: string
+                        state:
+                          description: Started, Applied (while it is verified), Succeeded
+                            or Failed.
+                          enum:
+                          - Started
+                          - Applied
+                          - Succeeded
+                          - Failed
+                          type: string
+                        step:
+                          description: The index in plan.steps, from 0.
+                          maximum: 31
+                          minimum: 0
+                          type: integer
+                        uid:
+                          description: The UID of the object that the step created.
+                          maxLength: 64
+                          type: string
+                        verified:
+                          description: True if the operator saw the change take effect,
+                            and false if the verification failed.
+                          type: boolean
+                      required:
+                      - step
+                      - state
+                      - startedAt
+                      type: object
+                    maxItems: 32
+                    type: array
                   rollback:
                     description: The steps whose rollback has started, last step first.
                     items:
@@ -5362,6 +5618,11 @@ spec:
                           description: Whether the step changed anything. Absent if
                             that is unknown.
                           type: boolean
+                        copyUid:
+                          description: The UID of the ConfigMap in which the step
+                            saved the values that it replaced.
+                          maxLength: 64
+                          type: string
                         message:
                           description: The result.
                           maxLength: 1024
@@ -5493,6 +5754,11 @@ spec:
                           description: Whether the step changed anything. Absent if
                             that is unknown.
                           type: boolean
+                        copyUid:
+                          description: The UID of the ConfigMap in which the step
+                            saved the values that it replaced.
+                          maxLength: 64
+                          type: string
                         message:
                           description: The result.
                           maxLength: 1024
@@ -5984,6 +6250,22 @@ spec:
                         - merge
                         - json
                         type: string
+                      valuesFrom:
+                        description: 'Only for an undo: the ConfigMap with the old
+                          values that the patch restores.'
+                        properties:
+                          name:
+                            description: Name of the ConfigMap.
+                            maxLength: 253
+                            pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                            type: string
+                          uid:
+                            description: Its UID. Absent until the step has run.
+                            maxLength: 64
+                            type: string
+                        required:
+                        - name
+                        type: object
                     required:
                     - patch
                     type: object
@@ -7147,6 +7429,23 @@ spec:
                               - merge
                               - json
                               type: string
+                            valuesFrom:
+                              description: 'Only for an undo: the ConfigMap with the
+                                old values that the patch restores.'
+                              properties:
+                                name:
+                                  description: Name of the ConfigMap.
+                                  maxLength: 253
+                                  pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                                  type: string
+                                uid:
+                                  description: Its UID. Absent until the step has
+                                    run.
+                                  maxLength: 64
+                                  type: string
+                              required:
+                              - name
+                              type: object
                           required:
                           - patch
                           type: object
@@ -9988,6 +10287,15 @@ spec:
       spec.cancelled, and cannot be changed. Omit spec.cancelledBy, or set it to your
       own user name.
     reason: Forbidden
+  - expression: variables.rollsBack == variables.rolledBackBefore || variables.cancels
+    message: spec.rollBack can be set only together with spec.cancelled, and cannot
+      be changed.
+    reason: Forbidden
+  - expression: '!variables.rollsBack || variables.rolledBackBefore || oldObject ==
+      null || has(oldObject.status) && has(oldObject.status.plan) && oldObject.status.plan.steps.exists(step,
+      has(step.rollback) && step.rollback)'
+    message: The plan of this request has no rollback. Cancel it without spec.rollBack.
+    reason: Forbidden
   - expression: variables.owners == variables.ownersBefore || variables.mayDelete
     messageExpression: '''A request is deleted together with its owners, so changing
       metadata.ownerReferences takes the verb '' + ''delete on approvalrequests, which
@@ -10065,6 +10373,10 @@ spec:
       : '''', oldObject != null && has(oldObject.spec.cancelComment) ? oldObject.spec.cancelComment
       : '''']'
     name: cancellationBefore
+  - expression: has(object.spec.rollBack) && object.spec.rollBack
+    name: rollsBack
+  - expression: oldObject != null && has(oldObject.spec.rollBack) && oldObject.spec.rollBack
+    name: rolledBackBefore
   - expression: 'has(object.metadata.ownerReferences) ? object.metadata.ownerReferences
       : []'
     name: owners

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -11,13 +12,15 @@ from countersign.api.approval_request_spec import ApprovalRequestSpec, Verify
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.conditions import DRY_RUN, ConditionType
 from countersign.api.metadata import Metadata
-from countersign.api.phase import OPEN, Phase
+from countersign.api.phase import MOVING, OPEN, Phase
 from countersign.api.progress import ExecutionProgress, RollbackOutcome
 from countersign.api.step_states import Step, progress_of, steps_of, suspension_of
 from countersign.api.tasks import REVERT_CHECK, pending
 from countersign.cluster.interface import ServiceAccount
 from countersign.errors import OUTCOME_UNKNOWN
+from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.reverse.dependencies import is_created, restarts, reversible
 from countersign.schema.models import Model, rule, schema
 
 
@@ -77,13 +80,38 @@ class ApprovalRequest(Model):
             self.metadata.namespace, name, operation, status.undone_operation, self.key
         )
 
-    def account_for(self, step: PlanStep, *, is_rollback: bool = False) -> ServiceAccount:
-        """The service account, with the operation of a step or of its rollback."""
+    def account_for(self, step: PlanStep, reverse: Operation | None = None) -> ServiceAccount:
+        """The service account, with the operation of a step or with one of its rollback."""
         operation = step.operation.type
         undone = step.undone_operation or self.status.undone_operation
-        if is_rollback and step.undo is not None:
-            operation, undone = step.undo.type, operation
+        if reverse is not None:
+            operation, undone = reverse.type, operation
         return replace(self.service_account, operation=operation, undone_operation=undone)
+
+    def rolls_back_if_canceled_by(self, user: str | None) -> bool:
+        """Whether a policy makes this user's cancellation run the rollback.
+
+        A cancellation without a name can be the requester's.
+        """
+        plan = self.status.plan
+        is_required = plan is not None and plan.safeguards.rollback_required and plan.has_rollback
+        return bool(is_required) and (not user or self.is_proposed_by(user))
+
+    @property
+    def can_roll_back(self) -> bool:
+        """Whether it runs, and a cancellation can still start its rollback."""
+        plan, progress = self.status.plan, self.progress
+        is_running = self.phase in MOVING and not self.spec.cancelled
+        has_failed = progress is not None and progress.failure is not None
+        return is_running and not has_failed and plan is not None and plan.has_rollback
+
+    @property
+    def cancel_rolls_back(self) -> bool:
+        """Whether it is canceled in a way that runs its rollback."""
+        spec = self.spec
+        return spec.cancelled and (
+            bool(spec.roll_back) or self.rolls_back_if_canceled_by(spec.cancelled_by)
+        )
 
     @property
     def is_single_action(self) -> bool:
@@ -130,8 +158,23 @@ class ApprovalRequest(Model):
 
     @property
     def undoable_steps(self) -> tuple[Step, ...]:
-        """The changed steps that have an undo, even if it has run; last step first."""
-        return tuple(step for step in reversed(self.changed_steps) if step.planned.undo)
+        """The changed steps that can be undone, even if they have been; last step first."""
+        changed = {step.index: step for step in self.changed_steps}
+        plan = self.status.plan
+        return tuple(changed[index] for index in reversible(plan, changed)) if plan else ()
+
+    def undo_of(self, steps: Sequence[Step]) -> list[tuple[Step, Operation]]:
+        """The operations that undo some of ``undoable_steps``, in order, each with its step."""
+        undoing: list[tuple[Step, Operation]] = []
+        for step in steps:
+            undo = step.planned.undo
+            is_repeated = is_created(step.planned) and any(undo == pair[1] for pair in undoing)
+            undoing += [(step, undo)] if undo is not None and not is_repeated else []
+        if (plan := self.status.plan) is not None:
+            changed = {step.index: step for step in self.changed_steps}
+            needed = restarts(plan, changed, [step.index for step in steps])
+            undoing += ((changed[index], restart) for index, restart in needed.items())
+        return [(step, undo.in_namespace(self.metadata.namespace)) for step, undo in undoing]
 
     @property
     def left_to_undo(self) -> tuple[Step, ...]:

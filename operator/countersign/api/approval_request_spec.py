@@ -29,6 +29,7 @@ MUTABLE_SPEC_FIELDS = (
     "cancelled",
     "cancelledBy",
     "cancelComment",
+    "rollBack",
     "holdEnded",
     "holdEndedBy",
 )
@@ -395,7 +396,8 @@ class ApprovalRequestSpec(Model):
     cancelled: bool = Field(
         default=False,
         description="Set to true to cancel a pending request or to stop a running one. Changes "
-        "that were already made are not undone. It cannot be set back to false.",
+        "that were already made stay, unless you set rollBack, or you proposed the request and a "
+        "policy requires its rollback. It cannot be set back to false.",
     )
     cancelled_by: str | None = Field(
         default=None,
@@ -408,6 +410,11 @@ class ApprovalRequestSpec(Model):
         "cancelled.",
         max_length=1024,
         json_schema_extra=ONE_LINE,
+    )
+    roll_back: bool | None = Field(
+        default=None,
+        description="Set to true in the same update as cancelled to run the approved rollback. "
+        "The plan must have one.",
     )
     signatures: tuple[Signature, ...] = Field(
         default=(),

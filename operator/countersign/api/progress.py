@@ -11,7 +11,7 @@ from countersign.cluster.interface import OUTPUT_LIMIT
 from countersign.operations.model.change import Change
 from countersign.operations.model.checks import MAX_CHECKS
 from countersign.operations.model.first_format import MAX_CHANGES
-from countersign.operations.model.plan import MAX_STEPS, VALUE_LIMIT
+from countersign.operations.model.plan import MAX_NAMES, MAX_STEPS, VALUE_LIMIT
 from countersign.operations.model.target import ObjectReference
 from countersign.schema.models import Model, Time
 
@@ -72,6 +72,11 @@ class StepProgress(Model):
     uid: str | None = Field(
         default=None, description="The UID of the object that the step created.", max_length=64
     )
+    copy_uid: str | None = Field(
+        default=None,
+        description="The UID of the ConfigMap in which the step saved the values that it replaced.",
+        max_length=64,
+    )
     reversal: Reversal | None = Field(default=None, description="For a rollback: what it changes.")
 
     @property
@@ -101,6 +106,26 @@ class Failure(Model):
     roll_back: bool = Field(description="Whether the failure triggers the rollback.")
 
 
+class Recovery(Model):
+    """The state of a workload after the rollback."""
+
+    workload: str = Field(description="For example, Deployment shop/web.", max_length=400)
+    recovered: bool | None = Field(
+        default=None,
+        description="Whether its rollout is complete and its pods are ready. Absent if that is "
+        "unknown.",
+    )
+    message: str | None = Field(
+        default=None, description="Why it is not known to have recovered.", max_length=VALUE_LIMIT
+    )
+    deleted_pods: tuple[str, ...] | None = Field(
+        default=None,
+        description="The stuck pods that the rollback has deleted.",
+        max_length=MAX_NAMES,
+        json_schema_extra={"items": {"type": "string", "maxLength": 253}},
+    )
+
+
 class ExecutionProgress(Model):
     """The record from which an operator continues after a restart."""
 
@@ -128,6 +153,17 @@ class ExecutionProgress(Model):
         description="The steps whose rollback has started, last step first.",
         max_length=MAX_STEPS,
     )
+    restarts: tuple[StepProgress, ...] | None = Field(
+        default=None,
+        description="The restarts after the rollback of a ConfigMap, by the step that had started "
+        "the pods.",
+        max_length=MAX_STEPS,
+    )
+    recovery: tuple[Recovery, ...] | None = Field(
+        default=None,
+        description="The workloads after the rollback, once the operator has waited for them.",
+        max_length=2 * MAX_STEPS,
+    )
     output: str | None = Field(
         default=None,
         description="The end of what commands and Jobs have printed so far.",
@@ -141,6 +177,16 @@ class ExecutionProgress(Model):
     def of_rollback(self, index: int) -> StepProgress | None:
         """The state of a step's rollback; None if it has not started."""
         return next((each for each in self.rollback if each.step == index), None)
+
+    @property
+    def rollback_entries(self) -> tuple[StepProgress, ...]:
+        """All that the rollback has started."""
+        return (*self.rollback, *(self.restarts or ()))
+
+    @property
+    def possibly_applied(self) -> tuple[int, ...]:
+        """The steps that made a change or may have, whether or not they were rolled back."""
+        return tuple(entry.step for entry in self.steps if entry.may_have_changed)
 
     @property
     def rolled_back(self) -> tuple[int, ...]:
@@ -189,10 +235,13 @@ class ExecutionProgress(Model):
         """For a request that has ended; None if no rollback was started.
 
         It is "rolled back" only if no step is still applied, or may be, and no rollback failed.
+        A workload that has not recovered counts as such a failure.
         """
         if not self.rollback:
             return None
-        if any(entry.state != "Succeeded" for entry in self.rollback):
+        if any(entry.state != "Succeeded" for entry in self.rollback_entries) or any(
+            workload.recovered is False for workload in self.recovery or ()
+        ):
             return "rollback failed"
-        changed = {entry.step for entry in self.steps if entry.may_have_changed}
-        return "rolled back" if changed <= set(self.rolled_back) else "partly rolled back"
+        is_whole = set(self.possibly_applied) <= set(self.rolled_back)
+        return "rolled back" if is_whole else "partly rolled back"

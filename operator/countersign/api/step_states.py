@@ -80,6 +80,8 @@ def _step(
     status: ApprovalRequestStatus, progress: ExecutionProgress, index: int, planned: PlanStep
 ) -> Step:
     forward, rollback = progress.of_step(index), progress.of_rollback(index)
+    if forward is not None and forward.copy_uid and planned.undo is not None:
+        planned = planned.model_copy(update={"undo": planned.undo.with_copy(forward.copy_uid)})
     has_ended = status.phase is not None and status.phase.terminal
     has_stopped = has_ended or progress.failure is not None
     if forward is None or forward.has_done_nothing:

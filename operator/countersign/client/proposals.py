@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from http import HTTPStatus
@@ -20,7 +21,7 @@ from countersign.api.approval_request_spec import (
 from countersign.api.approval_request_status import COMPLETED_ON
 from countersign.api.phase import OPEN, Phase
 from countersign.client.admission_phrases import MISSING_USER_FIELDS
-from countersign.client.api import Client, in_phases, read_or_none
+from countersign.client.api import Client, command_name, in_phases, read_or_none
 from countersign.client.errors import ClientError
 from countersign.client.proposing.undo_operations import caveats, undo_operations
 from countersign.client.transport.listing import newest
@@ -216,11 +217,20 @@ def without_empty(values: Mapping[str, Any]) -> JsonObject:
 # --- Cancel and undo ------------------------------------------------------------------------------
 
 
-async def cancel(client: Client, name: str, comment: str | None = None) -> JsonObject:
-    """Cancel a request, or stop its execution. Returns it."""
-    spec: JsonObject = {"cancelled": True}
+async def cancel(
+    client: Client, name: str, comment: str | None = None, *, roll_back: bool = False
+) -> JsonObject:
+    """Cancel a request, or stop its execution. Returns it.
+
+    With ``roll_back``, the operator then runs the approved rollback.
+    """
+    spec: JsonObject = {"cancelled": True} | ({"rollBack": True} if roll_back else {})
     if comment is not None:
         spec["cancelComment"] = one_line(comment)
+    if roll_back:
+        _check_can_roll_back(await client.request(name))
+    else:
+        spec |= await _canceling_user(client, name)
     try:
         return await client.patch(name, {"spec": spec}, PatchType.MERGE)
     except ApiError as error:
@@ -230,6 +240,28 @@ async def cancel(client: Client, name: str, comment: str | None = None) -> JsonO
                 message = f"{request.key} is {request.phase} and can no longer be cancelled."
                 raise ClientError(message) from error
         raise
+
+
+async def _canceling_user(client: Client, name: str) -> JsonObject:
+    """The user's name, if the rollback depends on it. Kubernetes before 1.36 does not add it."""
+    with suppress(ApiError, ClientError):  # Nothing must keep a request from being stopped.
+        request = await client.request(name)
+        if request.rolls_back_if_canceled_by(None) and not request.spec.cancelled:
+            return {"cancelledBy": (await client.who()).name}
+    return {}
+
+
+def _check_can_roll_back(request: ApprovalRequest) -> None:
+    plan, name = request.status.plan, command_name(request)
+    undo = f"kubectl countersign undo {name}"
+    if request.phase.terminal or request.spec.cancelled:
+        state = request.phase if request.phase.terminal else "already being stopped"
+        raise ClientError(f"{request.key} is {state}. To reverse what it leaves applied: {undo}")
+    if plan is None or not plan.has_rollback:
+        raise ClientError(
+            f"The plan of {request.key} has no rollback, so nothing was done. Cancel it without "
+            f"one, and then propose the reverse change: {undo}"
+        )
 
 
 async def undo(

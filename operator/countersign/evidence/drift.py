@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -11,18 +10,16 @@ from typing import Any, Literal
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.errors import RejectedError
-from countersign.operations.bases.dry_run_changes import TEMPLATE_GENERATION
 from countersign.operations.bases.dry_run_operation import DryRunOperation
 from countersign.operations.bases.patch_operation import PatchOperation
-from countersign.operations.model.change import APPROVAL_TIME, Change, compact
+from countersign.operations.model.change import APPROVAL_TIME, Change, compact, is_path, keys_of
 from countersign.operations.model.first_format import NEW_OBJECT
 from countersign.operations.model.plan import PlanStep
-from countersign.operations.objects.differences import ABSENT, differences
+from countersign.operations.objects.differences import ABSENT, EMPTIED, differences
+from countersign.operations.objects.revisions import TEMPLATE_GENERATION
 from countersign.operations.objects.secrets import HIDDEN
 
 UID = "metadata.uid"
-_KEY = re.compile(r'\[("(?:[^"\\]|\\.)*"|[^\]]*)\]|\.?([A-Za-z0-9_-]+)')
-_STRING = re.compile(r'"(?:[^"\\]|\\.)*"')
 _CONTAINER = re.compile(r"spec\.[\w.]*[cC]ontainers\[[^\]]+\]")
 _SHORTENED = re.compile(r" \(sha256:[0-9a-f]+\)$")
 """Version 0.1.0 and very large plans end a shortened text with a digest."""
@@ -112,10 +109,10 @@ def _is_comparable(change: Change) -> bool:
     """Whether a change names a field of the target and its whole value."""
     field = change.field
     return not (
-        "".join(each[0] for each in _KEY.finditer(field)) != field
+        not is_path(field)
         or field.partition(".")[0] == "status"
         or field.endswith(("[order]", f"[{TEMPLATE_GENERATION}]"))
-        or change.before == "…"  # What was in an emptied map or list has changes of its own.
+        or change.before == EMPTIED
         or _SHORTENED.search(change.after or "")
     )
 
@@ -142,14 +139,6 @@ def _texts(value: Any) -> set[str | None]:
         return {compact(value)}
     written = {each.after for each in differences(ABSENT, value)} - {HIDDEN}
     return written | {value} if isinstance(value, str) else written
-
-
-def keys_of(field: str) -> tuple[str, ...]:
-    """The parts of the path of a change. ``labels[app]`` and ``labels.app`` have the same."""
-    return tuple(
-        json.loads(entry) if _STRING.fullmatch(entry) else entry or name
-        for entry, name in _KEY.findall(field)
-    )
 
 
 def _value(live: JsonObject, field: str) -> Any:

@@ -6,6 +6,8 @@ keeps a better template from being used. Kubernetes calls its deletion a forced 
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 import structlog
 
 from countersign.cluster import pods
@@ -35,18 +37,32 @@ async def deletion_of_blocking_pods(api: Api, path: ObjectPath) -> Operation | N
     except ApiError as error:
         log.info("pods that block a rollout could not be read", error=str(error))
         return None
-    names = sorted(pods.name_of(pod)[1] for pod in found if _blocks(pod, live))
-    targets = [Target(kind="Pod", name=each, namespace=path.namespace) for each in names]
-    return DeletePod(targets=tuple(targets[:MAX_TARGETS])) if targets else None
+    blocking = blocking_pods(live, found)
+    return deletion_of(blocking) if blocking else None
+
+
+def blocking_pods(live: JsonObject, own_pods: Sequence[JsonObject]) -> list[JsonObject]:
+    """The unready pods of a StatefulSet that do not have its present template."""
+    return [pod for pod in own_pods if waits_for_ready_pods(live) and _blocks(pod, live)]
+
+
+def deletion_of(blocking: Sequence[JsonObject]) -> Operation:
+    names = sorted(map(pods.name_of, blocking))[:MAX_TARGETS]
+    return DeletePod(targets=tuple(Target(kind="Pod", name=n, namespace=ns) for ns, n in names))
+
+
+def waits_for_ready_pods(live: JsonObject) -> bool:
+    """Whether the rollouts of a StatefulSet can get stuck."""
+    spec = part(live, "spec")
+    is_ordered = spec.get("podManagementPolicy") != "Parallel"
+    return is_ordered and part(spec, "updateStrategy").get("type") != "OnDelete"
 
 
 def _blocks(pod: JsonObject, live: JsonObject) -> bool:
     spec, status, (namespace, name) = part(live, "spec"), part(live, "status"), pods.name_of(live)
     strategy, ordinal = part(spec, "updateStrategy"), pods.name_of(pod)[1].rpartition("-")[2]
     return (
-        spec.get("podManagementPolicy") != "Parallel"
-        and strategy.get("type") != "OnDelete"
-        and number(status, "observedGeneration") >= number(part(live, "metadata"), "generation")
+        number(status, "observedGeneration") >= number(part(live, "metadata"), "generation")
         and pods.workload_of(pod) == pods.Workload(namespace, "StatefulSet", name)
         and pods.labels_of(pod).get(_REVISION) != status.get("updateRevision")
         and not (pods.is_ready(pod) or pods.is_leaving(pod))

@@ -75,7 +75,7 @@ class Period:
     is_verified: bool = True
 
 
-_FAULTS = ("crash-loop", "harm", "unready", "recovering")
+FAULTS = ("crash-loop", "harm", "unready", "recovering")
 
 
 def health_of(
@@ -116,7 +116,7 @@ def is_released(live: JsonObject | None, pod_spec: str | None) -> bool:
 
 
 def _gravity(fault: Health) -> tuple[bool, int]:
-    return not fault.is_own, _FAULTS.index(fault.state)
+    return not fault.is_own, FAULTS.index(fault.state)
 
 
 def _with_ready_pods(

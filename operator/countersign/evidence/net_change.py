@@ -4,18 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
-from countersign.evidence.drift import keys_of
 from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.bases.dry_run_operation import DryRunOperation
 from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.delete_resource import DeleteResource
-from countersign.operations.model.change import Change
+from countersign.operations.model.change import Change, keys_of
+from countersign.operations.model.first_format import MORE_CHANGES
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.scale import Scale
-
-_MORE_CHANGES = "…"
-"""The field of the last change in a plan that is too large to list them all."""
 
 
 def net_steps(plan: Plan, applied: Collection[int]) -> dict[int, PlanStep]:
@@ -45,7 +42,7 @@ def _net(step: PlanStep, earlier: Sequence[PlanStep], later: Sequence[PlanStep])
     replaced = [change for other in overriding for change in other.in_full]
     if any(isinstance(other.operation, DeleteOperation) for other in (step, *overriding)):
         kept = () if overriding else step.in_full
-    elif any(change.field == _MORE_CHANGES for change in replaced):
+    elif any(change.field == MORE_CHANGES for change in replaced):
         kept = ()
     else:
         first = {keys_of(c.field): c.before for s in reversed(preceding) for c in s.in_full}

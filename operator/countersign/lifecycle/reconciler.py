@@ -176,7 +176,7 @@ class Reconciler:
             )
             return Transition(status, events=(event,))
         if request.phase in MOVING:  # Deciding could wait for policies that are not known yet.
-            if (stop := interruption(request) or stop) is None:
+            if (stop := interruption(request, stop) or stop) is None:
                 return Transition()
             return await self._engine.attempt(request, stop)
         match await self._decider.decide(request):

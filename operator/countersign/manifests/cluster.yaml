@@ -2378,6 +2378,15 @@ spec:
       spec.cancelled, and cannot be changed. Omit spec.cancelledBy, or set it to your
       own user name.
     reason: Forbidden
+  - expression: variables.rollsBack == variables.rolledBackBefore || variables.cancels
+    message: spec.rollBack can be set only together with spec.cancelled, and cannot
+      be changed.
+    reason: Forbidden
+  - expression: '!variables.rollsBack || variables.rolledBackBefore || oldObject ==
+      null || has(oldObject.status) && has(oldObject.status.plan) && oldObject.status.plan.steps.exists(step,
+      has(step.rollback) && step.rollback)'
+    message: The plan of this request has no rollback. Cancel it without spec.rollBack.
+    reason: Forbidden
   - expression: variables.owners == variables.ownersBefore || variables.mayDelete
     messageExpression: '''A request is deleted together with its owners, so changing
       metadata.ownerReferences takes the verb '' + ''delete on approvalrequests, which
@@ -2455,6 +2464,10 @@ spec:
       : '''', oldObject != null && has(oldObject.spec.cancelComment) ? oldObject.spec.cancelComment
       : '''']'
     name: cancellationBefore
+  - expression: has(object.spec.rollBack) && object.spec.rollBack
+    name: rollsBack
+  - expression: oldObject != null && has(oldObject.spec.rollBack) && oldObject.spec.rollBack
+    name: rolledBackBefore
   - expression: 'has(object.metadata.ownerReferences) ? object.metadata.ownerReferences
       : []'
     name: owners

@@ -237,13 +237,21 @@ class RequestTools(Tools):
         found = await origins.read(client, request)
         return answer.model_copy(update={"in_git": answers.in_git(request, found)})
 
-    async def cancel_request(self, context: Context, name: Name) -> RequestAnswer:
+    async def cancel_request(
+        self,
+        context: Context,
+        name: Name,
+        *,
+        roll_back: Annotated[
+            bool, Field(description="Also run the rollback that was approved with the plan.")
+        ] = False,
+    ) -> RequestAnswer:
         """Cancel a request that you have proposed, or stop its execution."""
         async with self.client(context) as client:
             request, me = await client.request(name), await client.who()
             if not request.is_proposed_by(me.name):
                 raise ClientError(f"{request.key} was proposed by {request.spec.requested_by}.")
-            request = read(await proposals.cancel(client, name))
+            request = read(await proposals.cancel(client, name, roll_back=roll_back))
             return await self._after(client, request, Goal.END, _MOMENT)
 
     # --- Following --------------------------------------------------------------------------------

@@ -15,9 +15,10 @@ from typing import Any
 from pydantic import Field
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
-from countersign.cluster.objects import part, strings
+from countersign.cluster.objects import part
 from countersign.errors import ApiError, RejectedError
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.dry_run_changes import without_record
 from countersign.operations.bases.dry_run_operation import DryRunOperation, name_fields
 from countersign.operations.bases.hold_marks import write
 from countersign.operations.bases.manifest import read_manifest, target_of
@@ -151,7 +152,7 @@ class Apply(DryRunOperation):
         taken = [f'"{manager}": {field}' for manager, field in taken_fields(live, after)]
         if taken and not self.parameters.force_conflicts:
             raise self._conflict(", ".join(taken))
-        return _with_last_applied_of(live, after)
+        return after
 
     def _conflict(self, owners: str) -> RejectedError:
         return RejectedError(
@@ -196,7 +197,8 @@ class Apply(DryRunOperation):
     def changes(self, live: JsonObject | None, after: JsonObject) -> tuple[Change, ...]:
         """The fields that the dry run has changed; for a new object, those of the manifest."""
         if live is not None:
-            return super().changes(live, after)
+            changes = super().changes(live, after)
+            return without_record(changes) if self._is_client_side else changes
         manifest = _without_nulls(_manifest(self))
         fields = {k: v for k, v in manifest.items() if k not in {"apiVersion", "kind"}}
         metadata = fields.pop("metadata")
@@ -223,15 +225,6 @@ class Apply(DryRunOperation):
         forced = self.parameters.force_conflicts
         taking = ", taking ownership of fields from other managers" if forced else ""
         return f"Apply {where}: {name_fields(changes)}{taking}"
-
-
-def _with_last_applied_of(live: JsonObject, after: JsonObject) -> JsonObject:
-    """Leave kubectl's copy of the manifest out of the plan, which shows the changes themselves."""
-    annotations = strings(after, "metadata", "annotations")
-    annotations.pop(LAST_APPLIED, None)
-    if (before := strings(live, "metadata", "annotations").get(LAST_APPLIED)) is not None:
-        annotations[LAST_APPLIED] = before
-    return {**after, "metadata": {**after["metadata"], "annotations": annotations}}
 
 
 def _without_nulls(value: Any) -> Any:

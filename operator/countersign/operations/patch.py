@@ -13,20 +13,26 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
-from countersign.cluster.interface import JsonObject, PatchType
+from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import part
 from countersign.errors import ApiError, RejectedError
 from countersign.i18n.phrase import Phrase
-from countersign.operations.bases.dry_run_changes import PATCH_LIMIT
+from countersign.operations.bases.dry_run_changes import without_record
 from countersign.operations.bases.dry_run_operation import DryRunOperation, name_fields
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.change import Change
 from countersign.operations.model.command import Command
-from countersign.operations.model.operation import register
-from countersign.operations.model.parameters import Flag, Parameters
+from countersign.operations.model.operation import Operation, register
+from countersign.operations.model.outcome import StepContext
+from countersign.operations.model.parameters import PATCH_LIMIT, Flag, Parameters
 from countersign.operations.model.roles import OBJECTS
 from countersign.operations.objects.differences import LAST_APPLIED, differences, is_data
 from countersign.operations.objects.documents import DocumentError, document
+from countersign.operations.objects.secrets import HIDDEN
+from countersign.operations.reverse.edits import Edit
+from countersign.operations.reverse.json_patch import json_patch_of
+from countersign.operations.reverse.restoring import is_edit
+from countersign.operations.reverse.saved_values import CopyReference, SavedValues
 from countersign.schema.models import SEVERAL_LINES, is_our_key
 from countersign.text.untrusted import clip
 
@@ -81,6 +87,10 @@ class PatchParameters(Parameters):
         max_length=PATCH_LIMIT,
         json_schema_extra=SEVERAL_LINES,
     )
+    values_from: CopyReference | None = Field(
+        default=None,
+        description="Only for an undo: the ConfigMap with the old values that the patch restores.",
+    )
 
 
 @register
@@ -96,6 +106,26 @@ class Patch(DryRunOperation):
     role = OBJECTS
     earns_trust = False  # The patch differs each time.
 
+    _steps: list[JsonObject] | None = None
+    """The JSON patch that its edits amount to for one version of the target."""
+
+    @property
+    def edits(self) -> list[Edit]:
+        """What it restores, if it is the reverse of a change; otherwise empty."""
+        steps = _read(self) if self.parameters.type == "json" else None
+        return steps if isinstance(steps, list) and all(map(is_edit, steps)) else []
+
+    @property
+    def saved_values(self) -> SavedValues | None:
+        copy = self.parameters.values_from
+        return None if copy is None else SavedValues(copy, self.one.namespace, self.edits)
+
+    def with_copy(self, uid: str) -> Operation:
+        if (copy := self.parameters.values_from) is None:
+            return self
+        known = {"values_from": copy.model_copy(update={"uid": uid})}
+        return self.having(self.parameters.model_copy(update=known))
+
     def flat_parameters(self) -> dict[str, Any]:
         patch, form = self.parameters.patch, self.parameters.type
         return {"patch": patch} | ({} if form == "strategic" else {"patchType": form})
@@ -107,7 +137,8 @@ class Patch(DryRunOperation):
             raise _rejected(
                 f"A {form} patch must be a mapping. For example, use spec: {{paused: true}}."
             )
-        if form == "json" and not (isinstance(patch, list) and patch and all(map(_is_step, patch))):
+        is_json_patch = isinstance(patch, list) and patch and all(map(_is_step, patch))
+        if form == "json" and not (is_json_patch or self.edits):
             raise _rejected(
                 "A JSON patch must be a list of steps with op, path and value. For example, use "
                 '[{"op": "remove", "path": "/spec/paused"}].'
@@ -119,12 +150,43 @@ class Patch(DryRunOperation):
     def body(self, live: JsonObject | None, context: str) -> JsonObject | list[JsonObject]:
         metadata = part(live, "metadata")
         if self.form() is PatchType.JSON:
-            return _steps(self, metadata, context)
+            steps = _read(self) if self._steps is None else self._steps
+            return _with_stamp([_step(step, self.one.kind) for step in steps], metadata, context)
         patch = merge_of(self)
         own = dict(patch.get("metadata") or {})
         own |= {"uid": metadata.get("uid"), "resourceVersion": metadata.get("resourceVersion")}
         own["annotations"] = {**own.get("annotations", {}), STAMP: context}
         return {**patch, "metadata": own}
+
+    async def _write(
+        self,
+        api: Api,
+        path: ObjectPath,
+        live: JsonObject | None,
+        context: StepContext,
+        *,
+        dry_run: bool = False,
+    ) -> JsonObject:
+        operation = self
+        if edits := self.edits:
+            if (saved := self.saved_values) is not None:
+                edits = await saved.filled_in(api)
+            operation = self.model_copy()
+            operation._steps = json_patch_of(self.one, live or {}, edits)  # noqa: SLF001 - its own
+        return await DryRunOperation._write(operation, api, path, live, context, dry_run=dry_run)  # noqa: SLF001
+
+    def changes(self, live: JsonObject | None, after: JsonObject) -> tuple[Change, ...]:
+        """Edits have their own conditions, so their changes need no version of the object."""
+        changes = super().changes(live, after)
+        if not self.edits:
+            return changes
+        return tuple(map(self._with_hidden_data, without_record(changes)))
+
+    def _with_hidden_data(self, change: Change) -> Change:
+        if not is_data(self.one.kind, change.field.partition(".")[0].partition("[")[0]):
+            return change
+        before, after = (None if v is None else HIDDEN for v in (change.before, change.after))
+        return Change(field=change.field, before=before, after=after)
 
     def explain(self, error: ApiError) -> ApiError | RejectedError:
         """Explain errors of the API server that do not name their cause."""
@@ -156,7 +218,7 @@ class Patch(DryRunOperation):
         where = self.one.described
         if not changes:
             return f"{where} already matches the patch"
-        return f"Patch {where}: {name_fields(changes)}"
+        return f"{'Restore' if self.edits else 'Patch'} {where}: {name_fields(changes)}"
 
 
 def _of_other_types(operation: Patch, error: str) -> tuple[Change, ...]:
@@ -170,12 +232,11 @@ def _of_other_types(operation: Patch, error: str) -> tuple[Change, ...]:
     return tuple(each for each in changes if like_number.fullmatch(each.after or ""))
 
 
-def _steps(operation: Patch, metadata: JsonObject, context: str) -> list[JsonObject]:
+def _with_stamp(steps: list[JsonObject], metadata: JsonObject, context: str) -> list[JsonObject]:
     """The JSON patch with the stamp and preconditions.
 
     The API server answers 409 if a ``replace`` would change the resourceVersion.
     """
-    steps = steps_of(operation)
     preconditions = [
         {"op": "replace", "path": f"/metadata/{field}", "value": metadata.get(field)}
         for field in ("uid", "resourceVersion")
@@ -201,11 +262,6 @@ def merge_of(operation: Patch) -> JsonObject:
     if operation.one.kind == "Secret":
         _reject_secret_values(patch)
     return patch
-
-
-def steps_of(operation: Patch) -> list[JsonObject]:
-    """Read a JSON patch. Raises ``RejectedError`` if it changes what it must not."""
-    return [_step(each, operation.one.kind) for each in _read(operation)]
 
 
 def _read(operation: Patch) -> Any:

@@ -129,14 +129,6 @@ class RollbackRollout(PatchOperation):
             "spec": {"template": {**wanted.template, "$patch": "replace"}},
         }
 
-    def undo(self, live: JsonObject) -> Operation | None:
-        """Roll back to the present revision, which keeps its number."""
-        wanted, current = self._wanted(live), self._current(live)
-        if current is None or current.template == wanted.template:
-            return None
-        revision = RollbackRolloutParameters(revision=current.number)
-        return RollbackRollout(target=self.target, parameters=revision)
-
     def summary(self, live: JsonObject) -> str:
         wanted, current = self._wanted(live), self._current(live)
         if current is not None and current.template == wanted.template:

@@ -19,10 +19,8 @@ from countersign.operations.bases.pod_template import (
     Container,
     OnlyContainer,
     TemplateOperation,
-    common_part,
     containers_patch,
     find_containers,
-    patch_containers,
     scope_described,
 )
 from countersign.operations.model import phrases
@@ -145,21 +143,14 @@ class SetEnv(TemplateOperation):
         return containers_patch(self.one.kind, parts)
 
     def undo(self, live: JsonObject) -> Operation | None:
-        """Restore the old entries, with a patch if one of them had a ``valueFrom``.
-
-        None if an old value is hidden, because it must not be stored in a request.
-        """
+        """Only for plain values of one container. A removed variable would come back last."""
         edited = _edits(self, live)
-        if not edited or _hides(edited):
+        if len(edited) != 1 or _hides(edited):
             return None
-        undo = None
-        if not any(edit.source for _, edits in edited for edit in edits):
-            old = [(each, {edit.name: edit.value for edit in edits}) for each, edits in edited]
-            containers = find_containers(self, live, self.parameters.container)
-            common = common_part(old, containers)
-            undo = _set(self, *common) if common else None
-        parts = [(container, _undo_patch(container, edits)) for container, edits in edited]
-        return undo or patch_containers(self, parts)
+        [(container, edits)] = edited
+        if any(edit.source or edit.after is None for edit in edits):
+            return None
+        return _set(self, container.name, {edit.name: edit.value for edit in edits})
 
     def summary(self, live: JsonObject) -> str:
         parameters, edited = self.parameters, _edits(self, live)
@@ -199,9 +190,7 @@ def _hides(edited: _Edited) -> bool:
     return any(edit.hidden for _, edits in edited for edit in edits)
 
 
-def _set(
-    operation: SetEnv, container: str | None, values: dict[str, str | None]
-) -> Operation | None:
+def _set(operation: SetEnv, container: str, values: dict[str, str | None]) -> Operation | None:
     """A SetEnv operation; None removes a variable. Returns None if there are too many or long."""
     put = {name: value for name, value in values.items() if value is not None}
     if any(len(value) > LONGEST_TEXT for value in put.values()):
@@ -257,14 +246,6 @@ class Edit:
         removed = {} if self.source is None else {"valueFrom": None}
         return {"name": self.name, "value": self.after, **removed}
 
-    def back(self) -> JsonObject:
-        """The entry of a strategic merge patch that reverts the change."""
-        if self.before is None:
-            return {"name": self.name, "$patch": "delete"}
-        if self.source is not None:
-            return {"name": self.name, "value": None, "valueFrom": self.source}
-        return {"name": self.name, "value": self.value}
-
 
 def _container_edits(parameters: SetEnvParameters, container: Container) -> list[Edit]:
     """The variables of a container that change.
@@ -283,11 +264,6 @@ def _forward_patch(container: Container, edits: Sequence[Edit]) -> JsonObject:
     order = [name for name in _names(container) if name not in removed]
     order += [edit.name for edit in edits if edit.before is None]
     return _ordered({edit.name: edit.forward() for edit in edits}, order)
-
-
-def _undo_patch(container: Container, edits: Sequence[Edit]) -> JsonObject:
-    """The part of a strategic merge patch that restores one container, including the order."""
-    return _ordered({edit.name: edit.back() for edit in edits}, _names(container))
 
 
 def _ordered(entries: dict[str, JsonObject], order: list[str]) -> JsonObject:

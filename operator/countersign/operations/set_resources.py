@@ -21,10 +21,8 @@ from countersign.operations.bases.pod_template import (
     Container,
     OnlyContainer,
     TemplateOperation,
-    common_part,
     containers_patch,
     find_containers,
-    patch_containers,
     scope_described,
 )
 from countersign.operations.model.change import Change
@@ -151,18 +149,11 @@ class SetResources(TemplateOperation):
         return containers_patch(self.one.kind, parts)
 
     def undo(self, live: JsonObject) -> Operation | None:
-        """Set the old quantities, with a patch if they differ between containers."""
-        back = [
-            (container, _resources((each, each.before) for each in edits))
-            for container, edits in _edits(self, live)
-        ]
-        if not back:
+        """Only for one container: an undo for all would include those that are added later."""
+        if len(edited := _edits(self, live)) != 1:
             return None
-        containers = find_containers(self, live, self.parameters.container)
-        common = common_part(back, containers)
-        parts = [(container, {"resources": resources}) for container, resources in back]
-        undo = _set(self, *common) if common else None
-        return undo or patch_containers(self, parts)
+        [(container, edits)] = edited
+        return _set(self, container.name, _resources((edit, edit.before) for edit in edits))
 
     def summary(self, live: JsonObject) -> str:
         scope = scope_described(self, self.parameters.container)
@@ -213,7 +204,7 @@ def _resources(quantities: Iterator[tuple[_Edit, str | None]]) -> _Resources:
     return resources
 
 
-def _set(operation: SetResources, container: str | None, resources: _Resources) -> Operation | None:
+def _set(operation: SetResources, container: str, resources: _Resources) -> Operation | None:
     """A SetResources operation; None if one of the quantities is invalid."""
     old = {
         field: {name: quantity or "" for name, quantity in quantities.items()}

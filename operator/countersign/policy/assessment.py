@@ -124,12 +124,19 @@ class Assessment:
         required = [policy.safeguards(self.facts, namespaces) for policy in self.policies]
         if not self.request.spec.verify.enabled and any(s.rollback or s.checks for s in required):
             required.append(Safeguards(verify=True))
+        if any(safeguards.rollback for safeguards in required):
+            required.append(Safeguards(rollback_required=True))
         return reduce(Safeguards.combined, required, self.plan.safeguards)
 
     @property
     def needs_new_plan(self) -> bool:
-        """Whether a policy requires a safeguard that the plan lacks."""
-        return self.safeguards != self.plan.safeguards
+        """Whether a policy requires a safeguard that the plan lacks.
+
+        A plan that has the rollback keeps its approvals, even if it does not say who requires it.
+        """
+        planned = self.plan.safeguards
+        as_planned = {"rollback_required": planned.rollback_required}
+        return self.safeguards.model_copy(update=as_planned) != planned
 
     @cached_property
     def blockers(self) -> tuple[Blocker, ...]:

@@ -95,11 +95,25 @@ def facts_of(request: ApprovalRequest, plan: Plan, risk: Risk | None = None) -> 
         return facts  # The objects of a single action are assessed together.
     parts = tuple(_facts(request, (step,), step.risk or facts.risk) for step in plan.steps)
     rollbacks = tuple(
-        replace(each, operations=(step.undo.type,))
-        for each, step in zip(parts, plan.steps, strict=True)
-        if step.rollback and step.undo is not None
+        facts
+        for part, step in zip(parts, plan.steps, strict=True)
+        if plan.has_rollback
+        for facts in _rollback_facts(part, step)
     )
     return replace(facts, parts=parts, rollbacks=rollbacks)
+
+
+def _rollback_facts(part: RequestFacts, step: PlanStep) -> Iterator[RequestFacts]:
+    """Each operation that the rollback of a step can run."""
+    namespace = step.target.namespace
+    if step.rollback and step.undo is not None:
+        yield replace(part, operations=(step.undo.type,))
+    if step.restart_after:
+        workload = TargetRef(step.restart.one.kind, namespace, step.restart.one.name or "")
+        yield replace(part, operations=(step.restart.type,), targets=(workload,))
+    if step.deletes_stuck_pods:
+        pod = TargetRef("Pod", namespace, f"{step.restart.one.name}-0")
+        yield replace(part, operations=("DeletePod",), targets=(*part.targets, pod))
 
 
 def _facts(request: ApprovalRequest, steps: Sequence[PlanStep], risk: Risk) -> RequestFacts:

@@ -33,6 +33,7 @@ from countersign.schema.models import first_problem
 from countersign.text.untrusted import clip_before
 from countersign.timing.clock import Clock
 from countersign.timing.limiter import KeyedLimiter
+from countersign.timing.stopping import Stop
 
 log = structlog.get_logger()
 _LEFT_ALONE = (
@@ -94,7 +95,7 @@ class RequestController:
             entry.latest, entry.version = body, metadata.version
             spec = body.get("spec") or {}
             if entry.stop is not None and spec.get("cancelled") is True:
-                entry.stop.because(cancelled(spec.get("cancelledBy"), spec.get("cancelComment")))
+                _cancel(entry.stop, body)
         self._queue.add(metadata.uid)
 
     def requeue(self, uids: Iterable[str]) -> None:
@@ -152,7 +153,8 @@ class RequestController:
 
     async def _reconcile(self, entry: TrackedRequest, request: ApprovalRequest) -> float | None:
         self.requeue(self._policy_cache.add_request(request))
-        if request.phase in MOVING and not entry.backing_off and interruption(request) is None:
+        stop = interruption(request)
+        if request.phase in MOVING and not entry.backing_off and (stop is None or stop.rolls_back):
             entry.hand_over(request)
             return None
         result = await self._reconciler.reconcile(request)
@@ -243,3 +245,11 @@ def _parse_or_none(body: Mapping[str, Any]) -> ApprovalRequest | None:
         return ApprovalRequest.model_validate(body)
     except ValidationError:
         return None
+
+
+def _cancel(stop: Stop, body: Mapping[str, Any]) -> None:
+    """Stop a running attempt, even if its request has become unreadable."""
+    try:
+        interruption(ApprovalRequest.model_validate(body), stop)
+    except ValidationError:
+        stop.because(cancelled(body["spec"].get("cancelledBy"), body["spec"].get("cancelComment")))

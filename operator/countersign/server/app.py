@@ -268,8 +268,8 @@ async def _act(user: User, name: str, action: str, form: Mapping[str, str]) -> s
                     "comment, or deny the request with it."
                 )
             await signing.withdraw(client, name)
-        case "cancel":
-            await proposals.cancel(client, name, comment)
+        case "cancel" | "roll-back":
+            await proposals.cancel(client, name, comment, roll_back=action == "roll-back")
         case "release":
             await end_hold(client, name)
         case "undo":

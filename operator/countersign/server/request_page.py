@@ -46,6 +46,7 @@ class Actions:
     break_glass: bool = False
     withdraw: bool = False
     cancel: bool = False
+    roll_back: bool = False
     undo: bool = False
     release: bool = False
 
@@ -158,11 +159,14 @@ def _length(view: RequestView) -> int:
 
 def _actions(request: ApprovalRequest, own: OwnSignature) -> Actions:
     can_sign, entry = own.objection is None, signature_of(request, own.user)
+    may_cancel = own.may_cancel and not request.phase.terminal and not request.spec.cancelled
+    must_roll_back = request.rolls_back_if_canceled_by(own.user)
     return Actions(
         sign=can_sign,
         break_glass=can_sign and own.breaks_glass,
         withdraw=request.phase is Phase.PENDING and entry is not None,
-        cancel=own.may_cancel and not request.phase.terminal and not request.spec.cancelled,
+        cancel=may_cancel and not (request.phase in MOVING and must_roll_back),
+        roll_back=may_cancel and request.can_roll_back,
         undo=offers_undo(request),
         release=own.may_cancel and can_end_hold(request),
     )

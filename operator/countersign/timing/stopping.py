@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Coroutine
+from functools import cached_property
 from typing import Any, TypeVar
 
 from countersign.errors import CountersignError
@@ -29,9 +30,21 @@ class Stop(asyncio.Event):
         self.only_watching = asyncio.Event()
         """Set while the work only watches a result, so that another process can take it over."""
 
-    def because(self, reason: str) -> None:
-        self.reason = clip(reason, _REASON_LIMIT)
-        self.set()
+    @cached_property
+    def of_rollback(self) -> Stop:
+        """The stop for taking back what the work has done."""
+        stop = Stop()
+        stop.only_watching = self.only_watching
+        return stop
+
+    @property
+    def rolls_back(self) -> bool:
+        return self.is_set() and not self.of_rollback.is_set()
+
+    def because(self, reason: str, *, roll_back: bool = False) -> None:
+        for stop in (self,) if roll_back else (self, self.of_rollback):
+            stop.reason = clip(reason, _REASON_LIMIT)
+            stop.set()
 
 
 async def unless_stopped(coroutine: Coroutine[Any, Any, T], stop: asyncio.Event) -> T:

@@ -120,7 +120,10 @@ def _undo(request: ApprovalRequest, plan: Plan) -> tuple[bool | None, Phrase | N
         return None, None
     if not any(each.undo for each in steps):
         return False, Phrase("Countersign cannot undo it.")
-    if not all(each.undo and not each.deletes for each in steps):
+    repeated = (each.restart_after and each.operation.type == "RestartRollout" for each in steps)
+    if not all(
+        again or (s.undo and not s.deletes) for s, again in zip(steps, repeated, strict=True)
+    ):
         return False, Phrase("Countersign can undo only part of it.")
     limits = (each.operation.undo_limit(each.planned) for each in steps)
     if limit := next(filter(None, limits), None):

@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from datetime import timedelta
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.duration import format_duration
 from countersign.api.progress import ExecutionProgress, Failure, RollbackOutcome
 from countersign.evidence.changed_workloads import workloads_of
+from countersign.evidence.recovery import recovery_sentences
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
-from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.restart_rollout import RestartRollout
+from countersign.operations.reverse.dependencies import blocking_steps, needed_steps
 from countersign.view.headline import step_title
 from countersign.view.model import Section
 
@@ -34,7 +37,9 @@ def rollback_section(request: ApprovalRequest, language: Language) -> Section | 
     if plan is None or request.is_single_action or not plan.changes_anything:
         return None
     lines = tuple(map(language.word, _lines(request, plan, language)))
-    return Section(language.word(Phrase("Rollback")), lines)
+    recovery = recovery_sentences(progress.recovery or ()) if (progress := request.progress) else ()
+    state = (language.translate(" ".join(recovery)),) if recovery else ()
+    return Section(language.word(Phrase("Rollback")), (*state, *lines))
 
 
 def _lines(request: ApprovalRequest, plan: Plan, language: Language) -> Iterator[Phrase]:
@@ -45,9 +50,9 @@ def _lines(request: ApprovalRequest, plan: Plan, language: Language) -> Iterator
     elif progress is not None and progress.failure is not None:
         yield _after(progress.failure, progress, language, has_ended=has_ended)
         if progress.failure.roll_back:
-            yield from _limits(plan, language, _changed(progress))
+            yield from _limits(plan, language, set(progress.possibly_applied))
     elif progress is not None and has_ended:
-        if any(each.rollback for each in plan.steps):
+        if plan.has_rollback:
             yield Phrase("Approved with the plan, and not run.")
         else:
             yield Phrase("No step can be rolled back.")
@@ -58,9 +63,12 @@ def _lines(request: ApprovalRequest, plan: Plan, language: Language) -> Iterator
 
 
 def _planned(plan: Plan, language: Language) -> Iterator[Phrase]:
-    can_roll_back = any(each.rollback for each in plan.steps)
+    can_roll_back = plan.has_rollback
     if can_roll_back:
         yield Phrase("Rolls back on failure, without another approval.")
+        if plan.safeguards.rollback_required:
+            yield Phrase("A policy requires it, so it also runs if the requester cancels.")
+        yield from _beyond_reverse(plan, language)
     else:
         yield Phrase("No step can be rolled back.")
     if observed := _observed(plan, language):
@@ -76,6 +84,22 @@ def _planned(plan: Plan, language: Language) -> Iterator[Phrase]:
         yield from _limits(plan, language, set(range(len(plan.steps))))
 
 
+def _beyond_reverse(plan: Plan, language: Language) -> Iterator[Phrase]:
+    """What the rollback does in addition to reversing the steps."""
+
+    def names(steps: Iterable[PlanStep]) -> str:
+        return language.listed(dict.fromkeys(step.restart.one.name or "" for step in steps))
+
+    if restarted := names(step for step in plan.steps if step.restart_after):
+        restarts = Phrase("Restarts {names} after restoring the ConfigMap.")
+        yield restarts.of(names=restarted)
+    if stuck := names(step for step in plan.steps if step.deletes_stuck_pods):
+        deletes = Phrase(
+            "Deletes new pods of {names} that are not ready, so that they are replaced."
+        )
+        yield deletes.of(names=stuck)
+
+
 def _observed(plan: Plan, language: Language) -> dict[str, str] | None:
     """The workloads and the period; None if nothing is observed."""
     seconds, workloads = plan.safeguards.observe_seconds, workloads_of(plan)
@@ -87,20 +111,24 @@ def _observed(plan: Plan, language: Language) -> dict[str, str] | None:
 
 def _limits(plan: Plan, language: Language, indexes: set[int]) -> Iterator[Phrase]:
     """What a rollback does not restore of these steps."""
+    needed = needed_steps(plan, [index for index in indexes if plan.steps[index].changes])
     for index, step in enumerate(plan.steps):
         if index not in indexes or not step.changes:
             continue
         about = {"number": index + 1, "title": step_title(step, language)}
+        if step.restart_after and isinstance(step.operation, RestartRollout):
+            continue
         if not step.rollback:
             yield Phrase("Step {number} cannot be rolled back: {title}.").of(**about)
+        elif blocking := [at + 1 for at in blocking_steps(plan, index) if at in indexes]:
+            blocked = Phrase("Step {number} cannot be rolled back once step {later} has run.")
+            yield blocked.of(number=index + 1, later=blocking[0])
+        elif index in needed:
+            yield Phrase("Step {number} stays if a step that needs it stays.").of(number=index + 1)
         elif step.deletes or step.operation.undo_limit(step.planned):
             limit = step.operation.undo_limit(step.planned) or Phrase("Deleted data stays lost.")
             partly = Phrase("Step {number} can be rolled back only in part. {limit}")
             yield partly.of(limit=limit, **about)
-
-
-def _changed(progress: ExecutionProgress) -> set[int]:
-    return {each.step for each in progress.steps if each.may_have_changed}
 
 
 def _after(
@@ -112,6 +140,6 @@ def _after(
         return Phrase("In progress. Error: {cause}").of(cause=language.translate(failure.message))
     if outcome := progress.rollback_outcome:
         return _OUTCOMES[outcome]
-    if _changed(progress):
+    if progress.possibly_applied:
         return Phrase("Nothing was rolled back.")
     return Phrase("Not needed: nothing was changed.")

@@ -443,7 +443,7 @@ def test_the_commands_cost_few_requests(people: People, audit: AuditTrail) -> No
         # Whether somebody else proposes the same or it was denied today, the request, and a watch
         # until it is planned.
         ("bob", "propose", RESTART, "--name", "s"): 4,
-        ("bob", "cancel", "s"): 1,
+        ("bob", "cancel", "s"): 2,  # Whether a policy requires its rollback, and the change.
     }
     for (user, *command), cost in costs.items():
         since = now()

@@ -119,7 +119,10 @@ def test_the_pods_that_use_a_config_map_are_observed(team):
     state = {"waiting": {"reason": "CrashLoopBackOff"}}
     container = {"name": "main", "image": "web", "imageID": "", "ready": False, "restartCount": 3}
     crashing = {"status": {"containerStatuses": [container | {"state": state}]}}
-    team.patch("Pod", team.every("Pod")[0]["metadata"]["name"], crashing, sub="status")
+    name = team.every("Pod")[0]["metadata"]["name"]
+    team.patch("Pod", name, crashing, sub="status")
+    team.when("repair", lambda status: "to recover" in status["message"])
+    team.delete("Pod", name)  # A simulated container does not restart.
     assert "Rolled back: step 1." in team.ended("repair")["message"]
 
 

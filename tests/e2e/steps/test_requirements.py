@@ -57,7 +57,7 @@ def test_the_account_has_to_allow_each_step_when_it_is_planned_and_when_it_runs(
     assert ("plan" not in rejected, rejected["message"][:10]) == (True, "Action 2: ")
     web.approve("revoked")
     message = web.ended("revoked")["message"]
-    assert message.startswith("Step 2 of 2 failed. Rolled back: step 1.")
+    assert "Step 2 of 2 failed. Rolled back: step 1." in message
     assert "SetEnv" in message
     assert web.revisions() == 1
 

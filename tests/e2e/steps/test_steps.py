@@ -184,7 +184,7 @@ def test_a_policy_adds_the_rollback_also_to_a_plan_that_is_waiting(web: Team) ->
     assert "safeguards" not in first
     apply_policy(web, rollbackOnFailure=True, observeFor="1s")
     plan = web.planned("fix", revision=2)["plan"]
-    assert plan["safeguards"] == {"rollback": True, "observeSeconds": 1}
+    assert plan["safeguards"] == {"rollback": True, "rollbackRequired": True, "observeSeconds": 1}
     web.approve("fix")
     assert states(web.ended("fix"), "rollback") == [(0, "Succeeded")]
     assert "nodeSelector" not in spec(web)["template"]["spec"]

@@ -134,7 +134,7 @@ _PATCHES = (
         objects=lambda team: (workload("Deployment"),),
         changes=((IMAGE, "example/web:1", "example/web:2"),),
         done=image_is("example/web:2"),
-        undo="RollbackRollout",
+        undo="Patch",
         later_change=("strategic", new_image("example/web:3")),
     ),
     Case(

@@ -67,7 +67,7 @@ def _rollback(kind: str, risk: str) -> Case:
         objects=lambda team: _with_two_revisions(team, kind),
         changes=((IMAGE, "example/web:2", "example/web:1"),),
         done=image_is("example/web:1"),
-        undo="RollbackRollout",
+        undo="Patch",
         again="Failed",  # It would bring back what was rolled back.
     )
 

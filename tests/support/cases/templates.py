@@ -89,7 +89,7 @@ _SET_ENV = Case(
         {each["name"]: each["value"] for each in _container(live)["env"]}
         == {"COLOUR": "blue", "SIZE": "9"}
     ),
-    undo="SetEnv",
+    undo="Patch",
     later_change=_changed(env=[{"name": "COLOUR", "value": "green"}]),
 )
 

@@ -10,6 +10,8 @@ from countersign.cluster.interface import JsonObject
 from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.bases.pod_template import template_path
 from countersign.operations.model.operation import Operation
+from countersign.operations.reverse.restoring import restored
+from countersign.operations.reverse.reverse_patch import reverse_of
 from tests.support.fakes.api_server.patches import patched
 from tests.support.objects.builders import workload
 from tests.support.virtual_time import START
@@ -53,13 +55,20 @@ def done(of: PatchOperation, live: JsonObject) -> JsonObject:
     return patched(live, of.patch(live, START), of.form)
 
 
+def undo_of(of: PatchOperation, live: JsonObject) -> Operation | None:
+    """The undo that a plan has."""
+    return of.undo(live) or reverse_of(of, live, done(of, live))
+
+
 def undone(of: PatchOperation, live: JsonObject) -> JsonObject:
     """The object after the patch and after its undo, which is read as if people had pasted it."""
-    back = of.undo(live)
+    back = undo_of(of, live)
     assert back is not None
     after, back = done(of, live), Operation.model_validate(back.to_json())
+    if back.type == "Patch" and back.edits:
+        return restored(after, back.edits)
     if back.type == "Patch":
-        return patched(after, json.loads(back.parameters.patch), of.form)
+        return patched(after, json.loads(back.parameters.patch), back.form())
     assert back.type == of.type
     back.check(after)
     return done(back, after)

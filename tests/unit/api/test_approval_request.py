@@ -76,6 +76,7 @@ def test_only_signatures_the_cancellation_and_the_end_of_a_hold_can_be_changed()
         "cancelled",
         "cancelledBy",
         "cancelComment",
+        "rollBack",
         "holdEnded",
         "holdEndedBy",
     }

@@ -99,7 +99,7 @@ async def test_an_equal_open_request_of_the_user_is_returned(what: str) -> None:
 async def test_a_rejected_cancellation_is_explained_by_the_end_of_the_request(
     code: int, phase: str, says: str
 ) -> None:
-    server = Server(ApiError("no", code=code), item(phase=phase))
+    server = Server(item(), ApiError("no", code=code), item(phase=phase))
     with pytest.raises((ApiError, ClientError), match=says):
         await proposals.cancel(server.client, "scale-web")
 

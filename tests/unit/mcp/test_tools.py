@@ -198,13 +198,21 @@ async def test_finished_requests_without_a_message_are_explained() -> None:
         assert (await agent.call("explain_request", name="scale-web"))["message"] == ""
 
 
+async def test_an_agent_cannot_roll_back_a_plan_that_has_no_rollback() -> None:
+    me = {"status": {"userInfo": {"username": "agent"}}}
+    async with connected(item(), me, item()) as (agent, server):
+        text = await agent.refused("cancel_request", name="scale-web", roll_back=True)
+    assert "has no rollback, so nothing was done" in text
+    assert not [call for call in server.calls if call.method == "PATCH"]
+
+
 async def test_an_agent_cancels_only_what_it_has_proposed() -> None:
     me = {"status": {"userInfo": {"username": "agent"}}}
     over = {"type": "MODIFIED", "object": item(phase="Cancelled")}
     async with connected(item(spec={"requestedBy": "bob"}), me) as (agent, server):
         text = await agent.refused("cancel_request", name="scale-web")
         assert text.endswith(": shop/scale-web was proposed by bob.")
-        server.answers = [item(), me, item(), [over]]
+        server.answers = [item(), me, item(), item(), [over]]
         assert (await agent.call("cancel_request", name="scale-web"))["finished"]
     assert [each.method for each in server.calls if each.method == "PATCH"] == ["PATCH"]
 

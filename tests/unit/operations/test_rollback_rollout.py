@@ -9,6 +9,7 @@ from countersign.operations.model.change import Change
 from countersign.operations.model.first_format import MAX_CHANGES
 from countersign.operations.model.outcome import StepContext
 from countersign.operations.objects import revisions
+from countersign.operations.reverse.restoring import restored
 from countersign.operations.rollback_rollout import rollback_of
 from tests.support.for_each import for_each
 from tests.support.harnesses.patch_operations import asked
@@ -47,7 +48,7 @@ async def test_a_workload_gets_an_earlier_template_back(
     outcome = await history.execute(step)
     assert outcome.changed
     assert history.live["spec"]["template"] == template(image)
-    assert step.undo == rolling_back(kind, 3)
+    assert restored(history.live, step.undo.edits)["spec"]["template"] == template("web:3")
     assert step.operation.depends_on_present is (revision is None)
 
 
@@ -96,7 +97,7 @@ async def test_a_template_that_no_revision_keeps_has_the_latest_as_itself() -> N
     history.cluster.change(history.path, lambda live: live["spec"].update(template=odd))
     step = await history.plan()
     assert step.summary == "Roll DaemonSet shop/web back to revision 2 (3 pods)"
-    assert step.undo is None
+    assert '"value":"odd"' in step.undo.parameters.patch
 
 
 @for_each("kind", KINDS)

@@ -18,6 +18,7 @@ from tests.support.harnesses.patch_operations import (
     containers,
     done,
     templated,
+    undo_of,
     undone,
 )
 
@@ -94,7 +95,7 @@ UNDONE: dict[str, tuple[Operation, JsonObject, str, str | None]] = {
     "all alike": (
         resources(limits={"cpu": "1"}),
         templated(HAS, TWIN),
-        "SetResources",
+        "Patch",
         None,
     ),
     "one of two has it already": (
@@ -133,7 +134,7 @@ UNDONE: dict[str, tuple[Operation, JsonObject, str, str | None]] = {
 @for_each("what", UNDONE)
 def test_undo_brings_back_what_was(what: str) -> None:
     of, live, type_, container = UNDONE[what]
-    back = of.undo(live)
+    back = undo_of(of, live)
     assert back is not None
     assert back.type == type_
     if back.type == "SetResources":

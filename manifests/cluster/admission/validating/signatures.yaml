@@ -100,6 +100,10 @@ spec:
     expression: >-
       [oldObject != null && has(oldObject.spec.cancelledBy) ? oldObject.spec.cancelledBy : '',
       oldObject != null && has(oldObject.spec.cancelComment) ? oldObject.spec.cancelComment : '']
+  - name: rollsBack
+    expression: has(object.spec.rollBack) && object.spec.rollBack
+  - name: rolledBackBefore
+    expression: oldObject != null && has(oldObject.spec.rollBack) && oldObject.spec.rollBack
   - name: owners
     expression: >-
       has(object.metadata.ownerReferences) ? object.metadata.ownerReferences : []
@@ -349,6 +353,15 @@ spec:
     message: >-
       spec.cancelledBy and spec.cancelComment can be set only together with spec.cancelled, and cannot be changed.
       Omit spec.cancelledBy, or set it to your own user name.
+  - expression: variables.rollsBack == variables.rolledBackBefore || variables.cancels
+    reason: Forbidden
+    message: spec.rollBack can be set only together with spec.cancelled, and cannot be changed.
+  - expression: >-
+      !variables.rollsBack || variables.rolledBackBefore || oldObject == null ||
+      has(oldObject.status) && has(oldObject.status.plan) &&
+      oldObject.status.plan.steps.exists(step, has(step.rollback) && step.rollback)
+    reason: Forbidden
+    message: The plan of this request has no rollback. Cancel it without spec.rollBack.
 
   # Metadata.
   # The garbage collector deletes objects without their owner, so setting an owner is like deleting.

@@ -52,7 +52,9 @@ def caveats(request: ApprovalRequest) -> str:
 
 
 def _without_undo(request: ApprovalRequest) -> list[PlanStep]:
-    return [step.planned for step in request.changed_steps if step.planned.undo is None]
+    undoable = request.undoable_steps
+    repeated = [s for s, undo in request.undo_of(undoable) if undo.type == s.planned.operation.type]
+    return [step.planned for step in request.changed_steps if step not in (*undoable, *repeated)]
 
 
 def _nothing_to_undo(request: ApprovalRequest) -> str:
@@ -79,8 +81,9 @@ def _reverse_operations(request: ApprovalRequest) -> tuple[Operation, ...]:
 
     Successive operations that differ only in their target are combined.
     """
-    steps = request.left_to_undo or request.undoable_steps
-    operations = [undo for step in steps if (undo := step.planned.undo)]
+    operations = [
+        undo for _, undo in request.undo_of(request.left_to_undo or request.undoable_steps)
+    ]
     combined: list[Operation] = []
     for _, group in groupby(operations, key=lambda each: each.on(operations[0].one).to_json()):
         same = list(group)

@@ -17,7 +17,7 @@ from countersign.lifecycle.followups.tasks import with_entry
 from countersign.lifecycle.planning.planner import Planner, Wanted, parse_operations
 from countersign.notifications.outgoing import OutgoingMessages
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.policy.approval_policy import earliest
 from countersign.policy.assessment import PolicyContext, assess
@@ -133,7 +133,7 @@ class ApprovalStage:
             plan, risk = await self._planner.plan(request, wanted, revision, now, safeguards)
             context = await self._decider.context(request)
             found = assess(request, plan, context, now, risk)
-            if not found.needs_new_plan:
+            if found.safeguards == plan.safeguards:
                 return plan, risk, context
             safeguards = found.safeguards
 
@@ -224,12 +224,17 @@ def _check_meaning(before: Plan | None, plan: Plan) -> None:
         if not new.operation.depends_on_present:
             continue
         has_moved = new.operation.delegates and old.changes[0].after != new.changes[0].after
-        if has_moved or old.undo != new.undo:
+        if has_moved or _present_revision(old) != _present_revision(new):
             message = (
                 f"{new.described} has had another rollout since the plan, and this would now go "
                 "back to another revision. Propose it again if it is still needed."
             )
             raise RejectedError("Conflict", message)
+
+
+def _present_revision(step: PlanStep) -> str | None:
+    """The revision that a rollback of a workload replaces."""
+    return step.changes[0].before if step.changes and not step.operation.delegates else None
 
 
 def _lacks_approvers(approvers: Approvers | None) -> bool:

@@ -15,6 +15,7 @@ import structlog
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import cancelled
+from countersign.api.progress import ExecutionProgress, Failure
 from countersign.api.status import Attempt
 from countersign.cluster.interface import Cluster
 from countersign.errors import ApiError, StaleError, is_transient
@@ -22,18 +23,20 @@ from countersign.lifecycle.approval import transitions
 from countersign.lifecycle.approval.stage import ApprovalStage, HeldBackError
 from countersign.lifecycle.approval.transitions import Transition, event_draft
 from countersign.lifecycle.execution import result, status
-from countersign.lifecycle.execution.journal import Journal, TakenOverError, journal_of
-from countersign.lifecycle.execution.looking import recheck
-from countersign.lifecycle.execution.next_action import (
+from countersign.lifecycle.execution.actions import (
     Abort,
     Apply,
     Finish,
     Observe,
     Recheck,
+    Recover,
     Verify,
-    next_action,
 )
+from countersign.lifecycle.execution.journal import Journal, TakenOverError, journal_of
+from countersign.lifecycle.execution.looking import recheck
+from countersign.lifecycle.execution.next_action import next_action
 from countersign.lifecycle.execution.observation import Observation
+from countersign.lifecycle.execution.recovery import recover
 from countersign.lifecycle.execution.step import Execution, RetryError, StepRunner, SuspendedError
 from countersign.lifecycle.followups.outbox import Outbox
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
@@ -131,7 +134,7 @@ class Engine:
                 journal.progress,
                 journal.request.verification,
                 revert_watch=self._revert_watch,
-                is_stopped=execution.stop.is_set(),
+                is_stopped=_stop_of(journal.progress, execution.stop).is_set(),
                 is_resumed=is_resumed,
                 is_rechecked=is_rechecked,
             )
@@ -148,8 +151,11 @@ class Engine:
                     is_rechecked = is_final
                 case Observe():
                     await Observation(execution, action, self._prometheus).complete()
+                case Recover():
+                    await recover(execution)
                 case Finish():
-                    return
+                    if not _starts_rollback(journal, execution.stop):
+                        return
 
     async def finish(self, request: ApprovalRequest, ending: status.Ending) -> Transition:
         """Write the knowledge entry and post the Event; returns the final status.
@@ -194,7 +200,7 @@ class Engine:
 
         Kopf calls again when the retry is due, and so does a change of the policies.
         """
-        due = request.status.next_attempt_at
+        due, stop = request.status.next_attempt_at, _stop_of(request.progress, stop)
         if due is not None and due - self._clock.now() > _TIMER_TOLERANCE:
             return not stop.is_set()
         if request.suspension is None or stop.is_set():
@@ -238,15 +244,34 @@ class Engine:
         return Transition(waiting, events=(event_draft(name, "Retrying", waiting),))
 
 
-def interruption(request: ApprovalRequest) -> Stop | None:
-    """A stop that is already set, if nothing more of an approved request may run.
+def _stop_of(progress: ExecutionProgress | None, stop: Stop) -> Stop:
+    return stop.of_rollback if progress is not None and progress.failure is not None else stop
 
-    An attempt with it only records what earlier ones have done. That needs no daemon: Kopf's may be
-    waiting for a retry, and it starts none for an object that is being deleted.
+
+def _starts_rollback(journal: Journal, stop: Stop) -> bool:
+    """Record that a cancellation triggers the rollback, however the steps have ended."""
+    failure = journal.progress.failure
+    if not (stop.rolls_back and journal.plan.has_rollback) or (failure and failure.roll_back):
+        return False
+    failure = failure or Failure(
+        reason=status.STOPPED, message=f"it was {stop.reason}", roll_back=True
+    )
+    journal.fail(failure.model_copy(update={"roll_back": True}))
+    return True
+
+
+def interruption(request: ApprovalRequest, stop: Stop | None = None) -> Stop | None:
+    """A stop that is set, if no further step of an approved request may run; otherwise None.
+
+    Unless it rolls back, an attempt with it only records what earlier ones have done. That needs no
+    daemon: Kopf's may be waiting for a retry, and it starts none for an object that is being
+    deleted.
     """
-    stop = Stop()
-    if request.spec.cancelled:
-        stop.because(cancelled(request.spec.cancelled_by, request.spec.cancel_comment))
-    elif request.metadata.deletion_timestamp is not None:
+    stop, spec = stop or Stop(), request.spec
+    is_deleted = request.metadata.deletion_timestamp is not None
+    if spec.cancelled:
+        reason = cancelled(spec.cancelled_by, spec.cancel_comment)
+        stop.because(reason, roll_back=request.cancel_rolls_back and not is_deleted)
+    elif is_deleted:
         stop.because("deleted")
     return stop if stop.is_set() else None

@@ -26,10 +26,11 @@ from countersign.errors import ApiError, CountersignError, is_transient
 from countersign.evidence.changed_workloads import pod_spec_digest, workload_of
 from countersign.evidence.net_change import writes
 from countersign.lifecycle.execution import status
-from countersign.lifecycle.execution.next_action import StepRef
+from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.followups.hold import hold_until
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.operations.bases.dry_run_operation import touches
+from countersign.operations.model.operation import Operation
 from countersign.operations.model.outcome import Outcome, StepContext
 from countersign.operations.model.plan import MAX_STEPS, PlanStep
 from countersign.timing.clock import Clock
@@ -65,7 +66,7 @@ class Journal(ABC):
     # --- Reading ------------------------------------------------------------------------------
 
     def entry(self, ref: StepRef) -> StepProgress | None:
-        return (self.progress.of_rollback if ref.is_rollback else self.progress.of_step)(ref.index)
+        return ref.entry_in(self.progress)
 
     def may_have_started(self, ref: StepRef) -> bool:
         return self.entry(ref) is not None or not self.is_stored
@@ -78,8 +79,23 @@ class Journal(ABC):
             for entry in self.progress.steps
         )
 
+    @property
+    def rollback_began(self) -> datetime:
+        starts = (entry.started_at for entry in self.progress.rollback_entries)
+        return min(starts, default=self.clock.now())
+
+    def operation(self, ref: StepRef) -> Operation:
+        step, forward = self.plan.steps[ref.index], self.progress.of_step(ref.index)
+        if ref.is_restart:
+            return step.restart
+        if not ref.is_rollback or step.undo is None:
+            return step.operation
+        undo = step.undo.with_copy(forward.copy_uid) if forward and forward.copy_uid else step.undo
+        return undo.in_namespace(self.request.metadata.namespace)
+
     def account(self, ref: StepRef) -> ServiceAccount:
-        return self.request.account_for(self.plan.steps[ref.index], is_rollback=ref.is_rollback)
+        reverse = self.operation(ref) if ref.is_rollback else None
+        return self.request.account_for(self.plan.steps[ref.index], reverse)
 
     def context(self, ref: StepRef) -> StepContext:
         """What an operation needs to make the change of a step exactly once."""
@@ -87,10 +103,11 @@ class Journal(ABC):
         position, started = None, self.approved_at
         if self.is_stored:  # The position counts up through the steps and their rollback.
             position = 2 * MAX_STEPS - ref.index if ref.is_rollback else ref.index
+            position = 2 * MAX_STEPS + 1 if ref.is_restart else position
             started = entry.started_at if entry else now
         return StepContext(
             self.request.metadata.uid,
-            self.approved_at,
+            started if ref.is_restart else self.approved_at,  # A restart needs a time of its own.
             applied=bool(entry and entry.changed),
             age=now - started,
             position=position,
@@ -114,11 +131,10 @@ class Journal(ABC):
     def note(self, ref: StepRef, **fields: Any) -> None:
         """Add or change the entry of a step or of its rollback."""
         started = StepProgress(step=ref.index, state="Started", started_at=self.clock.now())
-        name = "rollback" if ref.is_rollback else "steps"
-        entries = {entry.step: entry for entry in getattr(self.progress, name)}
+        entries = {entry.step: entry for entry in getattr(self.progress, ref.part) or ()}
         entries[ref.index] = entries.get(ref.index, started).model_copy(update=fields)
         order = sorted(entries, reverse=ref.is_rollback)
-        self.update(**{name: tuple(entries[index] for index in order)})
+        self.update(**{ref.part: tuple(entries[index] for index in order)})
 
     def note_target(self, index: int, outcome: Outcome) -> None:
         """Keep what later steps and the observation need to know of the object that a step left."""

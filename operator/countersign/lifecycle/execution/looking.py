@@ -22,9 +22,9 @@ from countersign.evidence.verdicts import (
     progress_of,
     with_advice,
 )
+from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.journal import Journal
 from countersign.lifecycle.execution.metric_checks import PATIENCE, failure_of
-from countersign.lifecycle.execution.next_action import StepRef
 from countersign.lifecycle.execution.result import REASONS
 from countersign.lifecycle.execution.step import Execution
 from countersign.operations.model.outcome import Progress

@@ -3,74 +3,24 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 from datetime import timedelta
 
 from countersign.api.approval_request_spec import Verify as Verification
 from countersign.api.progress import ExecutionProgress
 from countersign.evidence.changed_workloads import workloads_of
 from countersign.evidence.net_change import watched_steps
+from countersign.lifecycle.execution.actions import (
+    Abort,
+    Action,
+    Apply,
+    Finish,
+    Observe,
+    Recheck,
+    StepRef,
+    Verify,
+)
+from countersign.lifecycle.execution.rollback_order import next_of_rollback
 from countersign.operations.model.plan import Plan
-
-
-@dataclass(frozen=True)
-class StepRef:
-    """A step of the plan by its index, or the rollback of that step."""
-
-    index: int
-    is_rollback: bool = False
-
-
-@dataclass(frozen=True)
-class Apply:
-    """Make the change of a step, unless an earlier attempt has made it."""
-
-    step: StepRef
-
-
-@dataclass(frozen=True)
-class Verify:
-    """Wait until the change of a step has taken effect."""
-
-    step: StepRef
-
-
-@dataclass(frozen=True)
-class Abort:
-    """End a step because the request was canceled or deleted."""
-
-    step: StepRef
-
-
-@dataclass(frozen=True)
-class Recheck:
-    """Look at earlier steps again: after a suspension, or after the last step."""
-
-    is_final: bool = False
-
-
-@dataclass(frozen=True)
-class Observe:
-    """Observe the targets after the last step, and measure the plan's checks.
-
-    Both periods start together: ``revert_watch`` for a controller that may overwrite the change,
-    and ``safeguard`` for the health of the workloads. Either can be zero.
-    """
-
-    revert_watch: timedelta
-    safeguard: timedelta
-
-    @property
-    def period(self) -> timedelta:
-        return max(self.revert_watch, self.safeguard)
-
-
-@dataclass(frozen=True)
-class Finish:
-    """The record has the outcome."""
-
-
-Action = Apply | Verify | Abort | Recheck | Observe | Finish
 
 
 def next_action(
@@ -92,7 +42,7 @@ def next_action(
     if is_resumed and verification.enabled:
         return Recheck()
     if progress.failure is not None:
-        return _after_failure(plan, progress, is_stopped=is_stopped)
+        return next_of_rollback(plan, progress, is_stopped=is_stopped)
     if (action := _next_step(plan, progress)) is not None:
         unfinished = (entry.step for entry in progress.steps if not entry.has_ended)
         return Abort(StepRef(max((action.step.index, *unfinished)))) if is_stopped else action
@@ -103,18 +53,6 @@ def next_action(
         return Recheck(is_final=True)
     passed = sum(check.state == "Passed" for check in progress.checks)
     return observe if observe.period or passed < len(plan.safeguards.checks) else Finish()
-
-
-def still_to_roll_back(plan: Plan, progress: ExecutionProgress) -> list[int]:
-    """The steps that the rollback has yet to deal with, last step first.
-
-    A step whose rollback has failed does not keep the earlier ones from theirs.
-    """
-    if progress.failure is None or not progress.failure.roll_back:
-        return []
-    ended = {entry.step for entry in progress.rollback if entry.has_ended}
-    changed = (entry.step for entry in reversed(progress.steps) if entry.may_have_changed)
-    return [index for index in changed if plan.steps[index].rollback and index not in ended]
 
 
 def _next_step(plan: Plan, progress: ExecutionProgress) -> Apply | Verify | None:
@@ -132,15 +70,6 @@ def _turns(plan: Plan) -> Iterator[tuple[int, bool]]:
     for index, step in enumerate(plan.steps):
         yield index, step.verified_after is not None
         yield from ((earlier, False) for earlier in plan.awaiting(index))
-
-
-def _after_failure(plan: Plan, progress: ExecutionProgress, *, is_stopped: bool) -> Action:
-    if not (remaining := still_to_roll_back(plan, progress)):
-        return Finish()
-    step, entry = StepRef(remaining[0], is_rollback=True), progress.of_rollback(remaining[0])
-    if is_stopped:
-        return Finish() if entry is None else Abort(step)
-    return Verify(step) if entry is not None and entry.state == "Applied" else Apply(step)
 
 
 def _observation(

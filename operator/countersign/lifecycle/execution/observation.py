@@ -13,9 +13,9 @@ from countersign.api.progress import Failure
 from countersign.evidence.changed_workloads import changed_workloads
 from countersign.evidence.health import RECOVERY
 from countersign.evidence.verdicts import STILL_IN_EFFECT, Stage, conclusion
+from countersign.lifecycle.execution.actions import Observe
 from countersign.lifecycle.execution.looking import INTERVAL, Look, look
 from countersign.lifecycle.execution.metric_checks import PATIENCE, Measuring, failure_of
-from countersign.lifecycle.execution.next_action import Observe
 from countersign.lifecycle.execution.status import STOPPED
 from countersign.lifecycle.execution.step import Execution
 from countersign.network.prometheus import Prometheus

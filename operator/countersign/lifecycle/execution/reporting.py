@@ -8,8 +8,8 @@ from datetime import timedelta
 import structlog
 
 from countersign.evidence.verification import Verifier
+from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.journal import Journal, TakenOverError
-from countersign.lifecycle.execution.next_action import StepRef
 from countersign.lifecycle.execution.result import verifying_message
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.outcome import Outcome, Progress

@@ -8,12 +8,19 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.progress import ExecutionProgress, Failure
+from countersign.api.progress import ExecutionProgress, Failure, Recovery
 from countersign.api.status import Attempt
 from countersign.errors import OUTCOME_UNKNOWN
-from countersign.lifecycle.execution.next_action import StepRef, still_to_roll_back
+from countersign.evidence.recovery import recovery_sentences
+from countersign.lifecycle.execution.actions import StepRef
+from countersign.lifecycle.execution.rollback_order import (
+    kept_steps,
+    recovering,
+    still_to_roll_back,
+)
 from countersign.lifecycle.execution.status import STOPPED, Ending
 from countersign.operations.model.plan import VALUE_LIMIT, Plan, PlanStep
+from countersign.operations.reverse.dependencies import restarts, reversible
 from countersign.text.untrusted import clip, clip_before
 
 REASONS = {
@@ -70,18 +77,27 @@ def outcome_message(request: ApprovalRequest, plan: Plan, progress: ExecutionPro
         )
         checks = "All metric checks passed." if progress.checks else ""
         return clip(" ".join(filter(None, (start, progress.observation, checks))), VALUE_LIMIT)
-    if is_one_step and not (progress.rollback or still_to_roll_back(plan, progress)):
+    remaining = still_to_roll_back(plan, progress)
+    if is_one_step and not (progress.rollback or remaining):
         return _action_failed(request, plan, progress, failure)
-    state = " ".join((_headline(plan, failure), *_state(plan, progress)))
+    state = " ".join(
+        (*_recovery(plan, progress), _headline(plan, failure), *_state(plan, progress))
+    )
     causes = [f"Error: {failure.message.rstrip('.')}."]
     causes += (
         f"Rollback of step {entry.step + 1}: {(entry.message or '').rstrip('.')}."
-        for entry in progress.rollback
+        for entry in progress.rollback_entries
         if entry.state == "Failed"
     )
-    if still_to_roll_back(plan, progress):
+    if remaining:
         causes.append("The rollback was stopped.")
     return clip_before(f"{state} {' '.join(causes)}", _undo_advice(request, plan, progress))
+
+
+def _recovery(plan: Plan, progress: ExecutionProgress) -> tuple[str, ...]:
+    """Whether the workloads have recovered after a rollback, which users need to know first."""
+    unknown = (Recovery(workload=workload.described) for workload in recovering(plan, progress))
+    return recovery_sentences(progress.recovery or tuple(unknown))
 
 
 # --- While it runs --------------------------------------------------------------------------------
@@ -187,9 +203,11 @@ def _state(plan: Plan, progress: ExecutionProgress) -> Iterator[str]:
     entries = (*progress.steps, *progress.rollback)
     unknown = {entry.step for entry in entries if entry.changed is None} - {*progress.rolled_back}
     left = [index for index in progress.in_effect if index not in unknown]
+    kept = [index for index in kept_steps(plan, progress) if index not in progress.overwritten]
     groups = {
         "Rolled back": progress.rolled_back,
-        "Still applied": [index for index in left if index not in progress.overwritten],
+        "Still applied": [index for index in left if index not in (*progress.overwritten, *kept)],
+        "Kept because it is still in use": [index for index in left if index in kept],
         "Overwritten": [index for index in left if index in progress.overwritten],
         "Unknown whether applied": sorted(unknown),
     }
@@ -209,7 +227,13 @@ def _listed(groups: Mapping[str, Sequence[int]]) -> Iterator[str]:
 def _undo_advice(request: ApprovalRequest, plan: Plan, progress: ExecutionProgress) -> str:
     """The command, if it undoes everything that is still applied; otherwise empty."""
     applied = [index for index in progress.in_effect if index not in progress.overwritten]
-    if not applied or progress.rollback or not all(plan.steps[index].undo for index in applied):
+    undone = reversible(plan, applied)
+    repeated = (
+        i
+        for i in restarts(plan, applied, undone)
+        if plan.steps[i].operation.type == "RestartRollout"
+    )
+    if not applied or progress.rollback or {*applied} - {*undone, *repeated}:
         return ""
     name, namespace = request.metadata.name, request.metadata.namespace
     return f" To undo it: kubectl countersign undo {name} -n {namespace}"

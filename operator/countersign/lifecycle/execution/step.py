@@ -5,13 +5,13 @@ from __future__ import annotations
 import asyncio
 from collections.abc import AsyncIterator, Coroutine
 from contextlib import asynccontextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from typing import Any
 
 from countersign.api.phase import Phase
 from countersign.api.progress import Failure, Reversal, StepProgress
-from countersign.cluster.interface import Api, Cluster
+from countersign.cluster.interface import Api, Cluster, JsonObject
 from countersign.errors import (
     OUTCOME_UNKNOWN,
     ApiError,
@@ -25,17 +25,19 @@ from countersign.evidence.verification import Verifier
 from countersign.lifecycle.api_errors import explanation
 from countersign.lifecycle.approval.stage import ApprovalStage
 from countersign.lifecycle.execution import result
+from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.journal import Journal
-from countersign.lifecycle.execution.next_action import StepRef
 from countersign.lifecycle.execution.reporting import verify_and_report
+from countersign.lifecycle.execution.rollback_order import is_verified
 from countersign.lifecycle.execution.status import STOPPED, retry_delay, unknown_advice
 from countersign.lifecycle.execution.traces import Traces
-from countersign.lifecycle.planning.reversal import plan_rollback
+from countersign.lifecycle.planning.reversal import plan_restart, plan_rollback
 from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.outcome import Outcome, Progress
 from countersign.operations.model.plan import VALUE_LIMIT, PlanStep
 from countersign.operations.objects.output import labelled
+from countersign.operations.patch import Patch
 from countersign.text.untrusted import clip, clip_before
 from countersign.timing.clock import Clock
 from countersign.timing.stopping import Stop, StoppedError, unless_stopped
@@ -86,7 +88,8 @@ class StepRunner:
 
     def __init__(self, execution: Execution, ref: StepRef) -> None:
         self._execution, self._ref = execution, ref
-        self._journal, self._stop = execution.journal, execution.stop
+        self._journal = execution.journal
+        self._stop = execution.stop.of_rollback if ref.is_rollback else execution.stop
         self._traces = Traces(execution.cluster, execution.journal)
 
     async def apply(self) -> None:
@@ -158,12 +161,9 @@ class StepRunner:
 
     async def _start(self) -> PlanStep | None:
         """Record that the step starts, and return what it does; None if that is nothing."""
-        journal, index = self._journal, self._ref.index
+        journal = self._journal
         if (step := self._step) is None:
-            context, left = journal.context(StepRef(index)), journal.progress.not_restored(index)
-            step = await plan_rollback(
-                self._api, self._operation, journal.plan, index, left, context
-            )
+            step = await self._plan_rollback()
             if step is None:
                 return None
             reversal = Reversal(
@@ -174,11 +174,28 @@ class StepRunner:
         await journal.record_start(step, result.starting_message(journal.plan, self._ref, step))
         return step
 
+    async def _plan_rollback(self) -> PlanStep | None:
+        journal, index = self._journal, self._ref.index
+        if self._ref.is_restart:
+            return await plan_restart(self._api, self._operation)
+        context, left = journal.context(StepRef(index)), journal.progress.not_restored(index)
+        return await plan_rollback(self._api, self._operation, journal.plan, index, left, context)
+
+    async def _save_old_values(self, live: JsonObject) -> None:
+        """Copy what only the rollback of the step will need, and record the copy's UID."""
+        journal, undo = self._journal, self._planned.undo
+        if not isinstance(undo, Patch) or (saved := undo.saved_values) is None:
+            return
+        owner = journal.request.metadata
+        self._note(copy_uid=await saved.save(self._api, live, owner.name, owner.uid))
+        await journal.checkpoint(result.starting_message(journal.plan, self._ref, self._planned))
+
     async def _execute(self, step: PlanStep) -> Outcome:
         """Run the operation, which finds a change that it has made before."""
         if self._stop.is_set():
             raise RejectedError(STOPPED, f"it was {self._stop.reason}")
-        context, output = self._journal.context(self._ref), ""
+        context = replace(self._journal.context(self._ref), save_old_values=self._save_old_values)
+        output = ""
         execution = step.operation.execute(self._api, step.planned, context)
         try:
             outcome = await (execution if step.operation.repeatable else self._limited(execution))
@@ -206,6 +223,13 @@ class StepRunner:
 
     def _conclude(self, outcome: Outcome, progress: Progress | None) -> None:
         """Record the end of a step that was applied. ``progress`` is None if it is not verified."""
+        index = self._ref.index
+        if (
+            self._ref.is_restart
+            and self._journal.plan.steps[index].operation.type == self._operation.type
+        ):
+            # Repeating a restart is its rollback.
+            self._journal.note(StepRef(index, is_rollback=True), state="Succeeded", changed=True)
         progress = progress or Progress("unverified", "")
         self._journal.add_output(progress.output)
         if progress.state in ("done", "unverified"):
@@ -300,14 +324,14 @@ class StepRunner:
     @property
     def _needs_verification(self) -> bool:
         """A command has its exit status instead."""
-        return self._journal.request.verification.enabled and self._operation.repeatable
+        journal = self._journal
+        if self._ref.is_rollback and not is_verified(journal.plan, journal.progress, self._ref):
+            return False
+        return journal.request.verification.enabled and self._operation.repeatable
 
     @property
     def _operation(self) -> Operation:
-        step = self._journal.plan.steps[self._ref.index]
-        if not self._ref.is_rollback or step.undo is None:
-            return step.operation
-        return step.undo.in_namespace(self._journal.request.metadata.namespace)
+        return self._journal.operation(self._ref)
 
     @property
     def _step(self) -> PlanStep | None:

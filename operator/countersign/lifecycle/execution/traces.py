@@ -7,8 +7,8 @@ from dataclasses import dataclass
 
 from countersign.cluster.interface import Cluster
 from countersign.errors import ApiError, RejectedError
+from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.journal import Journal
-from countersign.lifecycle.execution.next_action import StepRef
 from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.model.outcome import Trace
 from countersign.operations.model.plan import PlanStep

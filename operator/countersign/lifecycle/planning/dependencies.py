@@ -63,7 +63,7 @@ def _is_part_of_repair(step: Drafted, later_step: Drafted) -> bool:
         return False
     target = later.target
     if target.namespace == draft.target.namespace and target.kind in USED_BY_PODS:
-        return target.name in pods.references(_pod_spec(draft.after), target.kind)
+        return target.name in pods.references(pod_spec_of(draft.after), target.kind)
     return target.key == draft.target.key and not all(
         change.field.startswith("metadata.") for change in later.changes
     )
@@ -84,7 +84,7 @@ def _waits(step: Drafted, later_step: Drafted) -> bool:
     kind = later.target.kind
     rolls_out = any(each.field.startswith("spec.template") for each in draft.changes)
     is_missing = (rolls_out or draft.live is None) and later.live is None and kind in USED_BY_PODS
-    return is_missing and later.target.name in pods.references(_pod_spec(draft.after), kind)
+    return is_missing and later.target.name in pods.references(pod_spec_of(draft.after), kind)
 
 
 def _mounts(draft: Draft, claim: str) -> bool:
@@ -92,9 +92,9 @@ def _mounts(draft: Draft, claim: str) -> bool:
     templates = listed(part(draft.live, "spec"), "volumeClaimTemplates")
     prefixes = (f"{pods.name_of(each)[1]}-{draft.target.name}-" for each in templates)
     is_own = any(re.fullmatch(f"{re.escape(each)}[0-9]+", claim) for each in prefixes)
-    return is_own or claim in pods.references(_pod_spec(draft.live), _CLAIM)
+    return is_own or claim in pods.references(pod_spec_of(draft.live), _CLAIM)
 
 
-def _pod_spec(live: JsonObject | None) -> JsonObject:
+def pod_spec_of(live: JsonObject | None) -> JsonObject:
     is_pod = (live or {}).get("kind") == "Pod"
     return part(live, "spec") if is_pod else part(live, "spec", "template", "spec")

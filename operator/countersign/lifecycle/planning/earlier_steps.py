@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from countersign.cluster import pods
 from countersign.lifecycle.planning.dependencies import Drafted
@@ -74,3 +74,16 @@ def replaced_pods(operation: Operation, draft: Draft) -> int:
         return 0
     disruption = operation.affected_pods(draft.changes, draft.live).disruption
     return 0 if disruption is None else disruption.pods
+
+
+def replica_warnings(drafts: Sequence[Drafted]) -> Iterator[str]:
+    """Steps that scale down and up again name a number, which may be from an earlier incident."""
+    counts: dict[str, list[int]] = {}
+    for _, draft in drafts:
+        for change in draft.changes:
+            values = (change.before or "", change.after or "")
+            if change.field in ("spec.replicas", "replicas") and all(map(str.isdecimal, values)):
+                counts.setdefault(draft.target.described, [int(values[0])]).append(int(values[1]))
+    for name, (first, *between, last) in counts.items():
+        if first != last and min(between, default=first) < min(first, last):
+            yield f"{name} has {first} replicas now, and the steps leave it with {last}."

@@ -8,27 +8,27 @@ from dataclasses import dataclass, replace
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster import pods
 from countersign.cluster.interface import Api
-from countersign.errors import ApiError, RejectedError
+from countersign.errors import RejectedError
 from countersign.lifecycle.planning.dependencies import (
     Drafted,
     unavailable_workloads,
     verified_after,
 )
-from countersign.lifecycle.planning.dry_runs import dry_run, explained
+from countersign.lifecycle.planning.dry_runs import dry_run
 from countersign.lifecycle.planning.earlier_steps import (
     changing,
     check_draft,
     check_operation,
     replaced_pods,
+    replica_warnings,
     why_not_validated,
 )
-from countersign.lifecycle.planning.reversal import check_may_delete, expected_reversal
+from countersign.lifecycle.planning.rollback_plan import RollbackPlanner, StepRollback
 from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.bases.dry_run_operation import DryRunOperation, with_signed_times
 from countersign.operations.bases.simulation import Simulation
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.drain_node import DrainNode
-from countersign.operations.impact.data_loss import with_data_loss
 from countersign.operations.model.affected_pods import POD_CONTROLLERS
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Draft, Operation
@@ -46,43 +46,34 @@ class _DraftedStep:
     """A step after its dry run.
 
     ``combined`` is one change from the present state of its target to what the step leaves, and
-    ``reversal`` its rollback. Both count toward the risk, so that splitting a change never lowers
-    it.
+    ``rollback`` what takes it back. Both count toward the risk, so that splitting a change never
+    lowers it.
     """
 
     operation: Operation
-    draft: Draft
+    rollback: StepRollback
     undone_operation: str | None = None
     combined: Draft | None = None
     not_validated: str | None = None
-    reversal: Drafted | None = None
+
+    @property
+    def draft(self) -> Draft:
+        return self.rollback.draft
 
     @property
     def assessed(self) -> list[Drafted]:
         drafts = [
             (self.operation, each) for each in (self.draft, self.combined) if each is not None
         ]
-        return drafts if self.reversal is None else [*drafts, self.reversal]
-
-    @property
-    def workload(self) -> str | None:
-        """The workload that replaces the pod that it deletes."""
-        live = self.draft.live
-        if not (isinstance(self.operation, DeleteOperation) and self.draft.changes and live):
-            return None
-        owner = pods.workload_of(live) if self.draft.target.kind == "Pod" else None
-        is_replaced = (
-            owner is not None and owner.kind in POD_CONTROLLERS and not pods.has_ended(live)
-        )
-        return owner.described if owner and is_replaced else None
+        return [*drafts, *self.rollback.assessed]
 
 
 class PlanBuilder:
     """The steps so far. ``view`` is the cluster as the next step finds it."""
 
-    def __init__(self, api: Api, *, is_sequence: bool, rollback: bool) -> None:
+    def __init__(self, api: Api, rollbacks: RollbackPlanner, *, is_sequence: bool) -> None:
         self._api = api
-        self._rollback = rollback
+        self._rollbacks = rollbacks
         self._simulation = Simulation(api) if is_sequence else None
         self._steps: list[_DraftedStep] = []
         self.view: Api = self._simulation or api
@@ -93,7 +84,8 @@ class PlanBuilder:
         """Dry-run an operation on one object. Raises ``RejectedError``, ``ApiError``."""
         if self._simulation is None:
             draft = await dry_run(request, operation, self.view)
-            self._steps.append(_DraftedStep(operation, draft, undone_operation))
+            rollback = await self._rollbacks.plan((), operation, draft, None)
+            self._steps.append(_DraftedStep(operation, rollback, undone_operation))
             return
         if len(self._steps) == _MAX_STEPS:
             message = f"The steps change more than {_MAX_STEPS} objects. Use several requests."
@@ -108,13 +100,13 @@ class PlanBuilder:
             combined = replace(draft, live=present, changes=_from_the_start(same, draft))
         if same:  # The state of the target is reported once, by the first step.
             draft = replace(draft, state=None)
-        if same and draft.live is None:  # Deleting it again would not bring the old object back.
-            draft = replace(draft, undo=None)
         not_validated = why_not_validated(earlier, draft)
-        reversal = await self._reversal(request, draft)
+        rollback = await self._rollbacks.plan(
+            earlier, operation, draft, _workload(operation, draft)
+        )
         self._simulation.next_step()
         self._steps.append(
-            _DraftedStep(operation, draft, undone_operation, combined, not_validated, reversal)
+            _DraftedStep(operation, rollback, undone_operation, combined, not_validated)
         )
 
     @property
@@ -136,8 +128,8 @@ class PlanBuilder:
             yield from each.draft.warnings
             if each.not_validated:
                 yield f"Step {number} is not validated, because {each.not_validated}."
-            if each.reversal is not None and (deleted := each.reversal[1].deletes):
-                yield f"The rollback of step {number} deletes the data of {', '.join(deleted)}."
+            yield from each.rollback.warnings
+        yield from replica_warnings(self.drafts)
         yield from self._repair_warnings()
 
     def _repair_warnings(self) -> Iterator[str]:
@@ -170,13 +162,17 @@ class PlanBuilder:
     def plan_steps(self, risk_of: Callable[[Sequence[Drafted]], Risk]) -> tuple[PlanStep, ...]:
         steps = []
         for each, awaited in zip(self._steps, self._awaited, strict=True):
-            fields: dict[str, object] = {"verified_after": awaited, "workload": each.workload}
+            workload, rollback = _workload(each.operation, each.draft), each.rollback
+            has_rollback = self._rollbacks.is_wanted and each.draft.undo and each.draft.changes
+            fields: dict[str, object] = {"verified_after": awaited, "workload": workload}
             if self._simulation is not None:
                 fields |= {
                     "format": STEPS_FORMAT,
                     "risk": risk_of(each.assessed),
                     "pods": replaced_pods(each.operation, each.draft),
-                    "rollback": (each.reversal is not None) or None,
+                    "rollback": bool(has_rollback) or None,
+                    "restart_after": rollback.restart_after or None,
+                    "deletes_stuck_pods": rollback.deletes_stuck_pods or None,
                     "undone_operation": each.undone_operation,
                 }
             steps.append(PlanStep.of(each.operation, each.draft).model_copy(update=fields))
@@ -191,17 +187,6 @@ class PlanBuilder:
             elif not isinstance(operation, DrainNode):  # Pods of a node come and go.
                 step.planned.check_same_changes(draft.changes)
 
-    async def _reversal(self, request: ApprovalRequest, draft: Draft) -> Drafted | None:
-        if not self._rollback or draft.undo is None or not draft.changes:
-            return None
-        undo = draft.undo.in_namespace(request.metadata.namespace)
-        if draft.live is None:
-            try:
-                await check_may_delete(self._api, draft)
-            except ApiError as error:
-                raise explained(request, undo, error) from error
-        return undo, with_data_loss(undo, expected_reversal(draft))
-
 
 def _from_the_start(earlier: Sequence[Draft], draft: Draft) -> tuple[Change, ...]:
     """The changes of a step, with the values from before the first step on its target."""
@@ -209,3 +194,13 @@ def _from_the_start(earlier: Sequence[Draft], draft: Draft) -> tuple[Change, ...
     return tuple(
         c.model_copy(update={"before": first.get(c.field, c.before)}) for c in draft.changes
     )
+
+
+def _workload(operation: Operation, draft: Draft) -> str | None:
+    """The workload that replaces the pod that a step deletes."""
+    live = draft.live
+    if not (isinstance(operation, DeleteOperation) and draft.changes and live):
+        return None
+    owner = pods.workload_of(live) if draft.target.kind == "Pod" else None
+    is_replaced = owner is not None and owner.kind in POD_CONTROLLERS and not pods.has_ended(live)
+    return owner.described if owner and is_replaced else None

@@ -20,6 +20,7 @@ from countersign.lifecycle.planning.dry_runs import explained, split
 from countersign.lifecycle.planning.holds import with_hold
 from countersign.lifecycle.planning.lookup import look_up
 from countersign.lifecycle.planning.plan_builder import PlanBuilder
+from countersign.lifecycle.planning.rollback_plan import RollbackPlanner
 from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.impact import overwriting
 from countersign.operations.impact.assessment import assess_all
@@ -39,6 +40,8 @@ from countersign.operations.model.plan import (
 )
 from countersign.operations.model.risk import Reason, Risk, effective
 from countersign.operations.model.safeguards import NO_SAFEGUARDS, Safeguards
+from countersign.operations.patch import Patch
+from countersign.operations.reverse.dependencies import referring_steps
 from countersign.parsing import parse
 from countersign.parsing.characters import look_alike
 from countersign.parsing.rejection import Foreign, Rejection
@@ -83,7 +86,7 @@ class Planner:
         safeguards.ensure_fits()
         is_sequence = request.spec.steps is not None or safeguards != NO_SAFEGUARDS
         api = self._cluster.acting_as(request.service_account)
-        builder = PlanBuilder(api, is_sequence=is_sequence, rollback=bool(safeguards.rollback))
+        builder = PlanBuilder(api, self._rollbacks(request, safeguards), is_sequence=is_sequence)
         for number, each in enumerate(wanted, start=1):
             with _in_action(request, number):
                 await self._draft(request, each, builder)
@@ -112,13 +115,15 @@ class Planner:
             planned_at=now,
             safeguards=safeguards,
         )
-        if is_sequence and (
-            builder.needs_newest_format or safeguards.verify or observes_consumers(plan)
-        ):
+        if is_sequence and (builder.needs_newest_format or _has_new_safeguards(plan)):
             steps = tuple(step.model_copy(update={"format": NEWEST_FORMAT}) for step in steps)
             digest = plan_digest(steps, revision, safeguards)
             plan = plan.model_copy(update={"steps": steps, "digest": digest})
         return _of_limited_size(plan), risk
+
+    def _rollbacks(self, request: ApprovalRequest, safeguards: Safeguards) -> RollbackPlanner:
+        is_verified = request.spec.verify.enabled or bool(safeguards.verify)
+        return RollbackPlanner(self._cluster, request, bool(safeguards.rollback), is_verified)
 
     def _why_it_would_fail(
         self, request: ApprovalRequest, drafts: Sequence[Drafted], safeguards: Safeguards
@@ -163,8 +168,8 @@ class Planner:
         Raises as ``plan`` does, and ``StaleError`` if a step of format 3 would do something else.
         """
         api = self._cluster.acting_as(request.service_account)
-        rollback = bool(plan.safeguards.rollback)
-        builder = PlanBuilder(api, is_sequence=plan.is_sequence, rollback=rollback)
+        rollbacks = self._rollbacks(request, plan.safeguards)
+        builder = PlanBuilder(api, rollbacks, is_sequence=plan.is_sequence)
         for step in plan.steps:
             await builder.add(request, step.operation)
         if plan.is_sequence:
@@ -183,6 +188,9 @@ class Planner:
     async def _draft(self, request: ApprovalRequest, wanted: Wanted, builder: PlanBuilder) -> None:
         """Add a step for each object of an operation."""
         operation, undone = wanted
+        if isinstance(operation, Patch) and operation.parameters.values_from and undone is None:
+            message = "Only kubectl countersign undo can restore saved values."
+            raise RejectedError("Invalid", message)
         account = replace(
             request.service_account, operation=operation.type, undone_operation=undone
         )
@@ -199,6 +207,20 @@ class Planner:
         accounts = {found for each in builder.assessed if (found := account_of_new_code(*each))}
         writers = [each for each in accounts if self._is_writer and await self._is_writer(each)]
         return lambda drafts: assess_all(drafts, radius, writers)
+
+
+def _has_new_safeguards(plan: Plan) -> bool:
+    """Whether 0.3.0 would not verify, observe or roll back a plan as it says."""
+    safeguards = plan.safeguards
+    if safeguards.verify or safeguards.rollback_required or observes_consumers(plan):
+        return True
+    return bool(safeguards.rollback) and any(
+        step.restart_after
+        or step.deletes_stuck_pods
+        or (isinstance(step.undo, Patch) and step.undo.edits)
+        or (step.rollback and referring_steps(plan, index))
+        for index, step in enumerate(plan.steps)
+    )
 
 
 def _effective(

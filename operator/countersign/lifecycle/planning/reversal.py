@@ -1,4 +1,4 @@
-"""The rollback of a step: what it is expected to do, and what it does when the time comes.
+"""Plans the rollback of a step when the time comes.
 
 Approvers approve the step's undo operation. Its changes are determined when the rollback starts,
 and it runs only if they restore what the request has changed, and nothing else.
@@ -6,39 +6,21 @@ and it runs only if they restore what the request has changed, and nothing else.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Sequence
-from dataclasses import replace
+from collections.abc import Collection, Iterable
 
 from countersign.cluster.interface import FIELD_MANAGER, Api, JsonObject
 from countersign.cluster.objects import listed, part
 from countersign.errors import ApiError, StaleError
 from countersign.evidence.drift import drift
-from countersign.operations.bases.stamp import is_stamped, path_of
+from countersign.operations.bases.stamp import is_stamped
 from countersign.operations.impact.data_loss import with_data_loss
-from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.outcome import StepContext
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.risk import Risk
-from countersign.text.untrusted import clip
-
-_FIELD_LIMIT = 200
-
-
-def expected_reversal(draft: Draft) -> Draft:
-    """The opposite of a step, from which the risk of its rollback is assessed."""
-    changes = tuple(Change(field=c.field, before=c.after, after=c.before) for c in draft.changes)
-    live, after = draft.after or draft.live, draft.live if draft.after else None
-    return replace(draft, changes=changes, live=live, after=after, deletes=(), warnings=())
-
-
-async def check_may_delete(api: Api, draft: Draft) -> None:
-    """Raise ``ApiError`` if the account could not delete an object that a step creates."""
-    try:
-        await api.delete(await path_of(api, draft.target), {}, dry_run=True)
-    except ApiError as error:
-        if not error.not_found:  # The API server checks permissions first.
-            raise
+from countersign.operations.objects.differences import EMPTIED
+from countersign.operations.patch import Patch
+from countersign.operations.reverse.json_patch import changed_since
 
 
 async def plan_rollback(
@@ -46,75 +28,67 @@ async def plan_rollback(
 ) -> PlanStep | None:
     """The step that rolls back the one with this index; None if nothing is left to restore.
 
-    See ``_own_fields`` for ``left``, and ``_plan_reversal`` for ``context`` and the errors.
+    ``left`` are later steps that the rollback did not have to, or could not, restore. ``context``
+    is that of the step. Raises ``StaleError`` if the rollback would overwrite a later change, and
+    what ``Operation.plan`` raises.
     """
-    step, own = plan.steps[index], _own_fields(plan.steps, index, left=left)
-    if (draft := await _plan_reversal(api, undo, step, own, context)) is None:
+    step, is_deletion = plan.steps[index], "delete" in undo.verbs
+    try:
+        draft = await undo.plan(api)
+    except ApiError as error:
+        if error.not_found and is_deletion:
+            return None
+        raise
+    live = draft.live or {}
+    if step.target.uid is not None:
+        step.planned.check_same_object(live)
+    if not draft.changes:
         return None
+    if is_deletion:
+        is_own = step.target.uid is not None or is_stamped(live, context)
+        changed = _set_by_others(live) if is_own else "metadata.uid"
+    else:
+        changed = _changed_since(plan, index, left, undo, draft)
+    if changed is not None:
+        raise StaleError(changed_since(changed, step.described))
     # Only a plan of critical risk can have announced that its rollback deletes claims.
-    deletes = with_data_loss(undo, draft).deletes if step.target.uid else ()
+    deletes = () if is_deletion else with_data_loss(undo, draft).deletes
     if deletes and step.risk is not Risk.CRITICAL:
         raise StaleError(f"It would now also delete {deletes[0]}.")
     return PlanStep.of(undo, draft)
 
 
-def _own_fields(steps: Sequence[PlanStep], index: int, *, left: Collection[int]) -> set[str]:
-    """The fields of its target that the rollback of a step may restore.
-
-    ``left`` are later steps that the rollback did not have to, or could not, restore. If one of
-    their fields has the value of this step again, another client has chosen that value.
-    """
-
-    def fields(indexes: Iterable[int]) -> set[str]:
-        same = (steps[each] for each in indexes if steps[each].target.uid == uid)
-        return {change.field for each in same for change in each.in_full}
-
-    uid = steps[index].target.uid
-    return fields(range(len(steps))) - fields(left)
-
-
-async def _plan_reversal(
-    api: Api, undo: Operation, step: PlanStep, own: Collection[str], context: StepContext
-) -> Draft | None:
-    """Plan the undo of a step, which may restore the fields ``own``. None if none is left to.
-
-    ``context`` is that of the step. Raises ``StaleError`` if the rollback would overwrite a later
-    change, and what ``Operation.plan`` raises.
-    """
-    is_created = step.target.uid is None
-    try:
-        draft = await undo.plan(api)
-    except ApiError as error:
-        if error.not_found and is_created:
-            return None
-        raise
-    live = draft.live or {}
-    if not is_created:
-        step.planned.check_same_object(live)
-    if not draft.changes:
-        return None
-    if is_created:
-        changed = _set_by_others(live) if is_stamped(live, context) else "metadata.uid"
-    else:
-        changed = _changed_since(step, own, undo, draft)
-    if changed is not None:
-        field = clip(changed, _FIELD_LIMIT)
-        raise StaleError(f"{field} of {step.described} was changed since, so it was left as it is.")
-    return draft
+async def plan_restart(api: Api, restart: Operation) -> PlanStep | None:
+    """The restart after the rollback of a ConfigMap; None if the workload has no pods."""
+    draft = await restart.plan(api)
+    return None if part(draft.live, "spec").get("replicas") == 0 else PlanStep.of(restart, draft)
 
 
 def _changed_since(
-    step: PlanStep, own: Collection[str], undo: Operation, draft: Draft
+    plan: Plan, index: int, left: Collection[int], undo: Operation, draft: Draft
 ) -> str | None:
-    """A field that the undo would overwrite although its value is not from this request."""
-    restored = [each for each in draft.changes if not undo.in_words(each)]
-    if other := next((each.field for each in restored if each.field not in own), None):
+    """A field that the undo would overwrite although its value is not from this request.
+
+    If a field of a step that is ``left`` has the value of this step again, another client has
+    chosen that value.
+    """
+    step = plan.steps[index]
+
+    def fields(indexes: Iterable[int]) -> set[str]:
+        same = (plan.steps[at] for at in indexes if plan.steps[at].target.key == step.target.key)
+        return {change.field for other in same for change in other.in_full}
+
+    restored = [c for c in draft.changes if not undo.in_words(c) and c.before != EMPTIED]
+    names, chosen = [change.field for change in restored], fields(left)
+    if isinstance(undo, Patch) and undo.edits:  # Each has the step's value as its condition.
+        return next((name for name in names if name in chosen), None)
+    own = fields(range(len(plan.steps))) - chosen
+    if other := next((name for name in names if name not in own), None):
         return other
     if draft.after is None:  # The scale of a custom kind is not part of the object.
-        made = {each.field: each.after for each in step.in_full}
-        return next((each.field for each in restored if each.before != made.get(each.field)), None)
-    third_values = (each.field for each in drift(step, draft.live or {}) if each.how != "reverted")
-    return next(third_values, None)
+        made = {change.field: change.after for change in step.in_full}
+        return next((c.field for c in restored if c.before != made.get(c.field)), None)
+    return next((d.field for d in drift(step, draft.live or {}) if d.how != "reverted"), None)
 
 
 def _set_by_others(live: JsonObject) -> str | None:
@@ -125,4 +99,4 @@ def _set_by_others(live: JsonObject) -> str | None:
         if entry.get("manager") != FIELD_MANAGER
         for key in part(entry, "fieldsV1")
     )
-    return next((each for each in fields if each not in ("metadata", "status")), None)
+    return next((name for name in fields if name not in ("metadata", "status")), None)

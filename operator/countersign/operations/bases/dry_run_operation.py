@@ -12,7 +12,6 @@ because creations are never forced.
 
 from __future__ import annotations
 
-import re
 from abc import abstractmethod
 from collections.abc import Sequence
 from typing import ClassVar
@@ -24,7 +23,6 @@ from countersign.errors import ApiError, RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.dry_run_changes import (
     changes_between,
-    undo_of,
     without_placeholders,
 )
 from countersign.operations.bases.hold_marks import write
@@ -53,17 +51,14 @@ from countersign.operations.model.plan import MAX_STEPS
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
 from countersign.operations.model.target import Target
-from countersign.operations.objects.differences import NO_UNDO
+from countersign.operations.objects.differences import NO_UNDO, is_time
 from countersign.operations.objects.rollout_status import change_progress, replaced_pods
+from countersign.operations.reverse.reverse_patch import reverse_of
 from countersign.schema.models import is_our_group
 from countersign.text.untrusted import clip, clip_before
 
 _FIELDS_NAMED = 3
 _LONGEST_FIELD = 80
-_TIME = re.compile(
-    r'"?(?:[0-9]{4}-[0-9]{2}-[0-9]{2}[T ][0-9:.]{5,18}[-+Z0-9:]*|1[0-9]{9}(?:[0-9]{3}){0,3})"?'
-)
-"""A time as RFC 3339 or Unix write it."""
 
 
 class DryRunOperation(Operation):
@@ -110,7 +105,7 @@ class DryRunOperation(Operation):
 
     def undo(self, live: JsonObject | None, after: JsonObject) -> Operation | None:
         """The operation that restores ``live``; only called if something changes."""
-        return undo_of(self, live or {}, after)
+        return reverse_of(self, live or {}, after)
 
     def risk(self, live: JsonObject | None) -> Reason:
         kind = self.one.kind
@@ -171,6 +166,8 @@ class DryRunOperation(Operation):
                         planned.check_same_changes(with_signed_times(planned.changes, changes))
                     if not changes:
                         return Outcome(changed=False, live=live, watched=path)
+                    if context.save_old_values is not None and live is not None:
+                        await context.save_old_values(live)
                     after = await self._write(api, path, live, context)
             except ApiError as error:
                 if not error.conflict:
@@ -266,14 +263,10 @@ def with_signed_times(signed: Sequence[Change], now: Sequence[Change]) -> tuple[
 
     Admission webhooks can write a timestamp into an object, which differs in each dry run.
     """
-    known = {(each.field, each.before): each for each in signed if _is_time(each.after)}
+    known = {(each.field, each.before): each for each in signed if is_time(each.after)}
     return tuple(
-        known.get((each.field, each.before), each) if _is_time(each.after) else each for each in now
+        known.get((each.field, each.before), each) if is_time(each.after) else each for each in now
     )
-
-
-def _is_time(value: str | None) -> bool:
-    return value is not None and _TIME.fullmatch(value) is not None
 
 
 def _keeps_changing(target: Target) -> ApiError:

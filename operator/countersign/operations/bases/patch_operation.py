@@ -40,6 +40,7 @@ from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.objects.rollout_status import change_progress, replaced_pods
+from countersign.operations.reverse.reverse_patch import reverse_of
 from countersign.text.untrusted import clip_before
 
 TRIES = 5
@@ -74,7 +75,10 @@ class PatchOperation(Operation):
         """
 
     def undo(self, live: JsonObject) -> Operation | None:
-        """The operation that restores ``live``, the object before the patch."""
+        """The opposite command, if one restores exactly what the patch changes in ``live``.
+
+        Policies and users know an undo by its type. Without one, the undo is a ``Patch``.
+        """
         return None
 
     @abstractmethod
@@ -110,6 +114,8 @@ class PatchOperation(Operation):
                     raise
             else:
                 pods = replaced_pods(self.one.kind, draft.changes, live, after)
+                if draft.undo is None and self.leaves_a_change:
+                    draft = replace(draft, undo=reverse_of(self, live, after))
                 return replace(draft, after=after, summary=clip_before(draft.summary, pods))
         raise ApiError(f"{self.one.described} keeps changing", code=409, reason="Conflict")
 

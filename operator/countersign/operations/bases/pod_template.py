@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import Annotated, TypeVar
+from typing import Annotated
 
 from pydantic import Field
 
@@ -12,9 +12,7 @@ from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.cluster.pods import controller_of
 from countersign.errors import RejectedError
-from countersign.operations.bases.dry_run_changes import as_patch
 from countersign.operations.bases.patch_operation import PatchOperation
-from countersign.operations.model.change import compact
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.parameters import CONTAINER_PATTERN, Flag
 from countersign.operations.model.roles import ROLLOUTS
@@ -25,7 +23,6 @@ ALL = "*"
 _LISTS = ("containers", "initContainers")
 _NAMES_SHOWN = 16
 _MESSAGE = 600
-_Part = TypeVar("_Part")
 OnlyContainer = Annotated[
     str | None,
     Flag("containers", also=("container",)),
@@ -120,31 +117,6 @@ def containers_patch(kind: str, parts: Iterable[tuple[Container, JsonObject]]) -
     for key in reversed(template_path(kind)):
         patch = {key: patch}
     return patch
-
-
-def patch_containers(
-    operation: Operation, parts: Iterable[tuple[Container, JsonObject]]
-) -> Operation | None:
-    """A ``Patch`` that merges the parts, for an undo that the operation itself cannot express.
-
-    None if it is too long.
-    """
-    return as_patch(operation, "strategic", compact(containers_patch(operation.one.kind, parts)))
-
-
-def common_part(
-    parts: Sequence[tuple[Container, _Part]], containers: Sequence[Container]
-) -> tuple[str | None, _Part] | None:
-    """The container and its part if there is one, or None and the part that all containers share.
-
-    None if one operation cannot express the parts.
-    """
-    (container, first), *others = parts
-    if not others:
-        return container.name, first
-    if len(parts) == len(containers) and all(each == first for _, each in others):
-        return None, first
-    return None
 
 
 def scope_described(operation: Operation, container: str | None) -> str:

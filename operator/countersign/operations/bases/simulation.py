@@ -20,7 +20,6 @@ from countersign.cluster.interface import (
 from countersign.cluster.kinds import Resource, built_in
 from countersign.cluster.objects import matches, parse_selector, part, strings
 from countersign.errors import ApiError, RejectedError
-from countersign.operations.bases.dry_run_changes import REVISION, TEMPLATE_GENERATION
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.objects.accumulation import (
@@ -29,6 +28,7 @@ from countersign.operations.objects.accumulation import (
     merge_patched,
     strategic_patched,
 )
+from countersign.operations.objects.revisions import NUMBER, TEMPLATE_GENERATION
 
 _COUNTS = ("replicas", "readyReplicas", "availableReplicas", "updatedReplicas")
 _SET_AT_CREATION = ("uid", "resourceVersion", "creationTimestamp", "generation", "managedFields")
@@ -289,9 +289,9 @@ def _patched(live: JsonObject, patch: JsonObject, form: PatchType) -> JsonObject
 
 def _replacing(present: JsonObject, wanted: JsonObject) -> list[JsonObject]:
     """A JSON patch that turns an object into another one. The version is its precondition."""
-    if revision := strings(present, "metadata", "annotations").get(REVISION):
+    if revision := strings(present, "metadata", "annotations").get(NUMBER):
         # Otherwise the dry run would take this annotation from the Deployment's controller.
-        wanted = merge_patched(wanted, {"metadata": {"annotations": {REVISION: revision}}})
+        wanted = merge_patched(wanted, {"metadata": {"annotations": {NUMBER: revision}}})
     removed = ({"op": "remove", "path": _pointer(key)} for key in present if key not in wanted)
     added = ({"op": "add", "path": _pointer(key), "value": wanted[key]} for key in wanted)
     return [*removed, *added]
@@ -307,8 +307,8 @@ def _as_successor(before: JsonObject, result: JsonObject) -> JsonObject:
         return result
     annotations = strings(result, "metadata", "annotations")
     old = strings(before, "metadata", "annotations")
-    if REVISION in old:
-        annotations[REVISION] = old[REVISION]
+    if NUMBER in old:
+        annotations[NUMBER] = old[NUMBER]
     if (count := old.get(TEMPLATE_GENERATION, "")).isdecimal():
         annotations[TEMPLATE_GENERATION] = str(int(count) + _has_new_template(before, result))
     metadata = {**result["metadata"], "annotations": annotations}
@@ -330,13 +330,13 @@ def _settled(path: ObjectPath, before: JsonObject, result: JsonObject) -> JsonOb
     annotations = {key: value for key, value in annotations.items() if key != STAMP}
     if STAMP in old:
         annotations[STAMP] = old[STAMP]
-    spec, revision = part(result, "spec"), old.get(REVISION, "")
+    spec, revision = part(result, "spec"), old.get(NUMBER, "")
     is_deployment, has_new_template = (
         path.plural == "deployments",
         _has_new_template(before, result),
     )
     if is_deployment and has_new_template and not spec.get("paused") and revision.isdecimal():
-        annotations[REVISION] = str(int(revision) + 1)
+        annotations[NUMBER] = str(int(revision) + 1)
     metadata = {**result["metadata"], "annotations": annotations}
     if isinstance(generation := before["metadata"].get("generation"), int):
         # The annotations of a Deployment count too, and each step writes its stamp.

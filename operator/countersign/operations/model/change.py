@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+import re
 from collections.abc import Iterable
 from typing import Any
 
@@ -18,6 +19,8 @@ MAX_PLAN_BYTES = 512 * 1024
 _TEXT: JsonDict = {"maxLength": MAX_PLAN_BYTES}
 """For the schema alone: ``before`` can be any value of an object, and is left out if too long."""
 APPROVAL_TIME = "the time of the approval"
+_KEY = re.compile(r'\[("(?:[^"\\]|\\.)*"|[^\]]*)\]|\.?([A-Za-z0-9_-]+)')
+_STRING = re.compile(r'"(?:[^"\\]|\\.)*"')
 
 
 class Change(Model):
@@ -39,6 +42,19 @@ class Change(Model):
     signed: SkipJsonSchema[tuple[Any, ...] | None] = Field(default=None, exclude=True, repr=False)
     """The data that the digest covers if the texts above are sentences, so that rewording them does
     not change the digest. Not stored."""
+
+
+def keys_of(field: str) -> tuple[str, ...]:
+    """The parts of the path of a change. ``labels[app]`` and ``labels.app`` have the same."""
+    return tuple(
+        json.loads(entry) if _STRING.fullmatch(entry) else entry or name
+        for entry, name in _KEY.findall(field)
+    )
+
+
+def is_path(field: str) -> bool:
+    """Whether the field of a change is a path, and not a description."""
+    return "".join(key[0] for key in _KEY.finditer(field)) == field
 
 
 def compact(value: Any) -> str:

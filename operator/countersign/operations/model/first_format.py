@@ -20,6 +20,8 @@ MAX_CHANGES = 64
 VALUE_LIMIT = 1024
 FIELD_LIMIT = 512
 NEW_OBJECT = "(new object)"
+MORE_CHANGES = "…"
+"""The field of the last change in a plan that is too large to list them all."""
 _SHORTENED_AS_A_WHOLE = {"Annotate", "SetEnv"}
 """Operations whose texts are not reduced to the lines that change."""
 
@@ -50,7 +52,7 @@ def _limited(changes: list[Change]) -> list[Change]:
         return changes
     kept, rest = changes[: MAX_CHANGES - 1], changes[MAX_CHANGES - 1 :]
     digest = digest_of([change.to_json() for change in rest])
-    return [*kept, Change(field="…", after=f"{len(rest)} more changes ({digest})")]
+    return [*kept, Change(field=MORE_CHANGES, after=f"{len(rest)} more changes ({digest})")]
 
 
 def _shorten(text: str, limit: int = VALUE_LIMIT) -> str:

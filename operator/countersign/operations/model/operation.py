@@ -105,6 +105,10 @@ class Operation(Definition, ABC):
         targets = tuple(each.filled(labels) for each in self.targets)
         return self.model_copy(update={"target": target, "targets": targets})
 
+    def with_copy(self, uid: str) -> Operation:
+        """Return an undo with the UID of the copy that has its old values, if it needs one."""
+        return self
+
     def split(self, namespace: str) -> tuple[Operation, ...]:
         """Return one operation for each object that the parameters name."""
         return (self,)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from enum import Enum, auto
@@ -31,6 +32,8 @@ class StepContext:
     """In a plan of format 3, a number that is greater for each later write of the request."""
     hold_until: datetime | None = None
     """The deadline of the request's hold, if it has one."""
+    save_old_values: Callable[[JsonObject], Awaitable[None]] | None = None
+    """To be called with the version of the target that is about to be overwritten."""
 
     @property
     def stamp(self) -> str:

@@ -7,13 +7,14 @@ from typing import Any
 
 from pydantic import Field, SerializerFunctionWrapHandler, field_validator, model_serializer
 
+from countersign.cluster.pods import Workload
 from countersign.operations.model.change import Change, digest_of, digest_of_changes
 from countersign.operations.model.first_format import MAX_CHANGES, first_format
-from countersign.operations.model.operation import Draft, Operation
+from countersign.operations.model.operation import OPERATIONS, Draft, Operation
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import Safeguards
-from countersign.operations.model.target import FUTURE_UID, ObjectReference
+from countersign.operations.model.target import FUTURE_UID, ObjectReference, Target
 from countersign.operations.model.version_guard import guard, is_guard
 from countersign.schema.models import Model, Time
 from countersign.text.untrusted import clip
@@ -117,6 +118,17 @@ class PlanStep(Model):
         "StatefulSet shop/db. Not part of the digest.",
         max_length=400,
     )
+    restart_after: tuple[int, ...] | None = Field(
+        default=None,
+        description="The indexes of earlier steps that change a ConfigMap, with whose values this "
+        "step starts pods. If one is rolled back or undone, the workload is restarted.",
+        max_length=MAX_STEPS,
+    )
+    deletes_stuck_pods: bool | None = Field(
+        default=None,
+        description="Format 4: true if the rollback deletes the pods of this StatefulSet that the "
+        "request has created and that are not ready. Kubernetes does not replace those.",
+    )
 
     @classmethod
     def of(cls, operation: Operation, draft: Draft) -> PlanStep:
@@ -142,6 +154,11 @@ class PlanStep(Model):
         return self.target.described
 
     @property
+    def restart(self) -> Operation:
+        """The restart of the workload whose pods it changes."""
+        return restart_of(self.workload or self.described)
+
+    @property
     def in_full(self) -> tuple[Change, ...]:
         """All changes; those of old or very large plans can be shortened."""
         return self.all_changes or self.changes
@@ -151,6 +168,12 @@ class PlanStep(Model):
         """What the operation needs to execute the step."""
         digest = self.changes_digest if self.format in _WITH_DIGESTS else None
         return PlannedChange(self.operation.type, self.target, self.in_full, digest)
+
+
+def restart_of(workload: str) -> Operation:
+    """The restart of a workload such as ``Deployment shop/web``."""
+    namespace, kind, name = Workload.parse(workload)
+    return OPERATIONS["RestartRollout"](target=Target(kind=kind, name=name, namespace=namespace))
 
 
 def _texts(changes: tuple[Change, ...]) -> list[tuple[str, str | None, str | None]]:
@@ -347,6 +370,11 @@ class Plan(Model):
         return self.may_be_overwritten and self.managed_by != ("unknown",)
 
     @property
+    def has_rollback(self) -> bool:
+        """Whether a failure would roll back any step."""
+        return any(step.rollback for step in self.steps)
+
+    @property
     def changes_anything(self) -> bool:
         return any(step.changes for step in self.steps)
 
@@ -359,6 +387,8 @@ def plan_digest(
     It includes the revision, so that old approvals do not become valid again if a stale plan's
     target returns to its old state. ``safeguards`` is None unless the plan has format 3 or 4.
     """
+    has_rollback = safeguards is not None and safeguards.rollback
+    beyond_undo = {"restart_after", "deletes_stuck_pods"} if has_rollback else set()
     approved = [
         {
             "operation": step.operation.to_json(),
@@ -366,6 +396,7 @@ def plan_digest(
             "effect": step.changes_digest,
         }
         | ({"rollback": step.undo.to_json()} if step.rollback and step.undo else {})
+        | step.to_json(only=beyond_undo)
         for step in steps
     ]
     whole = {"format": FORMAT, "steps": approved, "revision": revision}

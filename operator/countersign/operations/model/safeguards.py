@@ -28,6 +28,11 @@ class Safeguards(LeanModel):
         default=None,
         description="True if a failure triggers the rollback of the steps that have one.",
     )
+    rollback_required: bool | None = Field(
+        default=None,
+        description="Format 4: true if a policy requires the rollback. It then also runs if the "
+        "requester cancels the request.",
+    )
     verify: bool | None = Field(
         default=None,
         description="True if the steps are verified although spec.verify.enabled is false, because "
@@ -56,6 +61,7 @@ class Safeguards(LeanModel):
         ]
         return Safeguards(
             rollback=self.rollback or other.rollback or None,
+            rollback_required=self.rollback_required or other.rollback_required or None,
             verify=self.verify or other.verify or None,
             observe_seconds=max(periods, default=None),
             checks=in_order((*self.checks, *other.checks)),

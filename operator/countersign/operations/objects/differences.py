@@ -18,9 +18,16 @@ from countersign.operations.objects.secrets import HIDDEN, contains_secret
 
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 """The annotation with which kubectl apply stores a copy of the whole object."""
+SET_BY_SERVER = ("managedFields", "resourceVersion", "generation", "uid", "creationTimestamp")
+"""Fields of the metadata."""
+_TIME = re.compile(
+    r'"?(?:[0-9]{4}-[0-9]{2}-[0-9]{2}[T ][0-9:.]{5,18}[-+Z0-9:]*|1[0-9]{9}(?:[0-9]{3}){0,3})"?'
+)
 _PLAIN_KEY = re.compile(r"[A-Za-z0-9_-]+", re.ASCII)
 _QUIET_KEY = re.compile(r"[A-Za-z0-9._/:-]+", re.ASCII)
 _LONGEST_JSON = 1024
+EMPTIED = "…"
+"""The old value of a map or list whose former content has changes of its own."""
 ABSENT: Any = object()
 """The value of a missing field."""
 
@@ -49,7 +56,7 @@ class Difference:
 
 def compare(before: Any, after: Any, path: Path = ()) -> Iterator[Difference]:
     """Yield all fields that differ, in order."""
-    if _same(before, after):
+    if is_same(before, after):
         return
     if _both(dict, before, after):
         yield from _maps(before, after, path)
@@ -126,15 +133,20 @@ def _is_flat(value: Any) -> bool:
     return value is ABSENT or not any(isinstance(each, (dict, list)) for each in value)
 
 
-def _same(before: Any, after: Any) -> bool:
+def is_same(before: Any, after: Any) -> bool:
     """Whether two JSON values are equal; for Python, ``1 == True``."""
     if isinstance(before, dict) and isinstance(after, dict):
         return before.keys() == after.keys() and all(
-            _same(value, after[key]) for key, value in before.items()
+            is_same(value, after[key]) for key, value in before.items()
         )
     if isinstance(before, list) and isinstance(after, list):
-        return len(before) == len(after) and all(map(_same, before, after))
+        return len(before) == len(after) and all(map(is_same, before, after))
     return isinstance(before, bool) == isinstance(after, bool) and bool(before == after)
+
+
+def is_time(value: str | None) -> bool:
+    """Whether a text is a time, as RFC 3339 or Unix write it."""
+    return value is not None and _TIME.fullmatch(value) is not None
 
 
 def differences(before: Any, after: Any, kind: str = "", version: str = "") -> tuple[Change, ...]:
@@ -171,7 +183,7 @@ def _text(value: Any) -> str | None:
     if value is ABSENT:
         return None
     if value is ...:
-        return "…"
+        return EMPTIED
     if isinstance(value, str) and not _looks_like_json(value):
         return value
     return compact(value)

@@ -20,6 +20,8 @@ from countersign.operations.model.change import compact
 from countersign.operations.model.target import Target
 
 NUMBER = "deployment.kubernetes.io/revision"
+TEMPLATE_GENERATION = "deprecated.daemonset.template.generation"
+"""The API server counts the templates of a DaemonSet in this annotation."""
 _HASH = "pod-template-hash"
 _MOST = 500
 _NUMBER = re.compile(r"[1-9][0-9]{0,17}")

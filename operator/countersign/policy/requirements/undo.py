@@ -20,8 +20,12 @@ from countersign.api.step_states import Step
 from countersign.operations.model.change import Change, digest_of
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import Plan, PlanStep
-from countersign.operations.model.target import ObjectReference
+from countersign.operations.model.target import ObjectReference, Target
+from countersign.operations.objects.differences import EMPTIED
 from countersign.operations.objects.secrets import HIDDEN
+from countersign.operations.patch import Patch
+from countersign.operations.restart_rollout import RestartRollout
+from countersign.operations.reverse.dependencies import is_created
 from countersign.operations.rollback_rollout import RollbackRollout
 from countersign.policy.facts import TargetRef
 from countersign.policy.requirement import MAX_HISTORY, Requirement, Review, Undone
@@ -117,7 +121,7 @@ def _steps_on(targets: Iterable[TargetRef | ObjectReference], of: ApprovalReques
     return {step.index for step in of.changed_steps if _key(step.planned.target) in wanted}
 
 
-def _key(target: TargetRef | ObjectReference) -> tuple[str, str | None, str | None]:
+def _key(target: TargetRef | ObjectReference | Target) -> tuple[str, str | None, str | None]:
     return target.kind, target.namespace, target.name
 
 
@@ -127,21 +131,31 @@ def _steps_undone(other: ApprovalRequest, undo: ApprovalRequest) -> set[int]:
     Steps can share a target, but their undo has them in reverse order. It has either all of them,
     or only steps that no other request has undone.
     """
-    candidates = list(other.undoable_steps)
+    candidates = other.undo_of(other.undoable_steps)
     if len(undo.steps) < len(candidates):
         taken = {step.step for step in other.status.undone_steps if step.by != undo.metadata.name}
-        candidates.sort(key=lambda step: step.index in taken)
+        candidates.sort(key=lambda pair: pair[0].index in taken)
     # A step that succeeded without a change found the old value in place already.
     done = {
         step.index for step in (undo.steps if undo.phase is Phase.SUCCEEDED else undo.changed_steps)
     }
-    undone = set()
+    undone: set[int] = set()
     for reverse in undo.steps:
         target = _key(reverse.planned.target)
-        if step := next((step for step in candidates if _key(step.planned.target) == target), None):
-            candidates.remove(step)
-            undone |= {step.index} if reverse.index in done else set()
+        if pair := next((pair for pair in candidates if _key(pair[1].one) == target), None):
+            candidates.remove(pair)
+            undone |= _covered(other, *pair) if reverse.index in done else set()
     return undone
+
+
+def _covered(request: ApprovalRequest, step: Step, undo: Operation) -> set[int]:
+    """Deleting a created object undoes all steps on it. A restart undoes only a restart."""
+    if is_created(step.planned):
+        return _steps_on([step.planned.target], request)
+    is_restart = isinstance(undo, RestartRollout)
+    return (
+        {step.index} if is_restart == isinstance(step.planned.operation, RestartRollout) else set()
+    )
 
 
 def undone_status(other: ApprovalRequest, undo: ApprovalRequest) -> ApprovalRequestStatus:
@@ -162,37 +176,43 @@ def are_undo(operations: Iterable[Operation], other: ApprovalRequest) -> bool:
 
     Its status has them. Nothing else may be done in the name of an undo.
     """
-    recorded = [key for key, _ in recorded_undo(other)]
     wanted = [digest_of(each.to_json()) for each in operations]
     if other.status.plan is not None and other.status.plan.is_ordered:
         # A part of the steps, or another order, could leave a state that no one has approved. What
         # an earlier undo has left completes it.
-        left = [key for key, _ in _with_digests(other, other.left_to_undo)]
-        return bool(wanted) and wanted in (recorded, left)
-    return bool(wanted) and len(set(wanted)) == len(wanted) and set(wanted) <= set(recorded)
+        return bool(wanted) and any(wanted == [key for key, _ in undo] for undo in _undos(other))
+    recorded = {key for key, _ in recorded_undo(other)}
+    return bool(wanted) and len(set(wanted)) == len(wanted) and set(wanted) <= recorded
 
 
 def recorded_undo(other: ApprovalRequest) -> list[tuple[str, PlanStep]]:
-    """The digest of each undo operation of a request with its step, last step first."""
-    return _with_digests(other, other.undoable_steps)
+    """The digest of each operation that can be part of a request's undo, with its step."""
+    return [pair for undo in _undos(other) for pair in undo]
 
 
-def _with_digests(request: ApprovalRequest, steps: Iterable[Step]) -> list[tuple[str, PlanStep]]:
-    namespace = request.metadata.namespace
-    return [
-        (digest_of(step.planned.undo.in_namespace(namespace).to_json()), step.planned)
-        for step in steps
-        if step.planned.undo is not None
-    ]
+def _undos(request: ApprovalRequest) -> Iterator[list[tuple[str, PlanStep]]]:
+    """The whole undo and what is left of it, also as plugins of 0.3.0 and earlier propose them."""
+    last_first, namespace = request.changed_steps[::-1], request.metadata.namespace
+    plain = [(s, s.planned.undo.in_namespace(namespace)) for s in last_first if s.planned.undo]
+    for undo in (
+        request.undo_of(request.undoable_steps),
+        request.undo_of(request.left_to_undo),
+        plain,
+        [pair for pair in plain if pair[0].state != "Undone"],
+    ):
+        yield [(digest_of(operation.to_json()), step.planned) for step, operation in undo]
 
 
 def changes_back(plan: Plan, other: ApprovalRequest) -> bool:
     """Whether a plan undoes another request, whose values are still there."""
     if not are_undo((step.operation for step in plan.steps), other):
         return False
-    recorded = recorded_undo(other)
-    if len(recorded) < len(other.changed_steps):
+    undo = other.undo_of(other.undoable_steps)
+    if len({step.index for step, _ in undo}) < len(other.changed_steps):
         return False  # Without the steps that have no undo, the others lead to a new state.
+    if len(plan.steps) < len(undo) and any(isinstance(op, RestartRollout) for _, op in undo[-1:]):
+        return False
+    recorded = recorded_undo(other)
     for step in plan.steps:
         key = digest_of(step.operation.to_json())
         _, done = recorded.pop(next(at for at, each in enumerate(recorded) if each[0] == key))
@@ -203,9 +223,13 @@ def changes_back(plan: Plan, other: ApprovalRequest) -> bool:
 
 def _fits(step: PlanStep, done: PlanStep) -> bool:
     """Whether a step changes only fields that still have the values that ``done`` has set."""
-    made = {each.field: each for each in done.in_full}
-    if not isinstance(step.operation, RollbackRollout):
-        return all(_finds(each, made.get(each.field)) for each in step.in_full)
+    operation, made = step.operation, {each.field: each for each in done.in_full}
+    if isinstance(operation, RestartRollout):
+        return True
+    if isinstance(operation, Patch) and operation.edits:  # They have this as their condition.
+        return all(HIDDEN not in (change.before, change.after) for change in step.in_full)
+    if not isinstance(operation, RollbackRollout):
+        return all(_finds(c, made.get(c.field)) for c in step.in_full if c.before != EMPTIED)
     # A rollback names a revision, whose template may have been edited: check what it restores too.
     fields = [each for each in step.in_full if each.field != _REVISIONS]
     return bool(fields) and all(

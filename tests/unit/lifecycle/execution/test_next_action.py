@@ -6,16 +6,17 @@ from datetime import timedelta
 
 from countersign.api.approval_request_spec import Verify as Verification
 from countersign.api.progress import ExecutionProgress, Failure, StepProgress
-from countersign.lifecycle.execution.next_action import (
+from countersign.lifecycle.execution.actions import (
     Abort,
     Apply,
     Finish,
     Observe,
     Recheck,
+    Recover,
     StepRef,
     Verify,
-    next_action,
 )
+from countersign.lifecycle.execution.next_action import next_action
 from tests.support.for_each import for_each
 from tests.support.objects.builders import START, operation, plan_of, step
 
@@ -63,7 +64,7 @@ def record(steps="", *, back="", roll_back=None, **fields):
         (
             PLAN,
             record("Succeeded Failed", back="Applied", roll_back=True),
-            Verify(SECOND_BACK),
+            Apply(FIRST_BACK),
             Abort(SECOND_BACK),
         ),
         (
@@ -75,6 +76,12 @@ def record(steps="", *, back="", roll_back=None, **fields):
         (
             PLAN,
             record("Succeeded Failed", back="Failed Succeeded", roll_back=True),
+            Recover(),
+            Finish(),
+        ),
+        (
+            PLAN,
+            record("Failed", back="Failed Failed", roll_back=True, recovery=()),
             Finish(),
             Finish(),
         ),

@@ -38,6 +38,7 @@ def progress(*steps, back=None, reason=None, roll_back=False, cause="it was dele
 
 
 CAUSE = " Error: it was deleted."
+UNOBSERVED = "It is unknown whether Deployment shop/web has recovered."
 OUTCOMES = [
     (progress(DONE, DONE, DONE), "All 3 steps succeeded."),
     (progress(UNCHANGED, UNCHANGED, UNCHANGED), "No step had anything to change."),
@@ -71,7 +72,7 @@ OUTCOMES = [
             roll_back=True,
         ),
         (
-            "Failed after the last step. Rolled back: step 3. Still applied: step 2. Unknown whether "
+            f"{UNOBSERVED} Failed after the last step. Rolled back: step 3. Still applied: step 2. Unknown whether "
             f"applied: step 1.{CAUSE} Rollback of step 2: it was deleted. Rollback of step 1: it was "
             "deleted."
         ),
@@ -79,7 +80,7 @@ OUTCOMES = [
     (
         progress(DONE, DONE, BROKEN, back={2: DONE}, reason="Degraded", roll_back=True),
         (
-            f"Step 3 of 3 failed. Rolled back: step 3. Still applied: step 1, step 2.{CAUSE} The "
+            f"{UNOBSERVED} Step 3 of 3 failed. Rolled back: step 3. Still applied: step 1, step 2.{CAUSE} The "
             "rollback was stopped."
         ),
     ),
@@ -90,6 +91,7 @@ OUTCOMES = [
 def test_the_message_has_the_state_the_cause_and_the_next_step(found, expected) -> None:
     assert outcome_message(request(), PLAN, found) == expected
     translated = Language(Locale.ZH_TW).translate(expected).partition("kubectl")[0]
+    translated = translated.replace("Deployment shop/web", "")
     assert not re.search("[a-z]", translated), translated
 
 

@@ -2,20 +2,16 @@
 
 from __future__ import annotations
 
-import json
 import re
 from typing import Any
 
 import pytest
 
 from countersign.errors import RejectedError
-from countersign.operations.bases.dry_run_changes import PATCH_LIMIT
 from countersign.operations.bases.pod_template import (
-    common_part,
     containers_of,
     containers_patch,
     find_containers,
-    patch_containers,
 )
 from countersign.operations.set_resources import amount, same
 from tests.support.for_each import for_each
@@ -106,25 +102,6 @@ def test_a_new_template_is_waited_for_until_it_is_rolled_out(type_: str) -> None
     assert step_of(of).operation.progress(step_of(of).planned, live).state == "done"
     live["status"]["updatedReplicas"] = 0
     assert step_of(of).operation.progress(step_of(of).planned, live).state == "underway"
-
-
-def test_a_patch_that_is_too_long_for_an_operation_is_none() -> None:
-    [web] = containers_of("Deployment", templated(WEB))
-    assert patch_containers(PAUSE, [(web, {"args": ["x" * PATCH_LIMIT]})]) is None
-    back = patch_containers(PAUSE, [(web, {"args": ["x"]})])
-    assert back is not None
-    assert back.type == "Patch"
-    inner = {"containers": [{"name": "web", "args": ["x"]}]}
-    assert json.loads(back.parameters.patch) == {"spec": {"template": {"spec": inner}}}
-
-
-def test_one_operation_does_for_one_container_or_for_all_alike() -> None:
-    web, side, prep = containers_of("Deployment", templated(WEB, SIDE, init=(PREP,)))
-    every = (web, side, prep)
-    assert common_part([(side, 1)], every) == ("side", 1)
-    assert common_part([(each, 1) for each in every], every) == (None, 1)
-    assert common_part([(web, 1), (side, 1)], every) is None
-    assert common_part([(web, 1), (side, 1), (prep, 2)], every) is None
 
 
 # --- Values -------------------------------------------------------------------------------------

@@ -259,18 +259,26 @@ async def withdraw(name: Name, where: ClusterOptions, output: OutputOptions) -> 
 
 @command
 async def cancel(
-    name: Name, where: ClusterOptions, output: OutputOptions, *, message: Message = None
+    name: Name,
+    where: ClusterOptions,
+    output: OutputOptions,
+    *,
+    message: Message = None,
+    roll_back: Annotated[
+        bool, typer.Option("--roll-back", help="Also run the rollback that was approved.")
+    ] = False,
 ) -> None:
     """Cancel a request, or stop its execution.
 
     The requester and anyone who can approve the request can cancel it. Cancellation is permanent.
-    Changes that were already made remain; to revert them, use kubectl countersign undo.
+    Changes that were already made remain, unless you add --roll-back, or you proposed the request
+    and a policy requires its rollback. To revert them later, use kubectl countersign undo.
     """
     from countersign.api.phase import MOVING
     from countersign.client import api, proposals
 
     async with where.connect() as client:
-        item = await proposals.cancel(client, name, message)
+        item = await proposals.cancel(client, name, message, roll_back=roll_back)
     screen = Screen()
     if output.for_programs:
         formats.write(screen, output.output, [item])
@@ -279,6 +287,7 @@ async def cancel(
     if request.phase not in MOVING:
         screen.print((request.key, "bold"), " is cancelled.")
         return
-    screen.print((request.key, "bold"), " is being stopped.")
+    also = " and rolled back" if request.cancel_rolls_back else ""
+    screen.print((request.key, "bold"), f" is being stopped{also}.")
     follow = f"kubectl countersign wait {api.command_name(request)}"
     screen.info("To see what it has done: ", (follow, "cyan"))

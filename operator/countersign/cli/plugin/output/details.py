@@ -290,6 +290,8 @@ def _next_commands(request: ApprovalRequest, objection: str | None) -> Iterator[
     if request.phase in MOVING and not request.spec.cancelled:
         yield line()
         yield sentences("To stop it: ", (f"kubectl countersign cancel {name}", "cyan"))
+        if request.can_roll_back:
+            yield sentences("To also roll it back, add ", ("--roll-back", "cyan"), ".")
     if request.phase is not Phase.PENDING or request.spec.dry_run or not request.current_plan:
         return
     yield line()

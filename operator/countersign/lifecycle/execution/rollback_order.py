@@ -1,0 +1,133 @@
+"""The order of a rollback. It restores all that it can before it waits for anything.
+
+1. The reverse of each step, last step first.
+2. The restart of workloads whose pods have read a ConfigMap that is now restored.
+3. The wait for the workloads, and then for other targets.
+4. The deletion of created objects that those have used until then.
+"""
+
+from __future__ import annotations
+
+from countersign.api.progress import ExecutionProgress
+from countersign.cluster.pods import Workload
+from countersign.evidence.changed_workloads import changed_workloads, workload_of
+from countersign.lifecycle.execution.actions import (
+    Abort,
+    Action,
+    Apply,
+    Finish,
+    Recover,
+    StepRef,
+    Verify,
+)
+from countersign.operations.model.plan import Plan
+from countersign.operations.reverse.dependencies import (
+    is_created,
+    needed_steps,
+    referring_steps,
+    restarts,
+    reversible,
+)
+
+
+def next_of_rollback(plan: Plan, progress: ExecutionProgress, *, is_stopped: bool) -> Action:
+    remaining = still_to_roll_back(plan, progress)
+    states = {ref: entry.state for ref in remaining if (entry := ref.entry_in(progress))}
+    if is_stopped:
+        return next(map(Abort, states), Finish())
+    applied = [ref for ref in remaining if states.get(ref) == "Applied"]
+    waiting = [ref for ref in remaining if ref not in applied]
+    for ref in remaining:
+        if ref in applied and _is_awaited(plan, ref.index):
+            return Verify(ref)
+        if ref in waiting and not _is_in_use(plan, progress, ref.index, waiting):
+            return Apply(ref)
+    if progress.recovery is None and recovering(plan, progress):
+        return Recover()
+    if applied:
+        return Verify(applied[0])
+    return Apply(waiting[0]) if waiting else Finish()
+
+
+def still_to_roll_back(plan: Plan, progress: ExecutionProgress) -> list[StepRef]:
+    """What the rollback has yet to deal with. A failure does not keep other steps from theirs."""
+    if progress.failure is None or not progress.failure.roll_back:
+        return []
+    applied = progress.possibly_applied
+    indexes = {*reversible(plan, applied, _failed(plan, progress))}
+    indexes |= {entry.step for entry in progress.rollback}  # What has begun is finished.
+    refs = [StepRef(index, is_rollback=True) for index in sorted(indexes, reverse=True)]
+    refs += (
+        StepRef(index, is_rollback=True, is_restart=True)
+        for index in restarts(plan, applied, progress.rolled_back)
+    )
+    return [ref for ref in refs if not ((entry := ref.entry_in(progress)) and entry.has_ended)]
+
+
+def kept_steps(plan: Plan, progress: ExecutionProgress) -> list[int]:
+    """The steps that were not rolled back, because what stays applied needs them."""
+    if progress.failure is None or not progress.failure.roll_back:
+        return []
+    needed = needed_steps(plan, progress.possibly_applied, _failed(plan, progress))
+    return [index for index in needed if progress.of_rollback(index) is None]
+
+
+def recovering(plan: Plan, progress: ExecutionProgress) -> list[Workload]:
+    """The workloads whose state a rollback reports: those that were there before the request."""
+    applied = progress.possibly_applied
+    if progress.failure is None or not progress.failure.roll_back:
+        return []
+    if not any(plan.steps[index].rollback for index in applied):
+        return []
+    created = {workload_of(step) for step in plan.steps if is_created(step)}
+    return [c.workload for c in changed_workloads(plan, applied) if c.workload not in created]
+
+
+def is_verified(plan: Plan, progress: ExecutionProgress, ref: StepRef) -> bool:
+    """Whether a reverse is verified by itself, and not with its workload or the next reverse."""
+    step = plan.steps[ref.index]
+    if ref.is_restart:
+        return False
+    if is_created(step) or _is_awaited(plan, ref.index):
+        return True
+    earlier = (other for other in still_to_roll_back(plan, progress) if other.index < ref.index)
+    is_last = all(plan.steps[other.index].target.key != step.target.key for other in earlier)
+    return is_last and workload_of(step) not in recovering(plan, progress)
+
+
+def _failed(plan: Plan, progress: ExecutionProgress) -> list[int]:
+    """The steps that could not be rolled back, or whose workload may still have their pods."""
+    broken = {state.workload for state in progress.recovery or () if state.recovered is False}
+    return [
+        entry.step
+        for entry in progress.rollback
+        if (entry.state == "Failed" and not entry.changed)
+        or plan.steps[entry.step].described in broken
+    ]
+
+
+def _is_awaited(plan: Plan, index: int) -> bool:
+    """Whether a reverse has to be complete before the next one.
+
+    Steps scale to zero so that two versions never run together. Plans of 0.3.0 can reverse a patch
+    with ``rollout undo``, which needs the revisions that the controller records.
+    """
+    step = plan.steps[index]
+    if is_created(step):
+        return False
+    earlier = (other for other in plan.steps[:index] if other.target.key == step.target.key)
+    if any(other.undo and other.undo.type == "RollbackRollout" for other in earlier):
+        return True
+    stops = any((c.field, c.before) == ("spec.replicas", "0") for c in step.in_full)
+    return stops and index > 0
+
+
+def _is_in_use(plan: Plan, progress: ExecutionProgress, index: int, waiting: list[StepRef]) -> bool:
+    """Whether the deletion of a created object has to wait for what refers to it."""
+    if not is_created(plan.steps[index]):
+        return False
+    referring = {*referring_steps(plan, index)} & {*progress.possibly_applied}
+    workloads = recovering(plan, progress) if progress.recovery is None else []
+    return any(ref.index in referring and not ref.is_restart for ref in waiting) or any(
+        workload_of(plan.steps[at]) in workloads for at in referring
+    )

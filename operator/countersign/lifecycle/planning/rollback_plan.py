@@ -1,0 +1,233 @@
+"""What the rollback of a step will be able to do. Permissions are checked with dry runs."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+from http import HTTPStatus
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.cluster import pods
+from countersign.cluster.interface import Api, Cluster, ObjectPath
+from countersign.cluster.objects import part
+from countersign.cluster.pods import Workload
+from countersign.errors import ApiError, RejectedError, is_transient
+from countersign.evidence.forced_rollback import waits_for_ready_pods
+from countersign.lifecycle.planning.dependencies import Drafted, pod_spec_of
+from countersign.lifecycle.planning.dry_runs import explained
+from countersign.lifecycle.planning.earlier_steps import changing, replaced_pods
+from countersign.operations.bases.dry_run_operation import touches
+from countersign.operations.bases.stamp import path_of
+from countersign.operations.impact.data_loss import with_data_loss
+from countersign.operations.model.change import Change
+from countersign.operations.model.operation import Draft, Operation
+from countersign.operations.model.plan import restart_of
+from countersign.operations.model.target import FUTURE_UID
+from countersign.operations.objects.differences import NO_UNDO
+from countersign.operations.patch import Patch
+from countersign.operations.restart_rollout import RestartRollout
+from countersign.operations.reverse.reverse_patch import reverse_of
+from countersign.operations.reverse.saved_values import copy_name
+from countersign.text.untrusted import clip_before
+
+_NEW = (None, FUTURE_UID)
+
+
+@dataclass
+class StepRollback:
+    """``draft`` has the step's undo. ``assessed`` is what its rollback adds to the risk."""
+
+    draft: Draft
+    assessed: list[Drafted] = field(default_factory=list)
+    restart_after: tuple[int, ...] = ()
+    deletes_stuck_pods: bool = False
+    warnings: list[str] = field(default_factory=list)
+
+
+@dataclass(frozen=True)
+class RollbackPlanner:
+    """Reads the cluster as it is, which is also how a rollback leaves it.
+
+    Unless the rollback ``is_wanted``, it plans only what a later undo needs.
+    """
+
+    cluster: Cluster
+    request: ApprovalRequest
+    is_wanted: bool
+    is_verified: bool
+
+    async def plan(
+        self, earlier: Sequence[Drafted], operation: Operation, draft: Draft, workload: str | None
+    ) -> StepRollback:
+        """``workload`` replaces the pod that the step deletes. Raises ``RejectedError``."""
+        planned = StepRollback(draft)
+        if not draft.changes:
+            return planned
+        if draft.target.uid in _NEW:
+            await self._plan_deletion(planned, earlier)
+            return planned
+        if self.is_wanted and operation.one.group_kind == "ConfigMap":
+            await self._plan_copy(planned, len(earlier), operation)
+        if self.is_wanted and (undo := planned.draft.undo) is not None:
+            self._assess(planned, len(earlier), undo.in_namespace(self.request.metadata.namespace))
+        await self._plan_restart(planned, earlier, operation, workload)
+        is_rolled_out = planned.draft.undo and touches(draft.changes, "spec.template")
+        if self.is_wanted and (is_rolled_out or planned.restart_after):
+            await self._plan_stuck_pods(planned, Workload.parse(workload or draft.target.described))
+        return planned
+
+    @property
+    def _api(self) -> Api:
+        return self.cluster.acting_as(self.request.service_account)
+
+    async def _plan_deletion(self, planned: StepRollback, earlier: Sequence[Drafted]) -> None:
+        """Removing what the request has created does not count toward the risk."""
+        draft, number = planned.draft, len(earlier) + 1
+        if same := changing(earlier, draft):
+            # If the first step has deleted the object, deleting it again would not bring it back.
+            undo = same[0].undo if same[0].live is None else None
+            planned.draft = replace(draft, undo=None) if undo is None else _with_undo(draft, undo)
+        elif draft.undo is not None:
+            try:
+                await _check_may_delete(self._api, await path_of(self._api, draft.target))
+            except ApiError as error:
+                if self.is_wanted or error.code != HTTPStatus.FORBIDDEN:
+                    raise explained(self.request, draft.undo, error) from error
+                planned.draft = replace(
+                    draft, undo=None, summary=clip_before(draft.summary, NO_UNDO)
+                )
+            if self.is_wanted:
+                self._warn_of_data_loss(
+                    planned, number, with_data_loss(draft.undo, _opposite(draft))
+                )
+
+    async def _plan_copy(self, planned: StepRollback, index: int, operation: Operation) -> None:
+        draft, metadata = planned.draft, self.request.metadata
+        if not (draft.live and draft.after) or "deletionTimestamp" in draft.live["metadata"]:
+            return
+        undo = reverse_of(operation, draft.live, draft.after, copy=copy_name(metadata.uid, index))
+        if not isinstance(undo, Patch) or (saved := undo.saved_values) is None:
+            return
+        why = "the ConfigMap is not in the namespace of the request"
+        if draft.target.namespace == metadata.namespace:  # An owner has to be in the same one.
+            try:
+                await saved.check_can_save(self._api, draft.live, metadata.name, metadata.uid)
+            except ApiError as error:
+                why = _final(error)
+            else:
+                planned.draft = _with_undo(draft, undo)
+                return
+        if draft.undo is None:
+            planned.warnings.append(f"The old values of step {index + 1} cannot be saved: {why}.")
+
+    def _assess(self, planned: StepRollback, index: int, undo: Operation) -> None:
+        reversal = with_data_loss(undo, _opposite(planned.draft))
+        planned.assessed.append((undo, reversal))
+        self._warn_of_data_loss(planned, index + 1, reversal)
+
+    def _warn_of_data_loss(self, planned: StepRollback, number: int, reversal: Draft) -> None:
+        if deleted := ", ".join(reversal.deletes):
+            planned.warnings.append(f"The rollback of step {number} deletes the data of {deleted}.")
+
+    async def _plan_restart(
+        self,
+        planned: StepRollback,
+        earlier: Sequence[Drafted],
+        operation: Operation,
+        workload: str | None,
+    ) -> None:
+        """Pods that the step or its reverse starts can read what earlier steps changed."""
+        draft = planned.draft
+        name = workload or draft.target.described
+        is_scaled = touches(draft.changes, "spec.replicas")
+        starts_pods = workload or is_scaled or replaced_pods(operation, draft)
+        if not (starts_pods and name.startswith(RestartRollout.kinds) and _is_built_in(draft)):
+            return
+        if not (changed := tuple(_changed_configuration(earlier, draft))):
+            return
+        restart = restart_of(name)
+        try:
+            restarted = await restart.plan(self._api)
+        except (ApiError, RejectedError) as error:
+            if self.is_wanted:
+                planned.warnings.append(
+                    f"After a rollback, {restart.one.described} keeps the new values of "
+                    f"{earlier[changed[0]][1].target.described} until you restart it: "
+                    f"{_final(error).rstrip('.')}."
+                )
+            return
+        planned.restart_after = changed
+        if self.is_wanted:
+            planned.assessed.append((restart, restarted))
+
+    async def _plan_stuck_pods(self, planned: StepRollback, workload: Workload) -> None:
+        if workload.kind != "StatefulSet" or not _is_built_in(planned.draft):
+            return
+        path = ObjectPath("apps/v1", "statefulsets", workload.namespace, workload.name)
+        if not waits_for_ready_pods(await self._api.get(path)):
+            return
+        account = replace(
+            self.request.service_account, operation="DeletePod", undone_operation=None
+        )
+        api = self.cluster.acting_as(account)
+        try:
+            await api.check_account()
+            await _check_may_delete(api, ObjectPath("v1", "pods", path.namespace, f"{path.name}-0"))
+        except ApiError as error:
+            _final(error)
+        else:
+            planned.deletes_stuck_pods = self.is_verified
+        if not planned.deletes_stuck_pods:
+            why = "the service account may not delete pods"
+            planned.warnings.append(
+                f"If a new pod of {workload.described} never becomes ready, you have to delete it "
+                f"after the rollback, because {why if self.is_verified else 'verification is off'}."
+            )
+
+
+def _changed_configuration(earlier: Sequence[Drafted], draft: Draft) -> list[int]:
+    """The earlier steps whose reverse changes a ConfigMap that the pods of a step have read.
+
+    If the workload had no pods at that time, it has none when the ConfigMap is restored.
+    """
+    first = next(iter(changing(earlier, draft)), draft)
+    used = pods.references(pod_spec_of(first.live), "ConfigMap")
+    indexes = []
+    for index, (operation, other) in enumerate(earlier):
+        is_used = other.target.name in used and other.target.namespace == draft.target.namespace
+        is_changed = other.undo and touches(other.changes, "data", "binaryData")
+        is_stored = operation.one.group_kind == "ConfigMap" and other.target.uid not in _NEW
+        then = next(iter(changing(earlier[index:], draft)), draft)
+        if is_used and is_changed and is_stored and part(then.live, "spec").get("replicas") != 0:
+            indexes.append(index)
+    return indexes
+
+
+def _is_built_in(draft: Draft) -> bool:
+    return draft.target.api_version in ("v1", "apps/v1")
+
+
+def _with_undo(draft: Draft, undo: Operation) -> Draft:
+    return replace(draft, undo=undo, summary=draft.summary.removesuffix(NO_UNDO))
+
+
+def _opposite(draft: Draft) -> Draft:
+    """The opposite of a step, from which the risk of its rollback is assessed."""
+    changes = tuple(Change(field=c.field, before=c.after, after=c.before) for c in draft.changes)
+    live, after = draft.after or draft.live, draft.live if draft.after else None
+    return replace(draft, changes=changes, live=live, after=after, deletes=(), warnings=())
+
+
+async def _check_may_delete(api: Api, path: ObjectPath) -> None:
+    try:
+        await api.delete(path, {}, dry_run=True)
+    except ApiError as error:
+        if not error.not_found:  # The API server checks permissions first.
+            raise
+
+
+def _final(error: ApiError | RejectedError) -> str:
+    """The message of an error. Raises it again if a retry may help."""
+    if is_transient(error):
+        raise error
+    return str(error)

@@ -1,0 +1,128 @@
+"""How the reverse of a step depends on the other steps of its plan. Steps are named by index."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+
+from countersign.operations.model.change import Change, keys_of
+from countersign.operations.model.first_format import MORE_CHANGES
+from countersign.operations.model.operation import Operation
+from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.target import FUTURE_UID, ObjectReference
+
+_Keys = tuple[str, ...]
+_WITH_KIND = ("backendrefs", "issuerref", "parentrefs", "roleref", "subjects", "targetref")
+"""The endings of fields that name both the kind and the name of another object."""
+
+
+def is_created(step: PlanStep) -> bool:
+    """Whether the request creates the step's target, so that its reverse is a deletion."""
+    return step.target.uid in (None, FUTURE_UID)
+
+
+def blocking_steps(plan: Plan, index: int) -> list[int]:
+    """The later steps after which a step cannot be reversed anymore."""
+    step = plan.steps[index]
+    changes_data = any(keys_of(c.field)[:1] in (("data",), ("binaryData",)) for c in step.in_full)
+
+    def blocks(later: PlanStep) -> bool:
+        is_frozen = any((c.field, c.after) == ("immutable", "true") for c in later.in_full)
+        is_same = later.target.key == step.target.key
+        return _deletes(later, step) or (
+            is_same and is_frozen and changes_data and not is_created(step)
+        )
+
+    return [at for at, later in enumerate(plan.steps) if at > index and blocks(later)]
+
+
+def referring_steps(plan: Plan, index: int) -> list[int]:
+    """The steps whose changes refer to the target of a step, and so need what it has written."""
+    step = plan.steps[index]
+    return [
+        at
+        for at, other in enumerate(plan.steps)
+        if other.target.key != step.target.key and _refers(other, step)
+    ]
+
+
+def reversible(plan: Plan, applied: Collection[int], failed: Collection[int] = ()) -> list[int]:
+    """Those of the applied steps that may be reversed, last step first.
+
+    A step stays if it has no reverse, or if one that stays needs it. So do those in ``failed``.
+    """
+    candidates = _with_reverse(plan, applied)
+    staying = {*applied} - candidates | {*failed}
+    staying -= {index for index in staying if _is_deleted(plan, index, applied)}
+    while needed := {i for i in candidates - staying if staying & {*referring_steps(plan, i)}}:
+        staying |= needed
+    return sorted(candidates - staying, reverse=True)
+
+
+def needed_steps(plan: Plan, applied: Collection[int], failed: Collection[int] = ()) -> list[int]:
+    """The steps that stay only because another one that stays needs them."""
+    return sorted(_with_reverse(plan, applied) - {*failed, *reversible(plan, applied, failed)})
+
+
+def restarts(
+    plan: Plan, applied: Collection[int], restored: Collection[int]
+) -> dict[int, Operation]:
+    """One restart for each workload whose pods have started with values that are ``restored``."""
+    by_workload: dict[str, int] = {}
+    for index in sorted(applied):
+        step = plan.steps[index]
+        if not {*restored}.isdisjoint(step.restart_after or ()):
+            by_workload.setdefault(step.workload or step.described, index)
+    return {index: plan.steps[index].restart for index in by_workload.values()}
+
+
+def _with_reverse(plan: Plan, applied: Collection[int]) -> set[int]:
+    return {
+        index
+        for index in applied
+        if plan.steps[index].undo and {*applied}.isdisjoint(blocking_steps(plan, index))
+    }
+
+
+def _is_deleted(plan: Plan, index: int, applied: Collection[int]) -> bool:
+    return any(at > index and _deletes(plan.steps[at], plan.steps[index]) for at in applied)
+
+
+def _deletes(later: PlanStep, step: PlanStep) -> bool:
+    if not later.changes or later.operation.type not in ("DeleteResource", "DeletePod", "EvictPod"):
+        return False
+    is_namespace = (later.target.kind, later.target.name) == ("Namespace", step.target.namespace)
+    return is_namespace or later.target.key == step.target.key
+
+
+def _refers(other: PlanStep, step: PlanStep) -> bool:
+    target = step.target
+    if target.kind == "Namespace":
+        return is_created(step) and other.target.namespace == target.name
+    if target.namespace and other.target.namespace not in (None, target.namespace):
+        return False
+    values = {keys_of(change.field): change.after for change in other.in_full}
+    added = {keys_of(change.field)[-1] for change in step.in_full if _adds_key(change)}
+    return MORE_CHANGES in {change.field for change in other.in_full} or any(
+        _names(target, path, values) or (_is_key_of(target, path) and values[path] in added)
+        for path in values
+        if path and values[path] is not None
+    )
+
+
+def _adds_key(change: Change) -> bool:
+    return change.before is None and change.field.startswith("data")
+
+
+def _is_key_of(target: ObjectReference, path: _Keys) -> bool:
+    return path[-1] == "key" and target.kind.lower() in "".join(path[-2:-1]).lower()
+
+
+def _names(target: ObjectReference, path: _Keys, values: Mapping[_Keys, str | None]) -> bool:
+    """Whether a field refers to an object, as ``configMapRef.name`` or ``secretName`` does."""
+    if values[path] != target.name:  # The name of a list's element is part of the path.
+        return path[-2:] == (target.name, "kind") and values[path] == target.kind
+    fields = ["", *(key.lower() for key in path if key != target.name and not key.isdecimal())]
+    field = fields[-2] if fields[-1] in ("name", "claimname") else fields[-1]
+    if field.endswith(_WITH_KIND):
+        return values.get((*path[:-1], "kind"), target.kind) == target.kind
+    return target.kind.lower() in field

@@ -1,0 +1,128 @@
+"""The copy of a ConfigMap's old values, which must not be stored in a request.
+
+It is an immutable ConfigMap next to the original, and belongs to the request. The executor service
+account writes and reads it. docs/concepts/decisions/0019-steps-and-rollback.md lists who gains
+what.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+
+from pydantic import Field
+
+from countersign.cluster.interface import Api, JsonObject, ObjectPath
+from countersign.cluster.objects import listed
+from countersign.errors import ApiError, RejectedError, is_transient
+from countersign.operations.model.change import compact
+from countersign.operations.model.parameters import NAME_PATTERN
+from countersign.operations.reverse.edits import Edit
+from countersign.operations.reverse.restoring import value_at
+from countersign.schema.models import LeanModel
+from countersign.schema.resources import API_VERSION, KIND
+
+_KEY = "values.json"
+
+
+class CopyReference(LeanModel):
+    """The ConfigMap in which a request has saved the values that it replaced."""
+
+    name: str = Field(description="Name of the ConfigMap.", max_length=253, pattern=NAME_PATTERN)
+    uid: str | None = Field(
+        default=None, description="Its UID. Absent until the step has run.", max_length=64
+    )
+
+
+def copy_name(request_uid: str, index: int) -> str:
+    return f"countersign-{request_uid}-{index + 1}"
+
+
+@dataclass(frozen=True)
+class SavedValues:
+    """The values of the edits that are marked as ``saved``. Methods raise ``ApiError``."""
+
+    reference: CopyReference
+    namespace: str | None
+    edits: Sequence[Edit]
+
+    async def check_can_save(self, api: Api, live: JsonObject, name: str, uid: str) -> None:
+        """Make a dry run, for the request with this name and UID."""
+        try:
+            await api.create(
+                replace(self._path, name=""), self._copy(live, name, uid), dry_run=True
+            )
+            await api.get(self._path)
+        except ApiError as error:
+            if not (error.conflict or error.not_found):
+                raise
+
+    async def save(self, api: Api, live: JsonObject, name: str, uid: str) -> str:
+        """Copy the values of ``live``, unless an earlier attempt has. Returns the copy's UID."""
+        wanted = self._copy(live, name, uid)
+        try:
+            copy = await self._created(api, wanted)
+        except ApiError as error:
+            if is_transient(error):
+                raise
+            message = f"The old values could not be saved, so the step did not start: {error}"
+            raise RejectedError("Blocked", message) from error
+        owners = [owner.get("uid") for owner in listed(copy["metadata"], "ownerReferences")]
+        is_equal = all(copy.get(field) == wanted[field] for field in ("data", "immutable"))
+        if not is_equal or owners != [uid] or "deletionTimestamp" in copy["metadata"]:
+            raise RejectedError(
+                "Conflict",
+                f"The old values could not be saved, so the step did not start: {self._described} "
+                "exists with other content.",
+            )
+        return str(copy["metadata"]["uid"])
+
+    async def filled_in(self, api: Api) -> list[Edit]:
+        """The edits with their values. Raises ``RejectedError`` if the copy is gone."""
+        try:
+            copy = await api.get(self._path)
+        except ApiError as error:
+            if not error.not_found:
+                raise
+            copy = None
+        if copy is None or copy["metadata"]["uid"] != self.reference.uid:
+            message = f"The old values are lost, because {self._described} was deleted or replaced."
+            raise RejectedError("TargetNotFound", message)
+        values = {
+            compact(entry["path"]): entry["value"] for entry in json.loads(copy["data"][_KEY])
+        }
+        return [
+            edit | {"value": values[compact(edit["path"])]} if "saved" in edit else edit
+            for edit in self.edits
+        ]
+
+    async def _created(self, api: Api, wanted: JsonObject) -> JsonObject:
+        """It is read first, because a quota that the copy has filled would reject its creation."""
+        try:
+            return await api.get(self._path)
+        except ApiError as error:
+            if not error.not_found:
+                raise
+        return await api.create(replace(self._path, name=""), wanted)
+
+    def _copy(self, live: JsonObject, name: str, uid: str) -> JsonObject:
+        paths: list[Any] = [edit["path"] for edit in self.edits if "saved" in edit]
+        values = [{"path": path, "value": value_at(live, path)} for path in paths]
+        owner = {"apiVersion": API_VERSION, "kind": KIND, "name": name, "uid": uid}
+        return {
+            "apiVersion": "v1",
+            "kind": "ConfigMap",
+            "metadata": {"name": self.reference.name, "ownerReferences": [owner]},
+            "immutable": True,
+            "data": {_KEY: compact(values)},
+        }
+
+    @property
+    def _path(self) -> ObjectPath:
+        return ObjectPath("v1", "configmaps", self.namespace, self.reference.name)
+
+    @property
+    def _described(self) -> str:
+        return f"ConfigMap {self.namespace}/{self.reference.name}"

@@ -1,0 +1,237 @@
+"""A rollback restores ConfigMap data from a copy, keeps what is in use, and reports the workloads."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+from tests.support.cluster.plugin import People
+from tests.support.cluster.policies import apply_policy, delete_policies
+from tests.support.cluster.steps import env_of, planned_steps, steps
+from tests.support.cluster.team import Team
+from tests.support.eventually import eventually
+from tests.support.objects.workloads import config_map, workload
+
+OLD = "old-value-of-the-pool"
+CONFIGURE = """kubectl patch configmap/settings -p '{"data": {"pool": "9"}}'"""
+RESTART = "kubectl rollout restart deployment/web"
+QUEUE = "kubectl set env deployment/web QUEUE=orders"
+ROLLBACK = {"rollbackOnFailure": True, "observeFor": "10m"}
+
+
+def apply(manifest):
+    parameters = {"manifest": json.dumps(manifest), "clientSide": True}
+    return {"operation": {"type": "Apply", "apply": parameters}}
+
+
+def consumer(name="settings"):
+    web = workload("Deployment")
+    web["spec"]["template"]["spec"]["containers"][0]["envFrom"] = [{"configMapRef": {"name": name}}]
+    return web
+
+
+def observed(team, name="fix", **spec):
+    team.propose(name, **(ROLLBACK | spec))
+    team.planned(name)
+    team.approve(name)
+    return team.when(name, lambda status: status.get("progress", {}).get("observedSince"))
+
+
+def rolled_back(team, name="fix"):
+    said = People(team).run("agent", "cancel", name, "--roll-back")
+    assert said.status == 0, said.err
+    return team.ended(name)
+
+
+def undo(team):
+    return People(team).run("agent", "undo", "fix", "--name=undo")
+
+
+def copies(team):
+    return [c for c in team.every("ConfigMap") if c["metadata"]["name"].startswith("countersign-")]
+
+
+def pods(team):
+    live = (pod["metadata"] for pod in team.every("Pod"))
+    return {pod["name"] for pod in live if "deletionTimestamp" not in pod}
+
+
+def settings(team):
+    return team.get("ConfigMap", "settings")["data"]
+
+
+@pytest.mark.oldest
+def test_the_old_data_comes_back_from_a_copy_and_never_appears_in_the_request(team):
+    original = config_map(pool=OLD)
+    original["metadata"]["labels"] = {"app": "web"}
+    team.kubectl("apply", "-f", "-", input=json.dumps(original))
+    team.add(consumer())
+    before = team.get("ConfigMap", "settings")["metadata"]["annotations"]
+    observed(team, steps=[apply(config_map(pool="9")), {"action": RESTART}])
+    [copy], restarted = copies(team), pods(team)
+    assert (copy["immutable"], copy["metadata"].get("labels")) == (True, None)
+    assert copy["metadata"]["ownerReferences"][0]["uid"] == team.request("fix")["metadata"]["uid"]
+
+    status = rolled_back(team)
+
+    assert status["message"].startswith(
+        f"Deployment {team.namespace}/web has recovered. Stopped after the last step. "
+        "Rolled back: step 1, step 2."
+    )
+    assert settings(team) == {"pool": OLD}
+    assert before.items() <= team.get("ConfigMap", "settings")["metadata"]["annotations"].items()
+    assert pods(team).isdisjoint(restarted)
+    assert OLD not in json.dumps([team.request("fix"), team.events("fix")])
+
+
+def test_an_undo_uses_the_copy_and_repeats_the_restart(team):
+    team.create(config_map(pool=OLD))
+    team.add(consumer())
+    team.executed("fix", **steps(CONFIGURE, RESTART, rollbackOnFailure=True, observeFor="0s"))
+    assert undo(team).status == 0
+    team.approve("undo")
+    status = team.ended("undo")
+    restore, restart = (step["operation"] for step in planned_steps(status))
+    assert restore["patch"]["valuesFrom"]["uid"] == copies(team)[0]["metadata"]["uid"]
+    assert (restart["type"], status["phase"]) == ("RestartRollout", "Succeeded")
+    assert settings(team) == {"pool": OLD}
+    assert OLD not in json.dumps(team.request("undo"))
+    team.when("fix", lambda status: status.get("undoneBy") == "undo")
+
+
+def test_only_the_undo_of_its_request_can_read_a_copy(team):
+    team.create(config_map(pool=OLD), config_map("public", pool="9"))
+    status = team.executed("fix", **steps(CONFIGURE, rollbackOnFailure=True))
+    reverse = planned_steps(status)[0]["undo"]
+    reverse["patch"]["valuesFrom"]["uid"] = copies(team)[0]["metadata"]["uid"]
+    elsewhere = reverse | {"target": {"kind": "ConfigMap", "name": "public"}}
+    team.propose("plain", operation=elsewhere)
+    team.propose("as-undo", operation=elsewhere, undoes="fix")
+    assert "Only kubectl countersign undo" in team.ended("plain")["message"]
+    assert "does not undo" in team.ended("as-undo")["message"]
+
+
+def test_a_copy_with_another_uid_is_never_used(team):
+    team.create(config_map(pool=OLD))
+    team.executed("fix", **steps(CONFIGURE, rollbackOnFailure=True))
+    [copy] = copies(team)
+    name, forged = copy["metadata"]["name"], copy["data"]["values.json"].replace(OLD, "forged")
+    team.delete("ConfigMap", name)
+    metadata = {"name": name, "ownerReferences": copy["metadata"]["ownerReferences"]}
+    team.create(config_map(**{"values.json": forged}) | {"metadata": metadata, "immutable": True})
+    assert "was deleted or replaced" in undo(team).err
+    assert settings(team) == {"pool": "9"}
+
+
+def test_a_step_does_not_start_if_another_config_map_has_the_name_of_its_copy(team):
+    team.create(config_map(pool=OLD))
+    team.propose("fix", **steps(CONFIGURE, rollbackOnFailure=True))
+    name = planned_steps(team.planned("fix"))[0]["undo"]["patch"]["valuesFrom"]["name"]
+    team.create(config_map(name, **{"values.json": "[]"}) | {"immutable": True})
+    team.approve("fix")
+    assert "the step did not start" in team.ended("fix")["message"]
+    assert settings(team) == {"pool": OLD}
+
+
+def test_no_copy_is_made_without_a_rollback(team):
+    team.create(config_map(pool=OLD))
+    assert "undo" not in planned_steps(team.executed("fix", **steps(CONFIGURE)))[0]
+    assert not copies(team)
+
+
+def test_the_plan_names_what_a_missing_permission_prevents(cluster, operator):
+    team = Team.new(cluster, None)
+    team.kubectl("create", "serviceaccount", "countersign-executor")
+    rules = [
+        {"apiGroups": [""], "resources": ["configmaps"], "verbs": ["get", "patch"]},
+        {"apiGroups": [""], "resources": ["services"], "verbs": ["get", "create", "patch"]},
+        {"apiGroups": ["apps"], "resources": ["*"], "verbs": ["get", "patch"]},
+    ]
+    role = {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "Role", "rules": rules}
+    binding = team.binding("RoleBinding", "few")
+    binding["roleRef"]["kind"] = "Role"
+    team.create(role | {"metadata": {"name": "few"}}, binding, config_map(pool=OLD))
+    team.add(workload("StatefulSet", "db"))
+    eventually(team.has_rights, what="the permissions")
+    release = "kubectl set image statefulset/db main=example/db:2"
+    team.propose("fix", **steps(CONFIGURE, release, **ROLLBACK))
+    service = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web"}}
+    team.propose("new", **apply(service | {"spec": {"ports": [{"port": 80}]}}))
+
+    status = team.planned("fix")
+    saving, deleting = status["plan"]["warnings"][:2]
+    assert saving.startswith("The old values of step 1 cannot be saved")
+    assert deleting.endswith("because the service account may not delete pods.")
+    assert [step.get("rollback") for step in planned_steps(status)] == [None, True]
+    assert "undo" not in team.planned("new")["plan"]["steps"][0]
+
+
+@pytest.mark.parametrize("is_changed_since", [False, True])
+def test_a_created_object_is_deleted_only_when_nothing_needs_it(team, is_changed_since):
+    team.add(workload("Deployment"))
+    status = observed(team, steps=[apply(consumer("new")), apply(config_map("new"))])
+    assert status["riskLevel"] == "medium"
+    if is_changed_since:
+        both = [{"configMapRef": {"name": "new"}, "prefix": "A_"}]
+        template = {"spec": {"containers": [{"name": "main", "envFrom": both}]}}
+        team.patch("Deployment", "web", {"spec": {"template": template}}, form="strategic")
+    message = rolled_back(team)["message"]
+    is_used = (
+        "envFrom" in team.get("Deployment", "web")["spec"]["template"]["spec"]["containers"][0]
+    )
+    assert is_used == bool(team.find("ConfigMap", "new")) == is_changed_since, message
+    assert ("Kept because it is still in use: step 2." in message) == is_changed_since
+
+
+def test_the_stuck_pod_of_a_stateful_set_is_deleted_as_the_plan_says(team):
+    team.add(workload("StatefulSet", "db"))
+    too_large = "kubectl set resources statefulset/db --requests=cpu=9000"
+    status = team.executed("fix", **steps(too_large, **ROLLBACK, verify={"timeout": "10s"}))
+    assert planned_steps(status)[0]["deletesStuckPods"]
+    assert status["message"].startswith(
+        f"StatefulSet {team.namespace}/db has recovered. Stuck pods were deleted: db-0."
+    )
+
+
+@pytest.mark.oldest
+def test_the_api_server_accepts_roll_back_only_with_a_cancellation_and_a_rollback(team):
+    team.add(workload("Deployment"))
+    team.propose("without", **steps(QUEUE))
+    team.planned("without")
+    observed(team, **steps(QUEUE))
+
+    def patch(name, user="agent", **spec):
+        return team.by(user).merge("ApprovalRequest", team.namespace, name, {"spec": spec})
+
+    patch("without", cancelled=True, rollBack=True).refused("has no rollback")
+    assert "has no rollback" in People(team).run("agent", "cancel", "without", "--roll-back").err
+    patch("fix", rollBack=True).refused("only together with spec.cancelled")
+    patch("fix", cancelled=True).accepted()
+    patch("fix", rollBack=True).refused("only together with spec.cancelled")
+    assert not team.ended("fix")["progress"].get("rollback")
+
+
+@pytest.mark.oldest
+@pytest.mark.parametrize(("user", "stays"), [("agent", False), ("alice", True)])
+def test_the_requester_cannot_avoid_a_required_rollback_by_canceling(team, user, stays):
+    team.add(workload("Deployment"))
+    apply_policy(team, **ROLLBACK)
+    status = observed(team, action=QUEUE, rollbackOnFailure=None, observeFor=None)
+    assert (
+        status["plan"]["safeguards"]["rollbackRequired"],
+        planned_steps(status)[0]["format"],
+    ) == (True, 4)
+    assert People(team).run(user, "cancel", "fix").status == 0
+    team.ended("fix")
+    delete_policies(team)
+    assert bool(env_of(team.get("Deployment", "web"))) == stays
+
+
+def test_the_plan_warns_if_scaling_down_and_up_ends_with_other_replicas(team):
+    team.add(workload("Deployment", replicas=4))
+    scale = "kubectl scale deployment/web --replicas={}".format
+    for count, warnings in ((1, 1), (4, 0)):
+        team.propose(f"to-{count}", **steps(scale(0), QUEUE, scale(count), dryRun=True))
+        said = team.ended(f"to-{count}")["plan"].get("warnings", [])
+        assert sum("has 4 replicas now, and the steps leave it with" in w for w in said) == warnings

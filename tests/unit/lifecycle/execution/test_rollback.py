@@ -1,0 +1,123 @@
+"""When a rollback waits, and what it reports about the workloads."""
+
+from __future__ import annotations
+
+import asyncio
+from datetime import timedelta
+
+import pytest
+
+from tests.support.fakes.pod_controller import PodController
+from tests.support.harnesses.reconciler import OperatorHarness, ReconcilerHarness
+from tests.support.objects.builders import after
+from tests.support.objects.interrupted_requests import config_map
+from tests.support.virtual_time import LoopClock, in_virtual_time
+
+ENV, IMAGE = "set env deployment/web MODE=new", "set image deployment/web main=web:2"
+SCALE = "scale deployment/web --replicas={}".format
+
+
+def spec_of(*actions, **spec):
+    steps = [{"action": f"kubectl {action}"} for action in actions]
+    return {"action": None, "steps": steps, "rollbackOnFailure": True, **spec}
+
+
+def proposed(*actions, **spec):
+    harness = ReconcilerHarness(clock=LoopClock(), **spec_of(*actions, **spec))
+    return harness, PodController(harness, MODE="old")
+
+
+def crashes_with_the_new_image(harness, seconds=40):
+    def fault_of(_name, container):
+        is_new = container["image"] == "web:2" and harness.clock.now() >= after(seconds)
+        return "crashes" if is_new else None
+
+    return fault_of
+
+
+def container_of(live):
+    return live["spec"]["template"]["spec"]["containers"][0]
+
+
+async def executed(harness):
+    await harness.approve()
+    await harness.reconcile()
+
+
+@in_virtual_time
+async def test_it_does_not_wait_for_a_state_that_still_has_the_harmful_step():
+    harness, pods = proposed(IMAGE, ENV)
+    pods.fault_of = crashes_with_the_new_image(harness)
+    await executed(harness)
+    assert harness.message.startswith("Deployment shop/web has recovered. Failed after the last")
+    assert harness.request.rollback_outcome == "rolled back"
+    assert harness.clock.now() < after(70)
+
+
+@in_virtual_time
+async def test_the_old_version_starts_only_after_the_new_one_has_stopped():
+    harness, pods = proposed(SCALE(0), IMAGE, SCALE(2))
+    pods.fault_of = crashes_with_the_new_image(harness, 60)
+    pods.shutdown = timedelta(seconds=30)
+    await executed(harness)
+    scaled_down, _, scaled_up = harness.request.progress.rollback
+    assert scaled_up.started_at - scaled_down.started_at >= timedelta(seconds=29)
+    assert harness.message.startswith("Deployment shop/web has recovered.")
+
+
+@pytest.mark.parametrize(("fault", "seconds"), [("crashes", 120), ("unready", 450)])
+@in_virtual_time
+async def test_the_first_sentence_says_that_a_workload_has_not_recovered(fault, seconds):
+    harness, pods = proposed(IMAGE)
+    pods.fault_of = lambda _name, _container: fault if harness.clock.now() >= after(40) else None
+    await executed(harness)
+    assert harness.message.startswith("Deployment shop/web has not recovered: "), harness.message
+    assert "Rolled back: step 1." in harness.message
+    assert harness.request.rollback_outcome == "rollback failed"
+    assert harness.clock.now() < after(seconds)
+
+
+@in_virtual_time
+async def test_without_verification_the_recovery_is_unknown():
+    harness, pods = proposed(IMAGE, verify={"enabled": False})
+    pods.fault_of = crashes_with_the_new_image(harness)
+    await executed(harness)
+    assert harness.message.startswith("It is unknown whether Deployment shop/web has recovered")
+
+
+@in_virtual_time
+async def test_pods_that_another_writer_started_with_the_new_values_are_reported():
+    harness, pods = proposed("""patch configmap/settings -p '{"data": {"new": "1"}}'""")
+    harness.cluster.put(config_map("settings"))
+    uses = [{"configMapRef": {"name": "settings"}}]
+    pods.write("kubectl", lambda live: container_of(live).update(envFrom=uses))
+    await asyncio.sleep(10)
+    asyncio.get_running_loop().call_later(10, lambda: pods.delete(pods.running[0]))
+    await harness.approve()
+    attempt = asyncio.create_task(harness.reconcile())
+    await asyncio.sleep(40)
+    attempt.cancel()
+    cancellation = {"cancelled": True, "roll_back": True}
+    harness.request = harness.request.model_copy(
+        update={"spec": harness.request.spec.model_copy(update=cancellation)}
+    )
+    await harness.reconcile()
+    assert "started with the new values of ConfigMap shop/settings still run" in harness.message
+
+
+@pytest.mark.parametrize("seconds", [1, 5, 30])
+@pytest.mark.parametrize("roll_back", [True, None])
+@in_virtual_time
+async def test_a_cancellation_runs_the_rollback_only_if_it_asks_for_it(seconds, roll_back):
+    harness = OperatorHarness(**spec_of(IMAGE, ENV))
+    pods = PodController(harness, MODE="old")
+    await harness.carried_out()
+    await asyncio.sleep(seconds)
+    cancellation = {"cancelled": True, "roll_back": roll_back}
+    harness.request = harness.request.model_copy(
+        update={"spec": harness.request.spec.model_copy(update=cancellation)}
+    )
+    await asyncio.sleep(30)
+    assert harness.phase == "Failed"
+    assert pods.container["image"] == ("web:1" if roll_back else "web:2")
+    assert harness.message.startswith("Deployment shop/web has recovered.") == bool(roll_back)

@@ -1,0 +1,69 @@
+"""What a rollback keeps, because a step that stays applied needs it."""
+
+from __future__ import annotations
+
+from countersign.operations.model.change import Change
+from countersign.operations.model.target import ObjectReference
+from countersign.operations.objects.differences import differences
+from countersign.operations.reverse.dependencies import needed_steps, reversible
+from tests.support.for_each import for_each
+from tests.support.objects.builders import operation, plan_of, step
+
+
+def on(kind, name, after, *, uid=None, undo=True, namespace="shop"):
+    target = ObjectReference(api_version="v1", kind=kind, name=name, namespace=namespace, uid=uid)
+    changes = differences({}, after) or (Change(field="(new object)", after=name),)
+    fields = {"target": target, "changes": changes, "undo": operation() if undo else None}
+    return step().model_copy(update=fields)
+
+
+def pod(**spec):
+    return {"spec": {"template": {"spec": spec}}}
+
+
+def container(**fields):
+    return pod(containers=[{"name": "main", **fields}])
+
+
+@for_each(
+    ("kind", "change", "is_needed"),
+    [
+        ("ConfigMap", container(envFrom=[{"configMapRef": {"name": "new"}}]), True),
+        ("ConfigMap", pod(volumes=[{"name": "new", "configMap": {"name": "new"}}]), True),
+        ("Secret", pod(imagePullSecrets=[{"name": "new"}]), True),
+        ("ServiceAccount", pod(serviceAccountName="new"), True),
+        (
+            "PersistentVolumeClaim",
+            pod(volumes=[{"name": "data", "persistentVolumeClaim": {"claimName": "new"}}]),
+            True,
+        ),
+        ("Service", {"spec": {"defaultBackend": {"service": {"name": "new"}}}}, True),
+        ("Role", {"roleRef": {"kind": "Role", "name": "new"}}, True),
+        ("ServiceAccount", {"subjects": [{"kind": "ServiceAccount", "name": "new"}]}, True),
+        ("ConfigMap", {"roleRef": {"kind": "Role", "name": "new"}}, False),
+        ("Service", container(envFrom=[{"configMapRef": {"name": "new"}}]), False),
+        ("NetworkPolicy", container(env=[{"name": "MODE", "value": "new"}]), False),
+        ("ConfigMap", container(envFrom=[{"configMapRef": {"name": "other"}}]), False),
+    ],
+)
+def test_an_object_stays_with_the_step_that_refers_to_it(kind, change, is_needed):
+    plan = plan_of(on(kind, "new", {}), on("Deployment", "web", change, uid="1"))
+    assert reversible(plan, [0, 1]) == [1, 0]
+    assert needed_steps(plan, [0, 1], failed=[1]) == ([0] if is_needed else [])
+    assert reversible(plan, [0]) == [0]
+
+
+def test_a_new_key_stays_and_so_does_what_a_kept_step_needs():
+    reads = container(env=[{"name": "A", "valueFrom": {"configMapKeyRef": {"key": "pool"}}}])
+    key = on("ConfigMap", "settings", {"data": {"pool": "9"}}, uid="1")
+    assert needed_steps(plan_of(key, on("Deployment", "web", reads, undo=False)), [0, 1]) == [0]
+    namespace = on("Namespace", "shop", {}, namespace=None)
+    account, web = on("ServiceAccount", "web", {}), pod(serviceAccountName="web")
+    plan = plan_of(namespace, account, on("Deployment", "web", web, undo=False))
+    assert needed_steps(plan, [0, 1, 2]) == [0, 1]
+
+
+def test_data_cannot_be_restored_after_it_has_become_immutable():
+    data = on("ConfigMap", "settings", {"data": {"pool": "9"}}, uid="1")
+    plan = plan_of(data, on("ConfigMap", "settings", {"immutable": True}, uid="1", undo=False))
+    assert (reversible(plan, [0]), reversible(plan, [0, 1])) == ([0], [])
