@@ -649,6 +649,22 @@ spec:
                             allowed either.'
                           rule: oldSelf.hasValue() || (!self.matches('\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'))
                           optionalOldSelf: true
+                      valuesFrom:
+                        type: object
+                        description: 'Only for an undo: the ConfigMap with the old values that the patch
+                          restores.'
+                        properties:
+                          name:
+                            type: string
+                            description: Name of the ConfigMap.
+                            pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                            maxLength: 253
+                          uid:
+                            type: string
+                            description: Its UID. Absent until the step has run.
+                            maxLength: 64
+                        required:
+                        - name
                     required:
                     - patch
                   promoteArgoRollout:
@@ -1450,6 +1466,22 @@ spec:
                                   Phase: or Events:); put such a name in quotes. Control characters are
                                   not allowed either.'
                                 rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                            valuesFrom:
+                              type: object
+                              description: 'Only for an undo: the ConfigMap with the old values that the
+                                patch restores.'
+                              properties:
+                                name:
+                                  type: string
+                                  description: Name of the ConfigMap.
+                                  pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                                  maxLength: 253
+                                uid:
+                                  type: string
+                                  description: Its UID. Absent until the step has run.
+                                  maxLength: 64
+                              required:
+                              - name
                           required:
                           - patch
                         promoteArgoRollout:
@@ -2030,7 +2062,8 @@ spec:
               cancelled:
                 type: boolean
                 description: Set to true to cancel a pending request or to stop a running one. Changes
-                  that were already made are not undone. It cannot be set back to false.
+                  that were already made stay, unless you set rollBack, or you proposed the request and
+                  a policy requires its rollback. It cannot be set back to false.
                 default: false
                 x-kubernetes-validations:
                 - message: spec.cancelled cannot be set back to false; create a new request.
@@ -2047,6 +2080,10 @@ spec:
                 - message: The text must be one line, without control characters or invisible characters.
                   rule: oldSelf.hasValue() || (!self.matches('[\\p{Cc}\\p{Zl}\\p{Zp}\\x{200b}\\x{200e}\\x{200f}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]'))
                   optionalOldSelf: true
+              rollBack:
+                type: boolean
+                description: Set to true in the same update as cancelled to run the approved rollback.
+                  The plan must have one.
               signatures:
                 type: array
                 description: 'Approvals and denials, with one entry per approver. You can add, change
@@ -2651,6 +2688,22 @@ spec:
                                   description: The patch as JSON or YAML text.
                                   minLength: 2
                                   maxLength: 16384
+                                valuesFrom:
+                                  type: object
+                                  description: 'Only for an undo: the ConfigMap with the old values that
+                                    the patch restores.'
+                                  properties:
+                                    name:
+                                      type: string
+                                      description: Name of the ConfigMap.
+                                      pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                                      maxLength: 253
+                                    uid:
+                                      type: string
+                                      description: Its UID. Absent until the step has run.
+                                      maxLength: 64
+                                  required:
+                                  - name
                               required:
                               - patch
                             promoteArgoRollout:
@@ -3323,6 +3376,22 @@ spec:
                                   description: The patch as JSON or YAML text.
                                   minLength: 2
                                   maxLength: 16384
+                                valuesFrom:
+                                  type: object
+                                  description: 'Only for an undo: the ConfigMap with the old values that
+                                    the patch restores.'
+                                  properties:
+                                    name:
+                                      type: string
+                                      description: Name of the ConfigMap.
+                                      pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                                      maxLength: 253
+                                    uid:
+                                      type: string
+                                      description: Its UID. Absent until the step has run.
+                                      maxLength: 64
+                                  required:
+                                  - name
                               required:
                               - patch
                             promoteArgoRollout:
@@ -3639,6 +3708,19 @@ spec:
                           description: 'For the deletion of a pod: the workload that replaces it, for
                             example StatefulSet shop/db. Not part of the digest.'
                           maxLength: 400
+                        restartAfter:
+                          type: array
+                          description: The indexes of earlier steps that change a ConfigMap, with whose
+                            values this step starts pods. If one is rolled back or undone, the workload
+                            is restarted.
+                          maxItems: 32
+                          items:
+                            type: integer
+                        deletesStuckPods:
+                          type: boolean
+                          description: 'Format 4: true if the rollback deletes the pods of this StatefulSet
+                            that the request has created and that are not ready. Kubernetes does not replace
+                            those.'
                       required:
                       - operation
                       - target
@@ -3754,6 +3836,10 @@ spec:
                       rollback:
                         type: boolean
                         description: True if a failure triggers the rollback of the steps that have one.
+                      rollbackRequired:
+                        type: boolean
+                        description: 'Format 4: true if a policy requires the rollback. It then also runs
+                          if the requester cancels the request.'
                       verify:
                         type: boolean
                         description: True if the steps are verified although spec.verify.enabled is false,
@@ -3933,6 +4019,11 @@ spec:
                         uid:
                           type: string
                           description: The UID of the object that the step created.
+                          maxLength: 64
+                        copyUid:
+                          type: string
+                          description: The UID of the ConfigMap in which the step saved the values that
+                            it replaced.
                           maxLength: 64
                         reversal:
                           type: object
@@ -4147,6 +4238,11 @@ spec:
                           type: string
                           description: The UID of the object that the step created.
                           maxLength: 64
+                        copyUid:
+                          type: string
+                          description: The UID of the ConfigMap in which the step saved the values that
+                            it replaced.
+                          maxLength: 64
                         reversal:
                           type: object
                           description: 'For a rollback: what it changes.'
@@ -4223,6 +4319,165 @@ spec:
                       - step
                       - state
                       - startedAt
+                  restarts:
+                    type: array
+                    description: The restarts after the rollback of a ConfigMap, by the step that had
+                      started the pods.
+                    maxItems: 32
+                    items:
+                      type: object
+                      description: The state of a step, or of its rollback.
+                      properties:
+                        step:
+                          type: integer
+                          description: The index in plan.steps, from 0.
+                          minimum: 0
+                          maximum: 31
+                        state:
+                          type: string
+                          description: Started, Applied (while it is verified), Succeeded or Failed.
+                          enum:
+                          - Started
+                          - Applied
+                          - Succeeded
+                          - Failed
+                        startedAt:
+                          type: string
+                          description: When the step started.
+                          format: date-time
+                        changed:
+                          type: boolean
+                          description: Whether the step changed anything. Absent if that is unknown.
+                        verified:
+                          type: boolean
+                          description: True if the operator saw the change take effect, and false if the
+                            verification failed.
+                        overwritten:
+                          type: boolean
+                          description: True if another writer has since replaced the target or a planned
+                            value.
+                        message:
+                          type: string
+                          description: The result.
+                          maxLength: 1024
+                        retries:
+                          type: integer
+                          description: How often the step was retried after a transient error.
+                          minimum: 0
+                        uid:
+                          type: string
+                          description: The UID of the object that the step created.
+                          maxLength: 64
+                        copyUid:
+                          type: string
+                          description: The UID of the ConfigMap in which the step saved the values that
+                            it replaced.
+                          maxLength: 64
+                        reversal:
+                          type: object
+                          description: 'For a rollback: what it changes.'
+                          properties:
+                            target:
+                              type: object
+                              description: The object that is restored.
+                              properties:
+                                apiVersion:
+                                  type: string
+                                  description: API version, for example apps/v1.
+                                  maxLength: 128
+                                kind:
+                                  type: string
+                                  description: Kind of the object, for example Deployment.
+                                  maxLength: 63
+                                namespace:
+                                  type: string
+                                  description: Namespace of the object. Absent if it is cluster-scoped.
+                                  maxLength: 63
+                                name:
+                                  type: string
+                                  description: Name of the object.
+                                  maxLength: 253
+                                uid:
+                                  type: string
+                                  description: UID of the object, which distinguishes it from a later
+                                    object with the same name. Absent if the object does not exist yet.
+                                  maxLength: 64
+                                resourceVersion:
+                                  type: string
+                                  description: The resourceVersion of the object when the plan was made.
+                                    Not part of the digest.
+                                  maxLength: 64
+                                executed:
+                                  type: string
+                                  description: UIDs of the requests that were previously executed on the
+                                    object, most recent first. Not part of the digest.
+                                  maxLength: 512
+                              required:
+                              - apiVersion
+                              - kind
+                              - name
+                            changes:
+                              type: array
+                              description: The fields that are restored.
+                              maxItems: 64
+                              items:
+                                type: object
+                                description: One field that the action changes.
+                                properties:
+                                  field:
+                                    type: string
+                                    description: Path of the field, for example spec.replicas.
+                                    maxLength: 524288
+                                  before:
+                                    type: string
+                                    description: The value before the change. Absent if the field is not
+                                      set.
+                                    maxLength: 524288
+                                  after:
+                                    type: string
+                                    description: The value after the change. Absent if the field is removed.
+                                    maxLength: 524288
+                                required:
+                                - field
+                            effect:
+                              type: string
+                              description: SHA-256 digest of all changes in full.
+                              maxLength: 80
+                          required:
+                          - target
+                      required:
+                      - step
+                      - state
+                      - startedAt
+                  recovery:
+                    type: array
+                    description: The workloads after the rollback, once the operator has waited for them.
+                    maxItems: 64
+                    items:
+                      type: object
+                      description: The state of a workload after the rollback.
+                      properties:
+                        workload:
+                          type: string
+                          description: For example, Deployment shop/web.
+                          maxLength: 400
+                        recovered:
+                          type: boolean
+                          description: Whether its rollout is complete and its pods are ready. Absent
+                            if that is unknown.
+                        message:
+                          type: string
+                          description: Why it is not known to have recovered.
+                          maxLength: 1024
+                        deletedPods:
+                          type: array
+                          description: The stuck pods that the rollback has deleted.
+                          maxItems: 32
+                          items:
+                            type: string
+                            maxLength: 253
+                      required:
+                      - workload
                   output:
                     type: string
                     description: The end of what commands and Jobs have printed so far.
@@ -4811,6 +5066,22 @@ spec:
                         description: The patch as JSON or YAML text.
                         minLength: 2
                         maxLength: 16384
+                      valuesFrom:
+                        type: object
+                        description: 'Only for an undo: the ConfigMap with the old values that the patch
+                          restores.'
+                        properties:
+                          name:
+                            type: string
+                            description: Name of the ConfigMap.
+                            pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                            maxLength: 253
+                          uid:
+                            type: string
+                            description: Its UID. Absent until the step has run.
+                            maxLength: 64
+                        required:
+                        - name
                     required:
                     - patch
                   promoteArgoRollout:
@@ -6934,6 +7205,22 @@ spec:
                                   Phase: or Events:); put such a name in quotes. Control characters are
                                   not allowed either.'
                                 rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*[\\x{370}-\\x{58f}\\x{13a0}-\\x{13ff}\\x{ff21}-\\x{ff5a}\\p{Cf}]|[ЅՏᏚＳРΡᏢＰЕΕᎬＥ])[^\\n!-@_]*[:：∶꞉]'')'
+                            valuesFrom:
+                              type: object
+                              description: 'Only for an undo: the ConfigMap with the old values that the
+                                patch restores.'
+                              properties:
+                                name:
+                                  type: string
+                                  description: Name of the ConfigMap.
+                                  pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                                  maxLength: 253
+                                uid:
+                                  type: string
+                                  description: Its UID. Absent until the step has run.
+                                  maxLength: 64
+                              required:
+                              - name
                           required:
                           - patch
                         promoteArgoRollout:
