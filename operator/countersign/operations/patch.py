@@ -7,7 +7,6 @@ values of a Secret.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
 from http import HTTPStatus
 from typing import Annotated, Any, Literal
 
@@ -26,51 +25,21 @@ from countersign.operations.model.operation import Operation, register
 from countersign.operations.model.outcome import StepContext
 from countersign.operations.model.parameters import PATCH_LIMIT, Flag, Parameters
 from countersign.operations.model.roles import OBJECTS
-from countersign.operations.objects.differences import LAST_APPLIED, differences, is_data
+from countersign.operations.objects.differences import differences, is_data
 from countersign.operations.objects.documents import DocumentError, document
+from countersign.operations.objects.patch_rules import checked_merge, checked_step, is_step
 from countersign.operations.objects.secrets import HIDDEN
 from countersign.operations.reverse.edits import Edit
 from countersign.operations.reverse.json_patch import json_patch_of
 from countersign.operations.reverse.restoring import is_edit
 from countersign.operations.reverse.saved_values import CopyReference, SavedValues
-from countersign.schema.models import SEVERAL_LINES, is_our_key
-from countersign.text.untrusted import clip
+from countersign.schema.models import SEVERAL_LINES
 
 _FORMS = {"strategic": PatchType.STRATEGIC, "merge": PatchType.MERGE, "json": PatchType.JSON}
 _INVALID_STRATEGIC = ("does not contain declared merge key", "unknown patch type")
 """Errors of an invalid strategic patch, which the API server reports with code 500."""
 _INVALID_JSON = "the server rejected our request due to an error in our request"
 _WRONG_TYPE = re.compile(r"(?:unrecognized type:|cannot convert \w+ to) (?P<wanted>\w+)$")
-_PROTECTED = frozenset(
-    {
-        "creationTimestamp",
-        "deletionGracePeriodSeconds",
-        "deletionTimestamp",
-        "generateName",
-        "generation",
-        "managedFields",
-        "name",
-        "namespace",
-        "resourceVersion",
-        "selfLink",
-        "uid",
-    }
-)
-_DIRECTIVES = (
-    "$deleteFromPrimitiveList/finalizers",
-    "$setElementOrder/finalizers",
-    "$setElementOrder/ownerReferences",
-)
-_MEMBERS = {
-    "add": "value",
-    "remove": "path",
-    "replace": "value",
-    "test": "value",
-    "move": "from",
-    "copy": "from",
-}
-"""The fields that the operations of a JSON patch (RFC 6902) need in addition to a path."""
-_LONGEST = 64
 
 
 class PatchParameters(Parameters):
@@ -134,14 +103,16 @@ class Patch(DryRunOperation):
         """Check the form of the patch; ``body`` checks what it changes."""
         patch, form = _read(self), self.parameters.type
         if form != "json" and not isinstance(patch, dict):
-            raise _rejected(
-                f"A {form} patch must be a mapping. For example, use spec: {{paused: true}}."
+            raise RejectedError(
+                "Invalid",
+                f"A {form} patch must be a mapping. For example, use spec: {{paused: true}}.",
             )
-        is_json_patch = isinstance(patch, list) and patch and all(map(_is_step, patch))
+        is_json_patch = isinstance(patch, list) and patch and all(map(is_step, patch))
         if form == "json" and not (is_json_patch or self.edits):
-            raise _rejected(
+            raise RejectedError(
+                "Invalid",
                 "A JSON patch must be a list of steps with op, path and value. For example, use "
-                '[{"op": "remove", "path": "/spec/paused"}].'
+                '[{"op": "remove", "path": "/spec/paused"}].',
             )
 
     def form(self) -> PatchType:
@@ -151,8 +122,10 @@ class Patch(DryRunOperation):
         metadata = part(live, "metadata")
         if self.form() is PatchType.JSON:
             steps = _read(self) if self._steps is None else self._steps
-            return _with_stamp([_step(step, self.one.kind) for step in steps], metadata, context)
-        patch = merge_of(self)
+            return _with_stamp(
+                [checked_step(step, self.one.kind) for step in steps], metadata, context
+            )
+        patch = checked_merge(_read(self), self.one.kind)
         own = dict(patch.get("metadata") or {})
         own |= {"uid": metadata.get("uid"), "resourceVersion": metadata.get("resourceVersion")}
         own["annotations"] = {**own.get("annotations", {}), STAMP: context}
@@ -249,21 +222,6 @@ def _with_stamp(steps: list[JsonObject], metadata: JsonObject, context: str) -> 
     return preconditions + steps
 
 
-def merge_of(operation: Patch) -> JsonObject:
-    """Read a strategic or merge patch. Raises ``RejectedError`` if it changes what it must not."""
-    patch: JsonObject = _read(operation)
-    metadata = patch.get("metadata", {})
-    _reject_directives("the object", patch)
-    if not isinstance(metadata, dict):
-        raise _untouchable("metadata as a whole")
-    _reject_directives("metadata", metadata)
-    for field, value in metadata.items():
-        _reject_path("add", ("metadata", field), value)
-    if operation.one.kind == "Secret":
-        _reject_secret_values(patch)
-    return patch
-
-
 def _read(operation: Patch) -> Any:
     """Parse the text. The error quotes it, unless it may contain values of a Secret."""
     try:
@@ -271,110 +229,4 @@ def _read(operation: Patch) -> Any:
     except DocumentError as error:
         secret = any(target.kind == "Secret" for target in operation.all_targets)
         why = "it is not plain JSON or YAML" if secret else str(error)
-        raise _rejected(f"The patch cannot be read: {why}.") from error
-
-
-def _reject_directives(where: str, fields: Iterable[str]) -> None:
-    for field in fields:
-        if field.startswith("$") and field not in _DIRECTIVES:
-            raise _untouchable(f"{where} as a whole ({clip(field, _LONGEST)})")
-
-
-def _reject_ours(field: str, entries: Any) -> None:
-    if not isinstance(entries, dict):
-        raise _untouchable(f"metadata.{field} as a whole")
-    _reject_directives(f"metadata.{field}", entries)
-    for key in entries:
-        if is_our_key(key):
-            raise _untouchable(f"metadata.{field}[{clip(key, _LONGEST)}]")
-
-
-def _reject_secret_values(patch: JsonObject) -> None:
-    for field in ("data", "stringData"):
-        entries = patch.get(field)
-        values = entries.values() if isinstance(entries, dict) else [entries]
-        if any(value is not None for value in values):
-            raise _holds_secret()
-    annotations = (patch.get("metadata") or {}).get("annotations") or {}
-    if annotations.get(LAST_APPLIED) is not None:
-        raise _holds_secret()
-
-
-def _is_step(step: Any) -> bool:
-    member = _MEMBERS.get(str(step.get("op"))) if isinstance(step, dict) else None
-    return member is not None and {"path", member}.issubset(step)
-
-
-def _step(step: JsonObject, kind: str) -> JsonObject:
-    """Check a step of a JSON patch.
-
-    A copied value would be shown in the plan, and a test could confirm a guess of a secret value.
-    """
-    op = step["op"]
-    if op in ("copy", "move"):
-        raise _rejected(f"A JSON patch cannot {op}. Write the value itself with add or replace.")
-    kept = {name: step[name] for name in ("op", "path", _MEMBERS[op])}
-    path = _pointer(kept["path"])
-    if op == "test" and is_data(kind, "data") and _is_secret_path(path, kept["value"]):
-        raise _rejected(f"A JSON patch cannot test the data of a {kind}. Remove the test.")
-    if op != "test":
-        _reject_path(op, path, kept.get("value"))
-    if kind == "Secret" and "value" in kept and _is_secret_path(path, kept["value"]):
-        raise _holds_secret()
-    return kept
-
-
-def _pointer(text: Any) -> tuple[str, ...]:
-    """Parse a JSON pointer (RFC 6901)."""
-    if not isinstance(text, str) or (text and not text.startswith("/")):
-        raise _rejected(
-            "A path in a JSON patch must begin with a slash. For example, use /spec/paused."
-        )
-    if "~" in text.replace("~0", "").replace("~1", ""):
-        raise _rejected("In a JSON patch path, escape ~ as ~0, and / within a key as ~1.")
-    return tuple(part.replace("~1", "/").replace("~0", "~") for part in text.split("/")[1:])
-
-
-def _reject_path(op: str, path: tuple[str, ...], value: Any) -> None:
-    """Reject to change metadata that belongs to the API server or to Countersign."""
-    match path:
-        case () | ("metadata",):
-            raise _untouchable("metadata as a whole")
-        case ("metadata", field, *_) if field in _PROTECTED:
-            raise _untouchable(f"metadata.{field}")
-        case ("metadata", ("annotations" | "labels") as field):
-            if op != "add":
-                raise _untouchable(f"metadata.{field} as a whole")
-            _reject_ours(field, value)
-        case ("metadata", ("annotations" | "labels") as field, key, *_):
-            if is_our_key(key):
-                raise _untouchable(f"metadata.{field}[{clip(key, _LONGEST)}]")
-        case _:
-            return
-
-
-def _is_secret_path(path: tuple[str, ...], value: Any) -> bool:
-    """Whether a step sets or tests data of a Secret or ConfigMap."""
-    in_annotations = path[:2] in (("metadata",), ("metadata", "annotations"))
-    named = isinstance(value, dict) and LAST_APPLIED in value
-    return (
-        path == ()
-        or path[0] in ("binaryData", "data", "stringData")
-        or path == ("metadata",)
-        or (in_annotations and (LAST_APPLIED in path or named))
-    )
-
-
-def _untouchable(what: str) -> RejectedError:
-    return _rejected(f"A patch cannot change {what}. Remove it.")
-
-
-def _holds_secret() -> RejectedError:
-    return _rejected(
-        "The patch contains a Secret value, which anyone who can read this request would see. "
-        "Change the Secret in another way; a request can remove keys."
-    )
-
-
-def _rejected(message: str) -> RejectedError:
-    return RejectedError("Invalid", message)
+        raise RejectedError("Invalid", f"The patch cannot be read: {why}.") from error

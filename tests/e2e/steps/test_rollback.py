@@ -100,6 +100,17 @@ def test_an_undo_uses_the_copy_and_repeats_the_restart(team):
     team.when("fix", lambda status: status.get("undoneBy") == "undo")
 
 
+def test_the_plan_of_an_undo_shows_no_saved_value_either(team):
+    team.create(config_map(pool=OLD))
+    empty = """kubectl patch configmap/settings -p '{"data": null}'"""
+    team.executed("fix", **steps(empty, rollbackOnFailure=True))
+    assert undo(team).status == 0
+    team.approve("undo")
+    assert team.ended("undo")["phase"] == "Succeeded"
+    assert settings(team) == {"pool": OLD}
+    assert OLD not in json.dumps(team.requests())
+
+
 def test_only_the_undo_of_its_request_can_read_a_copy(team):
     team.create(config_map(pool=OLD), config_map("public", pool="9"))
     status = team.executed("fix", **steps(CONFIGURE, rollbackOnFailure=True))

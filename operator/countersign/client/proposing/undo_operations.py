@@ -30,7 +30,8 @@ def undo_operations(request: ApprovalRequest) -> tuple[Operation, ...]:
         )
     if not request.undoable_steps:
         if lasting := _without_undo(request):
-            raise _cannot_undo(request, lasting[-1])
+            changes = [step for step in lasting if step.operation.leaves_a_change]
+            raise _cannot_undo(request, (changes or lasting)[-1])
         raise ClientError(_nothing_to_undo(request))
     operations, plan = _reverse_operations(request), request.status.plan
     # The operator does not accept a part of the reverse steps.

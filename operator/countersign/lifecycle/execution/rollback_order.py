@@ -126,7 +126,7 @@ def _is_in_use(plan: Plan, progress: ExecutionProgress, index: int, waiting: lis
     """Whether the deletion of a created object has to wait for what refers to it."""
     if not is_created(plan.steps[index]):
         return False
-    referring = {*referring_steps(plan, index)} & {*progress.possibly_applied}
+    referring = referring_steps(plan, index, progress.possibly_applied)
     workloads = recovering(plan, progress) if progress.recovery is None else []
     return any(ref.index in referring and not ref.is_restart for ref in waiting) or any(
         workload_of(plan.steps[at]) in workloads for at in referring

@@ -218,7 +218,7 @@ def _has_new_safeguards(plan: Plan) -> bool:
         step.restart_after
         or step.deletes_stuck_pods
         or (isinstance(step.undo, Patch) and step.undo.edits)
-        or (step.rollback and referring_steps(plan, index))
+        or (step.rollback and referring_steps(plan, index, range(len(plan.steps))))
         for index, step in enumerate(plan.steps)
     )
 

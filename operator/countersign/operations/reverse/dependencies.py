@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 
 from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.first_format import MORE_CHANGES
@@ -23,25 +23,22 @@ def is_created(step: PlanStep) -> bool:
 def blocking_steps(plan: Plan, index: int) -> list[int]:
     """The later steps after which a step cannot be reversed anymore."""
     step = plan.steps[index]
-    changes_data = any(keys_of(c.field)[:1] in (("data",), ("binaryData",)) for c in step.in_full)
+    changes_data = any(change.field.startswith(("data", "binaryData")) for change in step.in_full)
 
     def blocks(later: PlanStep) -> bool:
-        is_frozen = any((c.field, c.after) == ("immutable", "true") for c in later.in_full)
-        is_same = later.target.key == step.target.key
+        may_freeze = changes_data and later.target.key == step.target.key and not is_created(step)
         return _deletes(later, step) or (
-            is_same and is_frozen and changes_data and not is_created(step)
+            may_freeze and any((c.field, c.after) == ("immutable", "true") for c in later.in_full)
         )
 
     return [at for at, later in enumerate(plan.steps) if at > index and blocks(later)]
 
 
-def referring_steps(plan: Plan, index: int) -> list[int]:
+def referring_steps(plan: Plan, index: int, among: Iterable[int]) -> list[int]:
     """The steps whose changes refer to the target of a step, and so need what it has written."""
-    step = plan.steps[index]
+    step, steps = plan.steps[index], plan.steps
     return [
-        at
-        for at, other in enumerate(plan.steps)
-        if other.target.key != step.target.key and _refers(other, step)
+        at for at in among if steps[at].target.key != step.target.key and _refers(steps[at], step)
     ]
 
 
@@ -53,7 +50,8 @@ def reversible(plan: Plan, applied: Collection[int], failed: Collection[int] = (
     candidates = _with_reverse(plan, applied)
     staying = {*applied} - candidates | {*failed}
     staying -= {index for index in staying if _is_deleted(plan, index, applied)}
-    while needed := {i for i in candidates - staying if staying & {*referring_steps(plan, i)}}:
+    needed = set(staying)
+    while needed := {i for i in candidates - staying if referring_steps(plan, i, needed)}:
         staying |= needed
     return sorted(candidates - staying, reverse=True)
 
@@ -100,12 +98,17 @@ def _refers(other: PlanStep, step: PlanStep) -> bool:
         return is_created(step) and other.target.namespace == target.name
     if target.namespace and other.target.namespace not in (None, target.namespace):
         return False
-    values = {keys_of(change.field): change.after for change in other.in_full}
-    added = {keys_of(change.field)[-1] for change in step.in_full if _adds_key(change)}
-    return MORE_CHANGES in {change.field for change in other.in_full} or any(
-        _names(target, path, values) or (_is_key_of(target, path) and values[path] in added)
-        for path in values
-        if path and values[path] is not None
+    # Only these can be part of a reference, and a plan can have thousands of others.
+    values = {
+        keys_of(change.field): change.after
+        for change in other.in_full
+        if change.after == target.name or change.field.endswith((".kind", ".key"))
+    }
+    keys = {values[path] for path in values if _is_key_of(target, path)}
+    return (
+        any(change.field == MORE_CHANGES for change in other.in_full[-1:])
+        or any(_names(target, path, values) for path in values)
+        or (bool(keys) and any(keys_of(c.field)[-1] in keys for c in step.in_full if _adds_key(c)))
     )
 
 
@@ -114,7 +117,7 @@ def _adds_key(change: Change) -> bool:
 
 
 def _is_key_of(target: ObjectReference, path: _Keys) -> bool:
-    return path[-1] == "key" and target.kind.lower() in "".join(path[-2:-1]).lower()
+    return path[-1:] == ("key",) and target.kind.lower() in "".join(path[-2:-1]).lower()
 
 
 def _names(target: ObjectReference, path: _Keys, values: Mapping[_Keys, str | None]) -> bool:
