@@ -22,7 +22,11 @@ from countersign.operations.bases.dry_run_operation import touches
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan
 from countersign.operations.objects.conventions import NOT_SEEN
-from countersign.operations.objects.rollout_status import rollout_progress
+from countersign.operations.objects.rollout_status import (
+    has_only_updated_pods,
+    keeps_pods,
+    rollout_progress,
+)
 
 _QUIET = timedelta(seconds=10)
 """How long after its last crash a container counts as recovered."""
@@ -51,6 +55,18 @@ def recovery_of(
     return Progress("degraded" if is_final else "underway", message)
 
 
+def pods_with_the_change(
+    kind: str, live: JsonObject, own_pods: Sequence[JsonObject], approved_at: datetime
+) -> Progress | None:
+    """The failure if the request has started pods that Kubernetes does not replace by itself."""
+    kept = keeps_pods(kind, live)
+    if kept is None or kind == "ReplicaSet" or has_only_updated_pods(live):
+        return None
+    if not any(is_created_since(pod, approved_at) and not pods.is_leaving(pod) for pod in own_pods):
+        return None
+    return Progress("degraded", "; ".join(("pods with the change still run", *kept)))
+
+
 def outdated_pods(
     plan: Plan, progress: ExecutionProgress, own_pods: Sequence[JsonObject]
 ) -> Progress | None:
@@ -76,7 +92,9 @@ def outdated_pods(
     return None
 
 
-def recovery_sentences(workloads: Sequence[Recovery]) -> tuple[str, ...]:
+def recovery_sentences(
+    plan: Plan, progress: ExecutionProgress, workloads: Sequence[Recovery]
+) -> tuple[str, ...]:
     """The state of the workloads after a rollback. The first sentence has the worst."""
     if not workloads:
         return ()
@@ -87,10 +105,11 @@ def recovery_sentences(workloads: Sequence[Recovery]) -> tuple[str, ...]:
     if not worst:
         count = len(workloads)
         text = (
-            f"{count} workloads have recovered."
-            if count > 1
-            else f"{first.workload} has recovered."
+            f"{count} workloads have recovered" if count > 1 else f"{first.workload} has recovered"
         )
+        left = {*progress.possibly_applied} - {*progress.rolled_back}
+        is_whole = not any(plan.steps[index].operation.leaves_a_change for index in left)
+        text += "." if is_whole else ", but not all changes were rolled back."
     elif broken:
         text = f"{first.workload} has not recovered{why}"
     else:

@@ -37,7 +37,8 @@ def rollback_section(request: ApprovalRequest, language: Language) -> Section | 
     if plan is None or request.is_single_action or not plan.changes_anything:
         return None
     lines = tuple(map(language.word, _lines(request, plan, language)))
-    recovery = recovery_sentences(progress.recovery or ()) if (progress := request.progress) else ()
+    progress = request.progress
+    recovery = recovery_sentences(plan, progress, progress.recovery or ()) if progress else ()
     state = (language.translate(" ".join(recovery)),) if recovery else ()
     return Section(language.word(Phrase("Rollback")), (*state, *lines))
 

@@ -141,7 +141,7 @@ def test_a_step_does_not_start_if_another_config_map_has_the_name_of_its_copy(te
     name = planned_steps(team.planned("fix"))[0]["undo"]["patch"]["valuesFrom"]["name"]
     team.create(config_map(name, **{"values.json": "[]"}) | {"immutable": True})
     team.approve("fix")
-    assert "the step did not start" in team.ended("fix")["message"]
+    assert team.ended("fix")["message"].startswith("The old values could not be saved, so the")
     assert settings(team) == {"pool": OLD}
 
 
@@ -193,6 +193,35 @@ def test_a_created_object_is_deleted_only_when_nothing_needs_it(team, is_changed
     )
     assert is_used == bool(team.find("ConfigMap", "new")) == is_changed_since, message
     assert ("Kept because it is still in use: step 2." in message) == is_changed_since
+
+
+def test_a_created_object_stays_for_another_workload_that_has_started_to_use_it(team):
+    team.add(workload("Deployment"))
+    observed(team, steps=[apply(config_map("new")), {"action": QUEUE}])
+    other = workload("Deployment", "other")
+    other["spec"]["template"]["spec"]["volumes"] = [{"name": "c", "configMap": {"name": "new"}}]
+    team.add(other)
+    message = rolled_back(team)["message"]
+    assert "has recovered, but not all changes were rolled back." in message
+    assert f"Deployment {team.namespace}/other uses ConfigMap" in message
+    assert team.find("ConfigMap", "new")
+
+
+def test_a_workload_that_was_paused_with_the_change_has_not_recovered(team):
+    team.add(workload("Deployment"))
+    observed(team, **steps(QUEUE))
+    team.patch("Deployment", "web", {"spec": {"paused": True}})
+    expected = "has not recovered: pods with the change still run; its rollout is paused"
+    assert expected in rolled_back(team)["message"]
+
+
+def test_a_step_that_another_writer_has_overwritten_is_not_offered_for_an_undo(team):
+    team.add(workload("Deployment"))
+    observed(team, **steps(QUEUE))
+    team.kubectl("set", "env", "deployment/web", "QUEUE=hotfix")
+    assert "Overwritten: step 1." in rolled_back(team)["message"]
+    assert env_of(team.get("Deployment", "web")) == {"QUEUE": "hotfix"}
+    assert "To undo it" not in People(team).run("agent", "show", "fix").out
 
 
 def test_the_stuck_pod_of_a_stateful_set_is_deleted_as_the_plan_says(team):

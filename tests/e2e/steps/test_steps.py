@@ -105,7 +105,7 @@ def test_a_rollback_leaves_a_later_change_alone(web: Team) -> None:
     web.kubectl("scale", "deployment/web", "--replicas=1")
     status = web.ended("fix")
     assert states(status, "rollback") == [(2, "Succeeded"), (1, "Failed"), (0, "Succeeded")], status
-    assert "Rolled back: step 1, step 3. Still applied: step 2." in status["message"]
+    assert "Rolled back: step 1, step 3. Overwritten: step 2." in status["message"]
     assert (spec(web)["replicas"], env(web)) == (1, {"QUEUE": "mine"})
 
 

@@ -49,6 +49,8 @@ def caveats(request: ApprovalRequest) -> str:
     repeats = (
         "" if request.left_to_undo else f"It was already undone by {', '.join(request.undone_by)}."
     )
+    if any(step.forward and step.forward.overwritten for step in request.left_to_undo):
+        repeats = "Another writer has changed its targets since, and this can replace that change."
     return f"{repeats} These steps cannot be undone: {summaries}.".strip() if summaries else repeats
 
 

@@ -13,7 +13,7 @@ from countersign.errors import ApiError, RejectedError, StaleError, is_transient
 from countersign.evidence.changed_workloads import is_created_since
 from countersign.evidence.diagnosis import readable_pods
 from countersign.evidence.forced_rollback import blocking_pods, deletion_of
-from countersign.evidence.recovery import outdated_pods, recovery_of
+from countersign.evidence.recovery import outdated_pods, pods_with_the_change, recovery_of
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.rollback_order import recovering
 from countersign.lifecycle.execution.step import Execution
@@ -93,7 +93,11 @@ class _Wait:
             self.workload, live, own_pods, journal.rollback_began, self.execution.clock.now()
         )
         if progress.state == "done":
-            return outdated_pods(journal.plan, journal.progress, own_pods) or progress
+            return (
+                pods_with_the_change(kind, live, own_pods, journal.approved_at)
+                or outdated_pods(journal.plan, journal.progress, own_pods)
+                or progress
+            )
         stuck = blocking_pods(live, own_pods)
         if left := [pod for pod in stuck if not await self._delete(pod)]:
             advice = f"{progress.message}. If its pods stay as they are, delete them: "

@@ -97,7 +97,7 @@ def outcome_message(request: ApprovalRequest, plan: Plan, progress: ExecutionPro
 def _recovery(plan: Plan, progress: ExecutionProgress) -> tuple[str, ...]:
     """Whether the workloads have recovered after a rollback, which users need to know first."""
     unknown = (Recovery(workload=workload.described) for workload in recovering(plan, progress))
-    return recovery_sentences(progress.recovery or tuple(unknown))
+    return recovery_sentences(plan, progress, progress.recovery or tuple(unknown))
 
 
 # --- While it runs --------------------------------------------------------------------------------

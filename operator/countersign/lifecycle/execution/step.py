@@ -31,7 +31,7 @@ from countersign.lifecycle.execution.reporting import verify_and_report
 from countersign.lifecycle.execution.rollback_order import is_verified
 from countersign.lifecycle.execution.status import STOPPED, retry_delay, unknown_advice
 from countersign.lifecycle.execution.traces import Traces
-from countersign.lifecycle.planning.reversal import plan_restart, plan_rollback
+from countersign.lifecycle.planning.reversal import OverwrittenError, plan_restart, plan_rollback
 from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.outcome import Outcome, Progress
@@ -179,7 +179,13 @@ class StepRunner:
         if self._ref.is_restart:
             return await plan_restart(self._api, self._operation)
         context, left = journal.context(StepRef(index)), journal.progress.not_restored(index)
-        return await plan_rollback(self._api, self._operation, journal.plan, index, left, context)
+        try:
+            return await plan_rollback(
+                self._api, self._operation, journal.plan, index, left, context
+            )
+        except OverwrittenError:
+            journal.note(StepRef(index), overwritten=True)
+            raise
 
     async def _save_old_values(self, live: JsonObject) -> None:
         """Copy what only the rollback of the step will need, and record the copy's UID."""

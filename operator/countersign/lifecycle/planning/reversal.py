@@ -8,12 +8,14 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable
 
-from countersign.cluster.interface import FIELD_MANAGER, Api, JsonObject
+from countersign.cluster import pods
+from countersign.cluster.interface import FIELD_MANAGER, Api, JsonObject, ObjectPath
 from countersign.cluster.objects import listed, part
-from countersign.errors import ApiError, StaleError
+from countersign.errors import ApiError, RejectedError, StaleError, is_transient
 from countersign.evidence.drift import drift
 from countersign.operations.bases.stamp import is_stamped
 from countersign.operations.impact.data_loss import with_data_loss
+from countersign.operations.model.affected_pods import USED_BY_PODS
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.outcome import StepContext
 from countersign.operations.model.plan import Plan, PlanStep
@@ -21,6 +23,10 @@ from countersign.operations.model.risk import Risk
 from countersign.operations.objects.differences import EMPTIED
 from countersign.operations.patch import Patch
 from countersign.operations.reverse.json_patch import changed_since
+
+
+class OverwrittenError(StaleError):
+    """Another writer has changed what a step wrote."""
 
 
 async def plan_rollback(
@@ -33,12 +39,8 @@ async def plan_rollback(
     what ``Operation.plan`` raises.
     """
     step, is_deletion = plan.steps[index], "delete" in undo.verbs
-    try:
-        draft = await undo.plan(api)
-    except ApiError as error:
-        if error.not_found and is_deletion:
-            return None
-        raise
+    if (draft := await _dry_run(api, undo)) is None:
+        return None
     live = draft.live or {}
     if step.target.uid is not None:
         step.planned.check_same_object(live)
@@ -50,7 +52,9 @@ async def plan_rollback(
     else:
         changed = _changed_since(plan, index, left, undo, draft)
     if changed is not None:
-        raise StaleError(changed_since(changed, step.described))
+        raise OverwrittenError(changed_since(changed, step.described))
+    if is_deletion and (user := await _new_user(api, plan, step, live)):
+        raise StaleError(f"{user} uses {step.described} now, so it was left as it is.")
     # Only a plan of critical risk can have announced that its rollback deletes claims.
     deletes = () if is_deletion else with_data_loss(undo, draft).deletes
     if deletes and step.risk is not Risk.CRITICAL:
@@ -62,6 +66,20 @@ async def plan_restart(api: Api, restart: Operation) -> PlanStep | None:
     """The restart after the rollback of a ConfigMap; None if the workload has no pods."""
     draft = await restart.plan(api)
     return None if part(draft.live, "spec").get("replicas") == 0 else PlanStep.of(restart, draft)
+
+
+async def _dry_run(api: Api, undo: Operation) -> Draft | None:
+    """None if it deletes an object that is gone."""
+    try:
+        return await undo.plan(api)
+    except ApiError as error:
+        if error.not_found and "delete" in undo.verbs:
+            return None
+        raise
+    except RejectedError as error:
+        if error.reason == "Conflict":
+            raise OverwrittenError(str(error)) from error
+        raise
 
 
 def _changed_since(
@@ -89,6 +107,30 @@ def _changed_since(
         made = {change.field: change.after for change in step.in_full}
         return next((c.field for c in restored if c.before != made.get(c.field)), None)
     return next((d.field for d in drift(step, draft.live or {}) if d.how != "reverted"), None)
+
+
+async def _new_user(api: Api, plan: Plan, step: PlanStep, live: JsonObject) -> str | None:
+    """A workload or pod outside the plan that has started to use a created object."""
+    target = step.target
+    if target.kind not in USED_BY_PODS or target.api_version != "v1":
+        return None
+    try:
+        candidates = await api.select(ObjectPath("v1", "pods", target.namespace))
+    except ApiError as error:
+        if is_transient(error):
+            raise
+        return None
+    planned = {other.workload or other.described for other in plan.steps if other.changes}
+    created = str(live["metadata"].get("creationTimestamp"))
+    for pod in candidates:
+        is_new = str(pod["metadata"].get("creationTimestamp")) >= created
+        is_running = not (pods.is_leaving(pod) or pods.has_ended(pod))
+        owner = pods.workload_of(pod)
+        name = owner.described if owner else f"Pod {'/'.join(pods.name_of(pod))}"
+        is_user = target.name in pods.references(part(pod, "spec"), target.kind)
+        if is_new and is_running and is_user and name not in planned:
+            return name
+    return None
 
 
 def _set_by_others(live: JsonObject) -> str | None:

@@ -166,8 +166,9 @@ class DryRunOperation(Operation):
                         planned.check_same_changes(with_signed_times(planned.changes, changes))
                     if not changes:
                         return Outcome(changed=False, live=live, watched=path)
-                    if context.save_old_values is not None and live is not None:
-                        await context.save_old_values(live)
+                if context.save_old_values is not None and live is not None:
+                    await context.save_old_values(live)
+                with planned.stale_if_rejected():
                     after = await self._write(api, path, live, context)
             except ApiError as error:
                 if not error.conflict:

@@ -29,7 +29,7 @@ def replaced_pods(kind: str, changes: Iterable[Change], live: JsonObject, after:
     if not _touches_template(changes):
         resumed = resumed_rollout(live).pods if not part(after, "spec").get("paused") else 0
         return f" ({_count(resumed)})" if resumed else ""
-    if kept := _keeps_pods(kind, after):
+    if kept := keeps_pods(kind, after):
         return f" (no pods; {kept[0]})"
     count, total = rollout(kind, after).pods, number(part(after, "spec"), "replicas")
     if kind == "StatefulSet" and above_partition(after) < total:
@@ -48,7 +48,7 @@ def _touches_template(changes: Iterable[Change]) -> bool:
     return any(f"{each.field}.".startswith("spec.template.") for each in changes)
 
 
-def _keeps_pods(kind: str, live: JsonObject) -> tuple[str, str] | None:
+def keeps_pods(kind: str, live: JsonObject) -> tuple[str, str] | None:
     """Why a new template replaces no pods, and when they change; None if it replaces them."""
     spec = part(live, "spec")
     if kind == "Deployment" and spec.get("paused"):
@@ -65,7 +65,7 @@ def rollout_progress(kind: str, live: JsonObject) -> Progress:
     status = part(live, "status")
     if number(status, "observedGeneration") < number(live["metadata"], "generation"):
         return NOT_SEEN
-    wanted, replaces_pods = wanted_pods(kind, live), not _keeps_pods(kind, live)
+    wanted, replaces_pods = wanted_pods(kind, live), not keeps_pods(kind, live)
     if kind == "DaemonSet":
         return _daemon_set(status, wanted, replaces_pods=replaces_pods)
     if kind == "Deployment" and replaces_pods:
@@ -103,7 +103,7 @@ def change_progress(planned: PlannedChange, live: JsonObject) -> Progress:
         return Progress("done", "it is changed")
     if kind not in _ROLLED_OUT:
         return status_progress(planned, live) if changes else Progress("done", "")
-    kept, has_new_template = _keeps_pods(kind, live), _touches_template(changes)
+    kept, has_new_template = keeps_pods(kind, live), _touches_template(changes)
     if kept and has_new_template:
         return Progress("unverified", "; ".join(kept))
     if kept and kind != "ReplicaSet" and all(each.field != "spec.replicas" for each in changes):
