@@ -49,7 +49,10 @@ def compare(cluster, directory, seed) -> Comparison:
             return Comparison(repair, "no valid command")
         status = ours.approved("repair", until=_is_at_gate)
         if status["phase"] in TERMINAL and (ending, status["phase"]) != ("undo", "Succeeded"):
-            return Comparison(repair, "failed too early", status["message"])
+            if "not validated" not in str(status["plan"].get("warnings")):
+                return Comparison(repair, "failed too early", status["message"])
+            left, configurations = ours.state(), history.configuration_of_pods()
+            return _judged(repair, status, start, left, configurations, status["message"])
         changed = ours.state()
         write_to(ours.team, [name for name in start if name in changed], chance)
         ours.settle()
