@@ -95,11 +95,16 @@ POINTS = {
     "before the final status": Point(SUCCEEDS, after=False, records=is_final_status),
     **_around(ROLLS_BACK, "rollback", 1, 2),
     **_around(ROLLS_BACK, "rollback", 0, 3),
+    "in the wait for the workload": Point(
+        ROLLS_BACK, after=True, records=reaches("rollback", 0, "Succeeded")
+    ),
     "after the rollback": Point(
         ROLLS_BACK, after=False, records=reaches("rollback", 0, "Succeeded")
     ),
 }
 del POINTS["Step 2 of 4, in verification"]  # A command has none.
+for number in (1, 2):  # The workload is verified once, after its last reverse.
+    del POINTS[f"Rolling back step {number} of 3, in verification"]
 UNKNOWN = {
     "Step 2 of 4, before its change": 0,
     "Step 2 of 4, after its change": 1,
