@@ -16,7 +16,9 @@ def test_a_release_that_crashes_after_it_is_ready_is_rolled_back(team: Team) -> 
 
     assert (status["phase"], status["plan"]["revision"]) == ("Failed", 1), status["message"]
     assert states(status) == states(status, "rollback") == [(0, "Succeeded")], status["message"]
-    assert status["message"].startswith("Failed after the last step. Rolled back: step 1.")
+    assert status["message"].startswith(
+        f"Deployment {team.namespace}/web has recovered. Failed after the last step. Rolled back: step 1."
+    )
     assert list(team.requests()) == ["release"]
     [pod] = [each for each in team.every("Pod") if "deletionTimestamp" not in each["metadata"]]
     assert pod["spec"]["containers"][0]["image"] == "localhost/web:1"
