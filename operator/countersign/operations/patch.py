@@ -12,17 +12,15 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
-from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
+from countersign.cluster.interface import Api, JsonObject, PatchType
 from countersign.cluster.objects import part
 from countersign.errors import ApiError, RejectedError
 from countersign.i18n.phrase import Phrase
-from countersign.operations.bases.dry_run_changes import without_record
 from countersign.operations.bases.dry_run_operation import DryRunOperation, name_fields
 from countersign.operations.bases.stamp import STAMP
-from countersign.operations.model.change import Change
+from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Operation, register
-from countersign.operations.model.outcome import StepContext
 from countersign.operations.model.parameters import PATCH_LIMIT, Flag, Parameters
 from countersign.operations.model.roles import OBJECTS
 from countersign.operations.objects.differences import differences, is_data
@@ -75,9 +73,6 @@ class Patch(DryRunOperation):
     role = OBJECTS
     earns_trust = False  # The patch differs each time.
 
-    _steps: list[JsonObject] | None = None
-    """The JSON patch that its edits amount to for one version of the target."""
-
     @property
     def edits(self) -> list[Edit]:
         """What it restores, if it is the reverse of a change; otherwise empty."""
@@ -121,42 +116,32 @@ class Patch(DryRunOperation):
     def body(self, live: JsonObject | None, context: str) -> JsonObject | list[JsonObject]:
         metadata = part(live, "metadata")
         if self.form() is PatchType.JSON:
-            steps = _read(self) if self._steps is None else self._steps
-            return _with_stamp(
-                [checked_step(step, self.one.kind) for step in steps], metadata, context
-            )
+            return _with_stamp(_read(self), self.one.kind, metadata, context)
         patch = checked_merge(_read(self), self.one.kind)
         own = dict(patch.get("metadata") or {})
         own |= {"uid": metadata.get("uid"), "resourceVersion": metadata.get("resourceVersion")}
         own["annotations"] = {**own.get("annotations", {}), STAMP: context}
         return {**patch, "metadata": own}
 
-    async def _write(
-        self,
-        api: Api,
-        path: ObjectPath,
-        live: JsonObject | None,
-        context: StepContext,
-        *,
-        dry_run: bool = False,
-    ) -> JsonObject:
-        operation = self
-        if edits := self.edits:
-            if (saved := self.saved_values) is not None:
-                edits = await saved.filled_in(api)
-            operation = self.model_copy()
-            operation._steps = json_patch_of(self.one, live or {}, edits)  # noqa: SLF001 - its own
-        return await DryRunOperation._write(operation, api, path, live, context, dry_run=dry_run)  # noqa: SLF001
+    async def _body(
+        self, api: Api, live: JsonObject | None, stamp: str
+    ) -> JsonObject | list[JsonObject]:
+        if not (edits := self.edits):
+            return self.body(live, stamp)
+        if (saved := self.saved_values) is not None:
+            edits = await saved.filled_in(api)
+        steps = json_patch_of(self.one, live or {}, edits)
+        return _with_stamp(steps, self.one.kind, part(live, "metadata"), stamp)
 
     def changes(self, live: JsonObject | None, after: JsonObject) -> tuple[Change, ...]:
-        """Edits have their own conditions, so their changes need no version of the object."""
+        """Saved values are hidden. Their edits have conditions, so they need no version."""
         changes = super().changes(live, after)
-        if not self.edits:
+        if self.parameters.values_from is None:
             return changes
-        return tuple(map(self._with_hidden_data, without_record(changes)))
+        return tuple(map(self._with_hidden_data, changes))
 
     def _with_hidden_data(self, change: Change) -> Change:
-        if not is_data(self.one.kind, change.field.partition(".")[0].partition("[")[0]):
+        if not is_data(self.one.kind, keys_of(change.field)[0]):
             return change
         before, after = (None if v is None else HIDDEN for v in (change.before, change.after))
         return Change(field=change.field, before=before, after=after)
@@ -205,11 +190,14 @@ def _of_other_types(operation: Patch, error: str) -> tuple[Change, ...]:
     return tuple(each for each in changes if like_number.fullmatch(each.after or ""))
 
 
-def _with_stamp(steps: list[JsonObject], metadata: JsonObject, context: str) -> list[JsonObject]:
-    """The JSON patch with the stamp and preconditions.
+def _with_stamp(
+    steps: list[JsonObject], kind: str, metadata: JsonObject, context: str
+) -> list[JsonObject]:
+    """Check a JSON patch, and add the stamp and preconditions.
 
     The API server answers 409 if a ``replace`` would change the resourceVersion.
     """
+    steps = [checked_step(step, kind) for step in steps]
     preconditions = [
         {"op": "replace", "path": f"/metadata/{field}", "value": metadata.get(field)}
         for field in ("uid", "resourceVersion")

@@ -111,6 +111,17 @@ def test_the_plan_of_an_undo_shows_no_saved_value_either(team):
     assert OLD not in json.dumps(team.requests())
 
 
+def test_edits_that_a_requester_writes_hide_nothing_from_approvers(team):
+    team.kubectl("apply", "-f", "-", input=json.dumps(config_map(pool=OLD)))
+    record = ["metadata", "annotations", "kubectl.kubernetes.io/last-applied-configuration"]
+    paths = (["data", "mode"], [*record, "data", "other"])
+    edits = [{"op": "restore", "path": path, "value": "unsafe"} for path in paths]
+    team.propose("edits", action=f"kubectl patch cm/settings --type=json -p '{json.dumps(edits)}'")
+    data, annotation = team.planned("edits")["plan"]["steps"][0]["changes"]
+    assert (data["field"], data["after"]) == ("data.mode", "unsafe")
+    assert record[-1] in annotation["field"]
+
+
 def test_only_the_undo_of_its_request_can_read_a_copy(team):
     team.create(config_map(pool=OLD), config_map("public", pool="9"))
     status = team.executed("fix", **steps(CONFIGURE, rollbackOnFailure=True))
@@ -139,7 +150,12 @@ def test_a_step_does_not_start_if_another_config_map_has_the_name_of_its_copy(te
     team.create(config_map(pool=OLD))
     team.propose("fix", **steps(CONFIGURE, rollbackOnFailure=True))
     name = planned_steps(team.planned("fix"))[0]["undo"]["patch"]["valuesFrom"]["name"]
-    team.create(config_map(name, **{"values.json": "[]"}) | {"immutable": True})
+    forged = config_map(name, **{"values.json": "[]"}) | {"immutable": True}
+    owner = {"apiVersion": "countersign.dev/v1alpha1", "kind": "ApprovalRequest", "name": "fix"}
+    forged["metadata"]["ownerReferences"] = [
+        owner | {"uid": team.request("fix")["metadata"]["uid"]}
+    ]
+    team.create(forged)
     team.approve("fix")
     assert team.ended("fix")["message"].startswith("The old values could not be saved, so the")
     assert settings(team) == {"pool": OLD}
@@ -209,10 +225,11 @@ def test_a_created_object_stays_for_another_workload_that_has_started_to_use_it(
 
 def test_a_workload_that_was_paused_with_the_change_has_not_recovered(team):
     team.add(workload("Deployment"))
-    observed(team, **steps(QUEUE))
+    observed(team, steps=[apply(config_map("new")), apply(consumer("new"))])
     team.patch("Deployment", "web", {"spec": {"paused": True}})
     expected = "has not recovered: pods with the change still run; its rollout is paused"
     assert expected in rolled_back(team)["message"]
+    assert team.find("ConfigMap", "new"), "its pods still use it"
 
 
 def test_a_step_that_another_writer_has_overwritten_is_not_offered_for_an_undo(team):

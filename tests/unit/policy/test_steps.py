@@ -5,7 +5,9 @@ from __future__ import annotations
 from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.client.proposing.undo_operations import undo_operations
 from countersign.incidents.trust import has_record
+from countersign.operations.model.plan import plan_digest
 from countersign.operations.model.risk import Risk
+from countersign.operations.model.safeguards import Safeguards
 from countersign.policy.assessment import assess
 from countersign.policy.requirement import Denial
 from countersign.policy.requirements.undo import are_undo, changes_back, undone_status
@@ -128,3 +130,24 @@ def test_a_second_undo_has_only_the_steps_that_the_first_has_left() -> None:
     status = undone_status(fix, executed(part(first.undo), name="rest"))
     assert [(step.step, step.by) for step in status.undone_steps] == [(0, "rest"), (1, "undo")]
     assert (status.undone_by, fix.with_status(status).left_to_undo) == ("rest", ())
+
+
+@for_each(
+    ("field", "value", "denied"),
+    [("restart_after", (0,), "RestartRollout"), ("deletes_stuck_pods", True, "DeletePod")],
+)
+def test_policies_and_the_digest_cover_what_a_rollback_does_besides_the_undo(field, value, denied):
+    scale = part(operation(replicas=5), undo=operation(replicas=3), rollback=True)
+    plans = [plan_of(scale), plan_of(scale.model_copy(update={field: value}))]
+    forbidding = policy(match={"operations": [denied]}, deny=DENY)
+    assert [is_denied(assessed(forbidding, plan=plan)) for plan in plans] == [False, True]
+    assert len({plan_digest(plan.steps, 1, Safeguards(rollback=True)) for plan in plans}) == 2
+
+
+@for_each(("user", "rolls_back"), [("agent", True), ("", True), (None, True), ("alice", False)])
+def test_only_a_named_approver_cancels_without_a_required_rollback(user, rolls_back):
+    plan = plan_of(part(operation(replicas=5), undo=operation(replicas=3), rollback=True))
+    required = {"safeguards": Safeguards(rollback=True, rollback_required=True)}
+    canceled = request(requestedBy="agent", cancelled=True, cancelledBy=user)
+    status = canceled.status.model_copy(update={"plan": plan.model_copy(update=required)})
+    assert canceled.with_status(status).cancel_rolls_back == rolls_back

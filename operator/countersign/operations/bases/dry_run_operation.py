@@ -198,6 +198,12 @@ class DryRunOperation(Operation):
             after=after,
         )
 
+    async def _body(
+        self, api: Api, live: JsonObject | None, stamp: str
+    ) -> JsonObject | list[JsonObject]:
+        """``body``, unless the operation has to read more than its target."""
+        return self.body(live, stamp)
+
     async def _write(
         self,
         api: Api,
@@ -208,7 +214,7 @@ class DryRunOperation(Operation):
         dry_run: bool = False,
     ) -> JsonObject:
         executed = reference(path, self.one.kind, live).executed
-        body = self.body(live, stamp_after(context.stamp, executed))
+        body = await self._body(api, live, stamp_after(context.stamp, executed))
         form = self.form()
         force = self.forces(live)
         try:

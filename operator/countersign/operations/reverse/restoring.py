@@ -179,28 +179,32 @@ def _spliced(live: Any, edit: Edit) -> Any:
     elements = [] if live is ABSENT else live
     if not isinstance(elements, list):
         raise ChangedSinceError(edit["path"])
-    now, was, value = (list(map(compact, side)) for side in (elements, edit["was"], edit["value"]))
+    was, value = edit["was"], edit["value"]
     # The longer sequence can contain the shorter one. Other writers may have shifted both.
     sequences = sorted(filter(None, (was, value)), key=len, reverse=True)
-    for starts in ([edit["index"]], range(len(now))):
+    for starts in ([edit["index"]], range(len(elements))):
         for sequence in sequences:
-            matches = _starts_of(sequence, now, starts)
+            matches = _starts_of(sequence, elements, starts)
             if matches and sequence is value:
                 return live
             if len(matches) == 1:
                 return elements[: matches[0]] + edit["value"] + elements[matches[0] + len(was) :]
     if not was:
         return edit["value"] + elements
-    if not value and len(now) == edit.get("length") and set(was).isdisjoint(now):
+    if not value and len(elements) == edit.get("length") and not any(v in elements for v in was):
         return live  # In a longer list, another writer may have edited them instead.
     raise ChangedSinceError(edit["path"])
 
 
-def _starts_of(sequence: list[str], elements: list[str], starts: Iterable[int]) -> list[int]:
+def _starts_of(sequence: list[Any], elements: list[Any], starts: Iterable[int]) -> list[int]:
     """Up to two of the indexes at which the elements continue with a sequence."""
-    candidates = (start for start in starts if elements[start : start + 1] == sequence[:1])
-    matches = (start for start in candidates if elements[start : start + len(sequence)] == sequence)
-    return list(islice(matches, 2))
+    first, last = sequence[0], len(elements) - len(sequence)
+    candidates = (start for start in starts if start <= last and elements[start] == first)
+    parts = ((start, elements[start : start + len(sequence)]) for start in candidates)
+    # The plain comparison is much faster, but takes 1 for true.
+    return list(
+        islice((at for at, part in parts if part == sequence and is_same(part, sequence)), 2)
+    )
 
 
 def _like_kubectl(manifest: JsonObject) -> str:

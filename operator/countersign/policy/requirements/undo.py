@@ -17,6 +17,7 @@ from countersign.api.duration import Duration, format_duration
 from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode, UndoneStep
 from countersign.api.step_states import Step
+from countersign.operations.bases.dry_run_changes import without_record
 from countersign.operations.model.change import Change, digest_of
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import Plan, PlanStep
@@ -227,7 +228,9 @@ def _fits(step: PlanStep, done: PlanStep) -> bool:
     if isinstance(operation, RestartRollout):
         return True
     if isinstance(operation, Patch) and operation.edits:  # They have this as their condition.
-        return all(HIDDEN not in (change.before, change.after) for change in step.in_full)
+        return all(
+            HIDDEN not in (change.before, change.after) for change in without_record(step.in_full)
+        )
     if not isinstance(operation, RollbackRollout):
         return all(_finds(c, made.get(c.field)) for c in step.in_full if c.before != EMPTIED)
     # A rollback names a revision, whose template may have been edited: check what it restores too.

@@ -149,3 +149,10 @@ def test_the_cost_grows_with_the_length_of_a_list(element):
     started = time.process_time()
     assert len(list(edits_between(before, after))) == 4000
     assert time.process_time() - started < 3
+
+
+def test_many_edits_of_a_long_list_do_not_block_the_operator():
+    splice = {"op": "splice", "path": ["args"], "index": 0, "was": [], "value": ["last"]}
+    live, started = {"args": [*["x"] * 16_000, "last"]}, time.process_time()
+    assert restored(live, [splice] * 250) == live
+    assert time.process_time() - started < 3
