@@ -27,6 +27,7 @@ _USER = (
     "service account. Remove it"
 )
 _SEVERAL = "can select multiple objects. Name the objects"
+_BY_FIELD = "is not supported. Run kubectl get with this flag, and write the names that it lists"
 _UNLISTED = (
     "can select multiple objects. List them with kubectl get and write their names, or select "
     "them in one namespace with -l"
@@ -55,7 +56,7 @@ _FLAGS = (
     KubectlFlag("local", takes_value=False, rejected=_READ_ONLY, why=_LOCAL),
     KubectlFlag("server", "s", why=_USER),
     KubectlFlag("insecure-skip-tls-verify", takes_value=False, why=_USER),
-    KubectlFlag("field-selector", rejected=_AMBIGUOUS, why=_UNLISTED),
+    KubectlFlag("field-selector", rejected=_AMBIGUOUS, why=_BY_FIELD),
     KubectlFlag("all", takes_value=False, rejected=_AMBIGUOUS, why=_UNLISTED),
     KubectlFlag("all-namespaces", "A", takes_value=False, rejected=_AMBIGUOUS, why=_UNLISTED),
     KubectlFlag("env", "e", why="is not supported. Write NAME=value without it"),

@@ -41,8 +41,8 @@ _PLAIN = "Write plain commands, without pipes, redirections or substitutions."
 USE_STEPS = "Put each command into its own entry of spec.steps."
 _SUBSTITUTE = "Run the inner command yourself, and write its output in its place."
 _PIPE = (
-    "If one command finds objects for the other, run it yourself and write their names. For a pipe "
-    "in a container, quote it as the argument of sh -c. If the line only reads, remove it."
+    "If the line only reads, remove it. If one command finds objects for the other, run it "
+    "yourself and write their names. For a pipe in a container, quote it as the argument of sh -c."
 )
 _OR = (
     "A failure stops the request, so remove the rest of the line. To undo the steps after a "

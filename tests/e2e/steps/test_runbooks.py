@@ -184,3 +184,22 @@ def test_kubectl_generates_the_manifests_of_a_runbook(team: Team, tmp_path) -> N
     assert team.get("ConfigMap", "app")["data"] == {"app.conf": "pool=5\n"}
     assert team.get("Service", "app")["spec"]["selector"] == {"app": "app"}
     assert team.get("Deployment", "app")["status"]["readyReplicas"] == 2
+
+
+def test_a_stateful_set_is_deleted_applied_again_and_then_changed(team: Team) -> None:
+    """The usual way to change one of its immutable fields."""
+    old = workload("StatefulSet", "vault")
+    team.create(old)
+    new = {**old, "spec": {**old["spec"], "podManagementPolicy": "Parallel"}}
+    del new["spec"]["replicas"]
+    status = paste(
+        team,
+        f"""kubectl delete statefulset vault --cascade=orphan
+{document(new)}
+kubectl scale statefulset vault --replicas=2
+kubectl rollout restart statefulset vault""",
+    )
+    assert "plan" in status, status["message"]
+    [change] = planned_steps(status)[2]["changes"]
+    assert (change["before"], change["after"]) == ("1", "2")  # The API server's default.
+    succeeds(team)

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import AsyncIterator, Sequence
-from contextlib import AbstractAsyncContextManager
+from contextlib import AbstractAsyncContextManager, suppress
 from dataclasses import dataclass, replace
-from typing import Any
+from typing import Any, cast
 
 from countersign.cluster import pods
 from countersign.cluster.interface import (
@@ -84,7 +84,9 @@ class Simulation:
         if earlier is not None and earlier.changed is None:
             raise ApiError("an earlier step deletes the object", code=404, reason="NotFound")
         if earlier is not None and earlier.base is None:
-            if path.subresource or path in self._without_defaults:
+            if path in self._without_defaults:
+                raise unplannable("earlier steps delete the object and create it again")
+            if path.subresource:
                 raise unplannable("an earlier step creates the object")
             return earlier.changed or {}
         self._read[path] = await self._api.get(path)
@@ -208,6 +210,12 @@ class Simulation:
         except ApiError as error:
             if not (error.conflict and own in self._earlier and own in self._read):
                 raise
+        if path.api_version == "apps/v1":  # The defaults of workloads do not depend on their names.
+            renamed = merge_patched(body, {"metadata": {"name": None, "generateName": "dry-run-"}})
+            with suppress(ApiError):  # An admission policy can require certain names.
+                result = await self._api.create(path, renamed, dry_run=True)
+                named = {"name": own.name, "generateName": body["metadata"].get("generateName")}
+                return cast("JsonObject", merge_patched(result, {"metadata": named}))
         self._without_defaults.add(own)
         return body
 
