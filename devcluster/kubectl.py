@@ -25,8 +25,10 @@ class Kubectl:
     def env(self) -> dict[str, str]:
         """Return the environment for kubectl and other clients of this cluster."""
         program_folder = find_tool("kubectl").parent
+        # Typer sets a variable for a moment, and tests run the plugin in other threads.
+        variables = ((name, os.environ.get(name)) for name in os.environ)
         return {
-            **os.environ,
+            **{name: value for name, value in variables if value is not None},
             "KUBECONFIG": str(self.kubeconfig),
             "KUBECACHEDIR": str(self.cache),
             "PATH": os.pathsep.join([str(program_folder), os.environ.get("PATH", os.defpath)]),
