@@ -94,13 +94,13 @@ def test_no_page_has_a_serious_problem(
         check(page, f"{request}-{name}")
 
 
-def check(page: Page, name: str) -> None:
+def check(page: Page, name: str, *, with_axe: bool = True) -> None:
     """Ask axe, and write a screenshot where that is wanted."""
     width = page.evaluate("[document.documentElement.scrollWidth, innerWidth]")
     assert width[0] <= width[1], "it has to be scrolled to the side"
     if SCREENSHOTS:
         page.screenshot(path=Path(SCREENSHOTS) / f"{name}.png")
-    found = Axe().run(page).response["violations"]
+    found = Axe().run(page).response["violations"] if with_axe else []
     serious = [each for each in found if each["impact"] in ("serious", "critical")]
     assert not serious, [(each["id"], each["nodes"][0]["html"]) for each in serious]
 

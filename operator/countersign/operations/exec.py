@@ -37,7 +37,8 @@ from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason, Risk
 from countersign.operations.model.roles import EXECUTOR, Role
 from countersign.operations.objects.output import labelled, last_line
-from countersign.text.untrusted import clip
+from countersign.operations.objects.secrets import contains_secret
+from countersign.text.untrusted import clip, one_line
 
 _MAX_WORDS = 64
 _SHELLS = frozenset({"sh", "bash", "ash", "zsh", "dash", "fish", "ksh", "csh", "tcsh"})
@@ -48,7 +49,7 @@ _STATUSES = ("containerStatuses", "initContainerStatuses", "ephemeralContainerSt
 _VERBS = ("get", "create")
 """The WebSocket is opened with GET. Since Kubernetes 1.35, this also requires the create verb."""
 _LINE_LIMIT, _TAIL_LIMIT = 200, 700
-_NAMES_SHOWN = 300
+_NAMES_SHOWN, _TITLE_LIMIT = 300, 80
 _DONE = Progress("done", "the command has finished")
 
 
@@ -165,6 +166,13 @@ class Exec(Operation):
 
     def gone(self, planned: PlannedChange) -> Progress:
         return _DONE
+
+    def title(self, planned: PlannedChange) -> Phrase:
+        words = self.parameters.command
+        if contains_secret(list(words)):  # Only earlier releases have planned such commands.
+            return self.headline
+        command = clip(one_line(shlex.join(words)), _TITLE_LIMIT)
+        return Phrase("Run {command} in {name}").of(command=command)
 
     def effect(self, steps: Sequence[PlannedChange], pods: int) -> tuple[Phrase, ...]:
         return (Phrase("Runs a command whose effect is unknown."),)

@@ -8,22 +8,14 @@ from datetime import UTC, datetime, timedelta
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import ConditionType
-from countersign.api.phase import Phase
 from countersign.client.playbooks import links_of
 from countersign.server import words
 from countersign.server.words import count, page_text
 from countersign.view.model import RequestView
 from countersign.view.request import view_of
+from countersign.view.state import state_of
 
 _SOON = timedelta(hours=6)
-STYLES = {
-    Phase.PENDING: "warn",
-    Phase.APPROVED: "busy",
-    Phase.EXECUTING: "busy",
-    Phase.SUCCEEDED: "good",
-    Phase.FAILED: "bad",
-    Phase.DENIED: "bad",
-}
 
 
 @dataclass(frozen=True)
@@ -38,20 +30,23 @@ class Tag:
 class Entry:
     """A request in a list. ``time`` is when it was proposed or has ended.
 
-    Only a request that waits for the user has an ``effect``.
+    Only a request that waits for the user has ``dangers`` and an ``effect``.
     """
 
     request: ApprovalRequest
     time: datetime
     tags: tuple[Tag, ...]
     effect: str = ""
+    dangers: str = ""
 
 
 def entry(request: ApprovalRequest, frozen: datetime | None = None) -> Entry:
     """A request that waits for the user. ``frozen`` is until when a freeze window holds it up."""
     view = view_of(request, words.current())
     tags = tuple(_tags(request, view, frozen, datetime.now(UTC)))
-    return Entry(request, request.metadata.creation_timestamp, tags, view.effect)
+    return Entry(
+        request, request.metadata.creation_timestamp, tags, view.consequences, view.dangers
+    )
 
 
 def _tags(
@@ -69,10 +64,8 @@ def _tags(
 
 def ending(request: ApprovalRequest) -> Tag:
     """The phase of a request, or what has become of it since."""
-    is_plain = request.outcome != str(request.phase)  # It was undone, for example.
-    if request.phase is Phase.FAILED and not request.undone_by:  # Also after a rollback.
-        is_plain = False
-    return Tag(page_text(request.outcome), "" if is_plain else STYLES.get(request.phase, ""))
+    label, tone = state_of(request)
+    return Tag(page_text(label), tone)
 
 
 def outcome(request: ApprovalRequest) -> Entry:

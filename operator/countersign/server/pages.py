@@ -25,7 +25,7 @@ from countersign.server import words
 from countersign.server.freezes import frozen
 from countersign.text.untrusted import visible
 from countersign.view.approvals import actor
-from countersign.view.headline import title
+from countersign.view.title import title
 
 Read = TypeVar("Read")
 
@@ -60,6 +60,7 @@ _templates.filters |= {
     "timed": words.mark_times,
     "translated": words.translate,
     "breakable": words.breakable,
+    "beginning": words.beginning,
 }
 
 

@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import ENDED, MOVING, Phase
-from countersign.client import playbooks, policies
+from countersign.client import person, playbooks, policies
 from countersign.client.api import Client, gather, read_or_none
 from countersign.client.approvers import OwnSignature, own_signature, signature_of
 from countersign.client.playbooks import Links
@@ -22,10 +22,10 @@ from countersign.operations.model.risk import Risk
 from countersign.parsing.render import action_text, manifest_text
 from countersign.policy.requirement import rounded
 from countersign.server import pages, words
-from countersign.server.entries import Tag, ending, outcome
+from countersign.server.entries import ending, outcome
 from countersign.server.pages import Menu, User
 from countersign.server.rollout import rollout
-from countersign.server.words import page_text
+from countersign.view.headline import headline
 from countersign.view.helped import offers_undo
 from countersign.view.model import RequestView
 from countersign.view.request import view_of
@@ -68,6 +68,8 @@ async def request(
     explanation = explained.explanation
     own = await own_signature(client, found, explanation.break_glass_groups, me)
     view = view_of(found, words.current(), old, await origins.read(client, found))
+    namespace = found.metadata.namespace
+    may_undo = offers_undo(found) and await person.may_propose(client.connection, namespace)
     return pages.render(
         "request.html",
         user,
@@ -75,18 +77,18 @@ async def request(
         here="sign" if found.key in [each.key for each in menu.to_sign] else "requests",
         walk=_walk(menu, found),
         request=found,
-        outcome=(end := ending(found)),
-        steps=_steps(found, end),
+        outcome=ending(found),
+        headline=headline(found, view, words.current(), commands=False),
         view=view,
         read_first=_length(view) if _needs_reading(view) else 0,
         action=action_text(found),
-        manifest=manifest_text(found),
+        manifest="" if view.shows_manifests else manifest_text(found),
         links=links,
         trust=_trust(links, now),
         earlier=[outcome(each) for each in earlier],
         explanation=explanation,
         unseen=explained.unseen,
-        can=_actions(found, own),
+        can=_actions(found, own, may_undo=may_undo),
         objection=own.objection,
         notice=own.notice,
         running=running,
@@ -95,34 +97,6 @@ async def request(
         problem=problem or outdated(found, me),
         comment=(form or {}).get("comment", "").strip(),
     )
-
-
-@dataclass(frozen=True)
-class Step:
-    """A phase in the progress bar of a request; ``now`` marks the current one."""
-
-    name: str
-    style: str
-    now: bool
-
-
-def _steps(request: ApprovalRequest, end: Tag) -> list[Step]:
-    """The phases in their order. The last one is Succeeded until the request ends otherwise."""
-    status = request.status
-    reached = {
-        Phase.PENDING: True,
-        Phase.APPROVED: status.approved_at is not None,
-        Phase.EXECUTING: bool(status.attempts),
-    }
-    steps = []
-    for phase, was_reached in reached.items():
-        name, now = page_text(phase.value), phase is request.phase
-        if now and phase is Phase.PENDING and "/" in (status.signed or ""):
-            name = f"{name} {status.signed}"
-        steps.append(Step(name, "done" if was_reached and not now else "", now=now))
-    if request.phase.terminal:
-        return [*steps, Step(end.label, end.style, now=True)]
-    return [*steps, Step(page_text(Phase.SUCCEEDED.value), "", now=False)]
 
 
 @dataclass(frozen=True)
@@ -157,7 +131,7 @@ def _length(view: RequestView) -> int:
     )
 
 
-def _actions(request: ApprovalRequest, own: OwnSignature) -> Actions:
+def _actions(request: ApprovalRequest, own: OwnSignature, *, may_undo: bool) -> Actions:
     can_sign, entry = own.objection is None, signature_of(request, own.user)
     may_cancel = own.may_cancel and not request.phase.terminal and not request.spec.cancelled
     must_roll_back = request.rolls_back_if_canceled_by(own.user)
@@ -167,7 +141,7 @@ def _actions(request: ApprovalRequest, own: OwnSignature) -> Actions:
         withdraw=request.phase is Phase.PENDING and entry is not None,
         cancel=may_cancel and not (request.phase in MOVING and must_roll_back),
         roll_back=may_cancel and request.can_roll_back,
-        undo=offers_undo(request),
+        undo=may_undo,
         release=own.may_cancel and can_end_hold(request),
     )
 

@@ -7,9 +7,12 @@ not translated.
 from __future__ import annotations
 
 import re
+from bisect import bisect
 from contextvars import ContextVar
 from datetime import datetime
 from functools import cache
+from itertools import accumulate
+from unicodedata import east_asian_width
 
 from markupsafe import Markup, escape
 
@@ -24,6 +27,7 @@ _language: ContextVar[Locale] = ContextVar("language", default=Locale.EN)
 _PREFERENCE = re.compile(r"\s*([A-Za-z-]+)\s*(?:;\s*q=([0-9.]+))?\s*")
 _TRADITIONAL = ("zh-tw", "zh-hk", "zh-mo", "zh-hant")
 _TIME = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z")
+_LEAST_FOLDED = 40
 UNITS = (
     (86_400, "{count} d"),
     (3600, "{count} h"),
@@ -90,6 +94,17 @@ def mark_times(text: str) -> Markup:
     """Escape a translated text, and mark its times for the browser."""
     said = str(escape(visible(text)))
     return Markup(_TIME.sub(r'<time datetime="\g<0>">\g<0></time>', said))  # noqa: S704 - is escaped
+
+
+def beginning(text: str, width: int) -> tuple[str, str]:
+    """Split a text near a width, in columns. The second part is empty unless the text is long."""
+    ends = list(accumulate(2 if east_asian_width(letter) in "WF" else 1 for letter in text))
+    if not ends or ends[-1] <= width + _LEAST_FOLDED:
+        return text, ""
+    limit = bisect(ends, width)
+    sentence = max(text.rfind(end, 0, limit) for end in (". ", "。")) + 1
+    cut = next((at for at in (sentence, text.rfind(" ", 0, limit)) if at > limit // 2), limit)
+    return text[:cut], text[cut:]
 
 
 def breakable(path: str) -> Markup:

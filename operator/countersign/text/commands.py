@@ -24,6 +24,8 @@ def without_commands(text: str) -> str:
             continue
         start = max(before.rfind(". "), before.rfind("! ")) + 1
         end = f"{rest} ".find(". ") + 1
+        if not end and rest.startswith("kubectl countersign undo "):  # It ends without a period.
+            end = len(rest)
         if start and end and ":" not in before[start:].removesuffix(": "):
             text = before[:start] + rest[end:]
     return text

@@ -8,15 +8,20 @@ from difflib import SequenceMatcher, unified_diff
 from itertools import islice
 from typing import Literal
 
+import yaml
+
+from countersign.errors import RejectedError
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
+from countersign.operations.apply import Apply
 from countersign.operations.bases.dry_run_operation import DryRunOperation
+from countersign.operations.bases.manifest import read_manifest
 from countersign.operations.delete_resource import DeleteResource
 from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.differences import is_data, unquoted
-from countersign.operations.objects.images import split_image
 from countersign.operations.objects.secrets import HIDDEN
+from countersign.view.marks import mark_of
 from countersign.view.model import DiffLine, Piece, Row, StepView
 
 _MARKED, _LONG = 16, 600
@@ -31,23 +36,6 @@ DELETED_CONTENT = "(content)"
 """Among the old values of an object that is deleted: the lines of its content."""
 _POD_TEMPLATE = r"spec\.(?:jobTemplate\.spec\.)?template\.spec"
 _PATHS = (rf"{_POD_TEMPLATE}\.(?:initC|c)ontainers\[[^\]]*\](?=\.)", rf"{_POD_TEMPLATE}(?=\.)")
-
-OTHER_IMAGE = Phrase("This is a different image, not only a different version.")
-MARKS = (
-    (r"\.privileged", "true", Phrase("This gives the container full access to its node.")),
-    (r"\.allowPrivilegeEscalation", "true", Phrase("This allows privilege escalation.")),
-    (r"\.host(Network|PID|IPC)", "true", Phrase("This shares a namespace of the node.")),
-    (r"\.hostPath\b.*", ".+", Phrase("This gives access to files on the node.")),
-    (r"\.runAsUser", "0", Phrase("This runs the container as root.")),
-    (r"\.runAsNonRoot", "false", Phrase("This allows the container to run as root.")),
-    (r"\.capabilities\.add\b.*", ".+", Phrase("This adds Linux capabilities.")),
-    (r"\.serviceAccount(Name)?", ".+", Phrase("This sets the service account of the pods.")),
-    (r"\broleRef\b.*|\bsubjects\b.*", ".*", Phrase("This changes who has which permissions.")),
-    (r"\brules\b.*", r".*\*.*", Phrase("This rule contains a wildcard.")),
-    (r"\bspec\.type", "LoadBalancer|NodePort", Phrase("This can expose it outside the cluster.")),
-    (r"\bspec\.replicas", "0", Phrase("This leaves no pods.")),
-)
-"""Fields and new values that need more attention than others, and why."""
 
 
 def step_view(step: PlanStep, language: Language, old_values: Mapping[str, str]) -> StepView:
@@ -71,22 +59,35 @@ def step_view(step: PlanStep, language: Language, old_values: Mapping[str, str])
         summary=language.translate(step.summary),
         path=path,
         rows=tuple(rows),
+        manifest=_new_object(step),
         compares=step.target.uid is not None and operation.is_predictable,
         state=step.state and language.translate(step.state),
     )
 
 
-def mark_of(change: Change) -> Phrase | None:
-    """Why a change needs more attention than others; None if it does not."""
-    before, after = change.before, change.after
-    if after is None:
-        return None
-    if change.field.endswith(".image") and before is not None:
-        return None if split_image(before)[0] == split_image(after)[0] else OTHER_IMAGE
-    for field, value, why in MARKS:
-        if re.search(f"(?:{field})$", f".{change.field}") and re.fullmatch(value, after, re.DOTALL):
-            return why
-    return None
+def _new_object(step: PlanStep) -> str:
+    """The YAML of an object that the step creates; empty if the plan hides a part of it."""
+    operation = step.operation
+    if not isinstance(operation, Apply) or step.target.uid is not None:
+        return ""
+    if not step.changes or any(change.after == HIDDEN for change in step.in_full):
+        return ""
+    try:
+        objects = read_manifest(operation.parameters.manifest)
+    except RejectedError:  # An earlier release has accepted it.
+        return ""
+    text = yaml.dump_all(objects, Dumper=_Dumper, sort_keys=False, allow_unicode=True, width=1000)
+    return str(text).removesuffix("\n")
+
+
+class _Dumper(yaml.SafeDumper):
+    """Writes texts of several lines as blocks, and repeats values instead of using aliases."""
+
+    def represent_scalar(self, tag: str, value: str, style: str | None = None) -> yaml.ScalarNode:
+        return super().represent_scalar(tag, value, "|" if "\n" in value else style)
+
+    def ignore_aliases(self, _data: object) -> bool:
+        return True
 
 
 def _without_quotes(step: PlanStep, change: Change) -> Change:
@@ -115,7 +116,7 @@ def _path(fields: list[str]) -> str:
 
 def _row(change: Change, label: str, language: Language, *, in_words: bool) -> Row:
     why = mark_of(change)
-    mark = None if why is None else language.word(why)
+    mark = None if why is None else language.word(why.note)
     before, after = change.before, change.after
     if _has_several_lines(before, after):
         lines = tuple(_compare(_unless_hidden(before, language) or "", after or ""))

@@ -8,14 +8,12 @@ from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 
 
-def no_help(request: ApprovalRequest, language: Language = ENGLISH) -> tuple[str, ...]:
-    """The evidence and the next step; empty unless the request did not help."""
+def no_help(request: ApprovalRequest, language: Language = ENGLISH) -> str:
+    """The evidence; empty unless the request did not help."""
     if request.why_no_help is None:
-        return ()
-    said = Phrase("It did not help. {evidence}").of(
-        evidence=language.translate(request.why_no_help)
-    )
-    return tuple(filter(None, (language.word(said), undo_offer(request, language))))
+        return ""
+    evidence = language.translate(request.why_no_help)
+    return language.word(Phrase("It did not help. {evidence}").of(evidence=evidence))
 
 
 def undo_offer(request: ApprovalRequest, language: Language) -> str:

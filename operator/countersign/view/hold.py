@@ -30,9 +30,11 @@ def hold_section(request: ApprovalRequest, language: Language) -> Section | None
         duration = format_duration(timedelta(seconds=plan.safeguards.hold_seconds))
         planned = Phrase("Argo CD and Flux cannot revert the held fields for up to {duration}.")
         lines = [language.word(planned.of(duration=duration))]
-    if request.may_hold:
-        lines += map(language.word, how_to_end(request, language))
-    return Section(title, tuple(lines))
+    ending = list(map(language.word, how_to_end(request, language))) if request.may_hold else []
+    is_offered = not request.hold_error and not request.spec.hold_ended
+    is_in_headline = hold is not None and request.successful and not request.undone_by
+    repeats = (*(lines[:1] if is_in_headline else ()), *(ending if is_offered else ()))
+    return Section(title, (*lines, *ending), repeats)
 
 
 def how_to_end(request: ApprovalRequest, language: Language) -> Iterator[Phrase]:

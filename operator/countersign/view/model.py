@@ -12,6 +12,21 @@ from countersign.api.check_progress import CheckReport
 from countersign.api.step_states import StepState
 from countersign.operations.model.risk import Risk
 
+Tone = Literal["good", "bad", "warn", "busy", ""]
+"""How interfaces color a state."""
+
+
+@dataclass(frozen=True)
+class Headline:
+    """The first line about a request. ``alarm`` is the bad news, which comes first and is red.
+
+    ``caution`` comes last: that the request cannot be undone.
+    """
+
+    alarm: str
+    text: str
+    caution: str = ""
+
 
 @dataclass(frozen=True)
 class Piece:
@@ -88,8 +103,7 @@ class StepStatus:
     errors: tuple[str, ...] = ()
 
     @property
-    def tone(self) -> Literal["good", "bad", "warn", "busy", ""]:
-        """How interfaces color it."""
+    def tone(self) -> Tone:
         if self.state in ("Failed", "RollbackFailed"):
             return "bad"
         if self.state in ("Running", "Verifying", "RollingBack"):
@@ -122,6 +136,12 @@ class StepView:
     has_rollback: bool = False
     status: StepStatus | None = None
     """None until the execution has started."""
+    manifest: str = ""
+    """The YAML of an object that it creates, which has the same values as ``rows``."""
+    rollback: str = ""
+    """Whether a failure rolls it back, as a sentence; empty if that does not matter now."""
+    waits: tuple[str, ...] = ()
+    """Sentences: what the request waits for after it."""
 
     @property
     def heading(self) -> str:
@@ -170,10 +190,19 @@ class ApprovalView:
 
 @dataclass(frozen=True)
 class Section:
-    """Facts about one subject, such as the rollback. Each line is one or more sentences."""
+    """Facts about one subject, such as the rollback. Each line is one or more sentences.
+
+    ``repeats`` are the lines that the headline, a step or an offered action also conveys.
+    """
 
     title: str
     lines: tuple[str, ...]
+    repeats: tuple[str, ...] = ()
+
+    @property
+    def own_lines(self) -> tuple[str, ...]:
+        """The lines for interfaces that show the headline and all of each step."""
+        return tuple(line for line in self.lines if line not in self.repeats)
 
 
 @dataclass(frozen=True)
@@ -190,9 +219,13 @@ class RequestView:
     """Sentences: which approvals are missing, and who can give them."""
     risk_reasons: tuple[str, ...] = ()
     effect: str = ""
-    """A few short sentences. Empty if there is no plan."""
+    """``dangers`` and ``consequences``, a few short sentences. Empty if there is no plan."""
+    dangers: str = ""
+    consequences: str = ""
     steps: tuple[StepView, ...] = ()
     warnings: tuple[str, ...] = ()
+    """That it did not help, and ``plan_warnings``."""
+    plan_warnings: tuple[str, ...] = ()
     unknown: tuple[str, ...] = ()
     """Sentences: what the plan does not know."""
     impact: tuple[ImpactRow, ...] = ()
@@ -205,16 +238,21 @@ class RequestView:
     checks: tuple[CheckReport, ...] = ()
     """For programs. ``sections`` has the same in words."""
     sections: tuple[Section, ...] = ()
-    overview: tuple[StepView, ...] = ()
-    """The steps to list with their states: none if the title and the message say as much."""
     reported_steps: tuple[StepView, ...] = ()
     """The steps in webhooks and MCP answers, which have none for a single action."""
 
     @property
-    def target(self) -> str | None:
-        """The target of all steps; None if there are several."""
-        targets = {each.target for each in self.steps}
-        return targets.pop() if len(targets) == 1 else None
+    def shows_manifests(self) -> bool:
+        """Whether each step has the manifest of a new object, so that they need no other place."""
+        return bool(self.steps) and all(step.manifest for step in self.steps)
+
+    @property
+    def impact_by_note(self) -> dict[str, list[ImpactRow]]:
+        """The affected workloads, grouped by their notes. The severe ones come first."""
+        groups: dict[str, list[ImpactRow]] = {}
+        for row in sorted(self.impact, key=lambda row: not row.is_severe):
+            groups.setdefault(row.note, []).append(row)
+        return groups
 
     @property
     def marks(self) -> tuple[str, ...]:

@@ -30,6 +30,8 @@ def step_status(step: Step, language: Language, *, has_failed: bool) -> StepStat
     label = _LABELS[step.state]
     if note := _note(step, has_failed=has_failed):
         label = _BOTH.of(state=label, note=note)
+    if step.state == "Verifying" and step.forward is not None and step.forward.waiting_since:
+        label = Phrase("Applied, waiting")
     if step.state == "RolledBack" and step.forward is not None and step.forward.state == "Failed":
         label = Phrase("Failed, rolled back")
     errors = tuple(map(language.translate, step.errors))

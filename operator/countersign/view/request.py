@@ -11,12 +11,13 @@ from countersign.i18n.phrase import Phrase
 from countersign.operations.model.plan import MeasuredRadius, Plan
 from countersign.view import approvals
 from countersign.view.checks import check_reports
-from countersign.view.headline import effect, title
-from countersign.view.helped import no_help
+from countersign.view.effect import consequences, dangers
+from countersign.view.helped import no_help, undo_offer
 from countersign.view.model import ImpactRow, RequestView
 from countersign.view.origin import Origin, origin_sections
 from countersign.view.sections import sections_of
-from countersign.view.steps import OldValues, overview, step_views
+from countersign.view.steps import OldValues, step_views
+from countersign.view.title import title
 
 __all__ = ["OldValues", "view_of"]
 
@@ -46,18 +47,23 @@ def view_of(
     can_undo, undo = _undo(request, plan)
     steps = tuple(step_views(request, language, old_values))
     radius = plan.blast_radius or MeasuredRadius()
+    worst, others = dangers(plan, language), consequences(plan, language)
+    warnings = (
+        *map(language.word, _warnings(plan, radius, language)),
+        *map(language.translate, plan.all_warnings),
+    )
+    evidence = no_help(request, language)
+    bad_news = filter(None, (evidence, undo_offer(request, language))) if evidence else ()
     return replace(
         view,
         risk_reasons=tuple(map(language.translate, plan.risk_reasons)),
-        effect=effect(plan, language),
+        effect=language.sentences((worst, others)),
+        dangers=worst,
+        consequences=others,
         steps=steps,
-        overview=overview(request, steps),
         reported_steps=() if request.is_single_action else steps,
-        warnings=(
-            *no_help(request, language),
-            *map(language.word, _warnings(plan, radius, language)),
-            *map(language.translate, plan.all_warnings),
-        ),
+        warnings=(*bad_news, *warnings),
+        plan_warnings=warnings,
         unknown=tuple(map(language.word, _unknown(plan, language))),
         impact=tuple(_impact(radius, language)),
         services=radius.services,

@@ -15,7 +15,6 @@ from countersign.i18n.phrase import Phrase
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.restart_rollout import RestartRollout
 from countersign.operations.reverse.dependencies import blocking_steps, needed_steps
-from countersign.view.headline import step_title
 from countersign.view.model import Section
 
 _OUTCOMES: dict[RollbackOutcome, Phrase] = {
@@ -23,6 +22,7 @@ _OUTCOMES: dict[RollbackOutcome, Phrase] = {
     "partly rolled back": Phrase("Only some of the changes were rolled back."),
     "rollback failed": Phrase("The rollback failed. Check the targets now."),
 }
+_ROLLED_BACK = Phrase("Is rolled back on failure.")
 _NOT_ROLLED_BACK = Phrase("Not run: a canceled request or an unknown outcome is not rolled back.")
 _OTHER_PODS = Phrase("Not run: the fault is in pods that the request did not change.")
 _NOT_RUN = {
@@ -40,7 +40,32 @@ def rollback_section(request: ApprovalRequest, language: Language) -> Section | 
     progress = request.progress
     recovery = recovery_sentences(plan, progress, progress.recovery or ()) if progress else ()
     state = (language.translate(" ".join(recovery)),) if recovery else ()
-    return Section(language.word(Phrase("Rollback")), (*state, *lines))
+    numbered = Phrase("Step {number}: {text}")
+    limits = tuple(
+        language.word(numbered.of(number=index + 1, text=text))
+        for index, text in step_rollbacks(request).items()
+        if text is not _ROLLED_BACK
+    )
+    is_running = progress is not None and progress.failure and not request.phase.terminal
+    repeats = (*state, *limits, *(lines if is_running else ()))
+    return Section(language.word(Phrase("Rollback")), (*state, *lines, *limits), repeats)
+
+
+def step_rollbacks(request: ApprovalRequest) -> dict[int, Phrase]:
+    """Whether and how far steps are rolled back, by their indexes.
+
+    After a failure, it has only what the rollback does not restore.
+    """
+    plan, progress = request.status.plan, request.progress
+    if plan is None or not plan.safeguards.rollback:
+        return {}
+    if progress is not None and progress.failure is not None:
+        applied = set(progress.possibly_applied) if progress.failure.roll_back else set()
+        return dict(_limits(plan, applied))
+    if not plan.has_rollback or (progress is not None and request.phase.terminal):
+        return {}
+    whole = {index: _ROLLED_BACK for index, step in enumerate(plan.steps) if step.rollback}
+    return dict(sorted((whole | dict(_limits(plan, set(range(len(plan.steps)))))).items()))
 
 
 def _lines(request: ApprovalRequest, plan: Plan, language: Language) -> Iterator[Phrase]:
@@ -50,8 +75,6 @@ def _lines(request: ApprovalRequest, plan: Plan, language: Language) -> Iterator
             yield Phrase("None. If a step fails, the rest do not run and all changes stay applied.")
     elif progress is not None and progress.failure is not None:
         yield _after(progress.failure, progress, language, has_ended=has_ended)
-        if progress.failure.roll_back:
-            yield from _limits(plan, language, set(progress.possibly_applied))
     elif progress is not None and has_ended:
         if plan.has_rollback:
             yield Phrase("Approved with the plan, and not run.")
@@ -64,8 +87,7 @@ def _lines(request: ApprovalRequest, plan: Plan, language: Language) -> Iterator
 
 
 def _planned(plan: Plan, language: Language) -> Iterator[Phrase]:
-    can_roll_back = plan.has_rollback
-    if can_roll_back:
+    if plan.has_rollback:
         yield Phrase("Rolls back on failure, without another approval.")
         if plan.safeguards.rollback_required:
             yield Phrase("A policy requires it, so it also runs if the requester cancels.")
@@ -81,8 +103,6 @@ def _planned(plan: Plan, language: Language) -> Iterator[Phrase]:
         yield Phrase(
             "Nothing is observed after the last step, because no affected workload is known."
         )
-    if can_roll_back:
-        yield from _limits(plan, language, set(range(len(plan.steps))))
 
 
 def _beyond_reverse(plan: Plan, language: Language) -> Iterator[Phrase]:
@@ -110,26 +130,24 @@ def _observed(plan: Plan, language: Language) -> dict[str, str] | None:
     return {"names": names, "period": format_duration(timedelta(seconds=seconds))}
 
 
-def _limits(plan: Plan, language: Language, indexes: set[int]) -> Iterator[Phrase]:
+def _limits(plan: Plan, indexes: set[int]) -> Iterator[tuple[int, Phrase]]:
     """What a rollback does not restore of these steps."""
     needed = needed_steps(plan, [index for index in indexes if plan.steps[index].changes])
     for index, step in enumerate(plan.steps):
         if index not in indexes or not step.changes:
             continue
-        about = {"number": index + 1, "title": step_title(step, language)}
         if step.restart_after and isinstance(step.operation, RestartRollout):
             continue
         if not step.rollback:
-            yield Phrase("Step {number} cannot be rolled back: {title}.").of(**about)
+            yield index, Phrase("Cannot be rolled back.")
         elif blocking := [at + 1 for at in blocking_steps(plan, index) if at in indexes]:
-            blocked = Phrase("Step {number} cannot be rolled back once step {later} has run.")
-            yield blocked.of(number=index + 1, later=blocking[0])
+            blocked = Phrase("Cannot be rolled back once step {later} has run.")
+            yield index, blocked.of(later=blocking[0])
         elif index in needed:
-            yield Phrase("Step {number} stays if a step that needs it stays.").of(number=index + 1)
+            yield index, Phrase("Stays if a step that needs it stays.")
         elif step.deletes or step.operation.undo_limit(step.planned):
             limit = step.operation.undo_limit(step.planned) or Phrase("Deleted data stays lost.")
-            partly = Phrase("Step {number} can be rolled back only in part. {limit}")
-            yield partly.of(limit=limit, **about)
+            yield index, Phrase("Can be rolled back only in part. {limit}").of(limit=limit)
 
 
 def _after(

@@ -10,9 +10,11 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.view.changes import step_view
-from countersign.view.headline import step_title
 from countersign.view.model import StepView
 from countersign.view.progress import step_status
+from countersign.view.rollback import step_rollbacks
+from countersign.view.title import step_title
+from countersign.view.waits import step_waits
 
 OldValues: TypeAlias = Mapping[str, Mapping[str, str]]
 """Values that a plan hides, by the UID of the target and by field."""
@@ -26,6 +28,7 @@ def step_views(
     known = {uid: dict(values) for uid, values in (old_values or {}).items()}
     steps, progress, described = request.steps, request.progress, set()
     has_failed = progress is not None and progress.failure is not None
+    rollbacks = step_rollbacks(request)
     for step in steps:
         values = known.get(step.planned.target.uid or "", {})
         view = step_view(step.planned, language, values)
@@ -37,6 +40,8 @@ def step_views(
             title=step_title(step.planned, language),
             has_rollback=bool(step.planned.rollback),
             status=step_status(step, language, has_failed=has_failed),
+            rollback=language.word(rollbacks[step.index]) if step.index in rollbacks else "",
+            waits=step_waits(step.planned, language),
         )
         if view.state:
             described.add(view.target)
@@ -47,14 +52,6 @@ def step_views(
 def reported_steps(request: ApprovalRequest, language: Language = ENGLISH) -> tuple[StepView, ...]:
     """The steps for records and programs, which have none for a single action."""
     return () if request.is_single_action else tuple(step_views(request, language))
-
-
-def overview(request: ApprovalRequest, steps: tuple[StepView, ...]) -> tuple[StepView, ...]:
-    """The steps to list with their states. A single action has states only once it has ended."""
-    has_started = any(step.status for step in steps)
-    if request.is_single_action:
-        return steps if len(steps) > 1 and has_started and request.phase.terminal else ()
-    return steps if len(steps) > 1 or has_started else ()
 
 
 def step_line(step: StepView, language: Language = ENGLISH) -> str:

@@ -2,37 +2,43 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from datetime import timedelta
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.duration import format_duration
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
+from countersign.operations.model.plan import PlanStep
 from countersign.view.model import Section
 
 _WAITS = {
-    "time": Phrase("After step {number}, for {duration}."),
-    "condition": Phrase(
-        "After step {number}, until {objects} has {condition} (at most {duration})."
-    ),
-    "deleted": Phrase("After step {number}, until {objects} is deleted (at most {duration})."),
-    "rolledOut": Phrase("After step {number}, until {objects} is rolled out (at most {duration})."),
+    "time": Phrase("for {duration}."),
+    "condition": Phrase("until {objects} has {condition} (at most {duration})."),
+    "deleted": Phrase("until {objects} is deleted (at most {duration})."),
+    "rolledOut": Phrase("until {objects} is rolled out (at most {duration})."),
 }
+
+
+def _ends(step: PlanStep) -> Iterator[Phrase]:
+    for wait in step.waits or ():
+        duration = format_duration(timedelta(seconds=wait.seconds))
+        condition = wait.condition or ""
+        yield _WAITS[wait.until].of(objects=wait.described, condition=condition, duration=duration)
+
+
+def step_waits(step: PlanStep, language: Language) -> tuple[str, ...]:
+    return tuple(language.word(Phrase("Then waits {end}").of(end=end)) for end in _ends(step))
 
 
 def waits_section(request: ApprovalRequest, language: Language) -> Section | None:
     steps = request.status.plan.steps if request.status.plan else ()
-    lines = (
-        _WAITS[wait.until].of(
-            number=number,
-            objects=wait.described,
-            condition=wait.condition or "",
-            duration=format_duration(timedelta(seconds=wait.seconds)),
-        )
+    lines = tuple(
+        language.word(Phrase("After step {number}, {end}").of(number=number, end=end))
         for number, step in enumerate(steps, start=1)
-        for wait in step.waits or ()
+        for end in _ends(step)
     )
-    return Section(language.word(Phrase("Waits")), tuple(map(language.word, lines)))
+    return Section(language.word(Phrase("Waits")), lines, repeats=lines)
 
 
 def notes_section(request: ApprovalRequest, language: Language) -> Section | None:

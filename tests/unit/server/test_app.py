@@ -105,23 +105,21 @@ RUNNING = {**AUTOMATIC, "attempts": [{"startedAt": "2026-11-27T12:00:00Z"}]}
 
 
 @for_each(
-    ("phase", "status", "steps"),
+    ("phase", "status", "state"),
     [
-        ("Pending", {"plan": None, "signed": None}, "step:Pending Approved Executing Succeeded"),
-        ("Pending", {"signed": "1/2"}, "step:Pending 1/2 Approved Executing Succeeded"),
-        ("Approved", AUTOMATIC, "done:Pending step:Approved Executing Succeeded"),
-        ("Executing", RUNNING, "done:Pending done:Approved step:Executing Succeeded"),
-        ("Succeeded", RUNNING, "done:Pending done:Approved done:Executing good:Succeeded"),
-        ("Denied", {"signed": None}, "done:Pending Approved Executing bad:Denied"),
+        ("Pending", {"plan": None, "signed": None}, ("warn", "Pending")),
+        ("Approved", AUTOMATIC, ("busy", "Approved")),
+        ("Executing", RUNNING, ("busy", "Executing")),
+        ("Succeeded", RUNNING, ("good", "Succeeded")),
+        ("Denied", {"signed": None}, ("bad", "Denied")),
+        ("Failed", {"plan": None}, ("", "Failed to plan")),
     ],
 )
-async def test_the_page_shows_how_far_a_request_has_come(
-    phase: str, status: dict[str, Any], steps: str
+async def test_the_page_shows_the_state_of_a_request(
+    phase: str, status: dict[str, Any], state: tuple[str, str]
 ) -> None:
     page = await request_page.request(LoggedIn(api_with(phase=phase, status=status)).alice, "x")
-    found = re.findall('<li class="(.*?)"(?: aria-current="(step)")?>(.*?)</li>', page)
-    marks = (f"{style or now}:{name}".removeprefix(":") for style, now, name in found[:4])
-    assert " ".join(marks) == steps
+    assert re.findall('<span class="tag state (.*?)">(.*?)</span>', page) == [state]
     # While it runs, the page asks for news more often.
     assert ('data-every="3"' in page) == (phase in ("Approved", "Executing"))
 

@@ -63,15 +63,34 @@ async def test_state_warnings_marks_and_impact_come_before_the_buttons() -> None
     view, page = view_of(pending(status=ALARMING)), await page_of(status=ALARMING)
     [step] = view.steps
     assert (len(view.warnings), len(view.unknown)) == (2, 1)
-    shown = [view.effect, step.state, *view.warnings, *view.unknown, step.rows[0].mark]
+    shown = [view.dangers, view.consequences, view.reason, *view.warnings, *view.unknown]
+    shown += [step.state, step.rows[0].mark]
     before_buttons = page.partition('id="decide"')[0]
     positions = [text_of(before_buttons).index(each or "missing") for each in shown]
     assert positions == sorted(positions)
-    rows = re.findall("<tr><td>.*?</tr>", before_buttons, re.DOTALL)
-    assert [text_of(each.replace("</td>", " ")) for each in rows] == [
-        f"Deployment shop/web 3 {view.impact[0].note}",
-        "Deployment shop/cart 2",
-    ]
+    impact = text_of(before_buttons.partition('id="impact">')[2].partition("</section>")[0])
+    assert impact == (
+        "Impact Loses all its ready pods: Deployment shop/web 3 pods Deployment shop/cart 2 pods"
+    )
+
+
+async def test_workloads_with_the_same_effect_are_grouped() -> None:
+    lost = [{"name": f"Deployment shop/w{n}", "pods": 1, "allReplicas": True} for n in range(13)]
+    plan = item()["status"]["plan"] | {"blastRadius": {"allReplicas": True, "affected": lost}}
+    text = text_of(await page_of(status={"plan": plan}))
+    assert text.count("all its ready pods") == 1
+    assert all(workload["name"] in text for workload in lost)
+
+
+async def test_a_long_message_is_folded_and_stays_text() -> None:
+    message = "It failed. " + "0/3 nodes are available: <b>3 nodes</b> have a taint. " * 8
+    page = await page_of(phase="Failed", status={"message": message})
+    [(start, rest)] = re.findall(
+        '<details class="fold"><summary>(.*?)<span.*?</summary>(.*?)</d', page
+    )
+    assert html.unescape(start + rest) == message.strip()
+    assert len(html.unescape(start)) <= 200
+    assert "<b>3" not in page
 
 
 async def test_highlighting_keeps_the_spaces_of_a_value() -> None:

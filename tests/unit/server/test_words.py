@@ -26,6 +26,7 @@ MADE_OF_PARTS = {
     *("Failed, rolled back", "Failed, partly rolled back", "Failed, rollback failed"),
     *("Succeeded, held", "Succeeded, persisted", "Succeeded, hold superseded"),
     *("Succeeded, hold expired", "Succeeded, hold ended"),
+    *("Failed to plan", "Executing, rolling back", "Approved, rolling back"),
     *("low", "medium", "high", "critical"),
     *("low risk", "medium risk", "high risk", "critical risk"),
     *PROTECTED.values(),

@@ -4,7 +4,8 @@ from countersign.i18n.language import ENGLISH, Language, Locale
 from countersign.operations.model.change import Change
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.differences import differences
-from countersign.view.changes import OTHER_IMAGE, mark_of, step_view
+from countersign.view.changes import step_view
+from countersign.view.marks import OTHER_IMAGE, mark_of
 from countersign.view.model import DiffLine, Piece
 from tests.support.for_each import for_each
 from tests.support.objects.builders import plan_step
@@ -79,7 +80,7 @@ def test_what_needs_a_closer_look_comes_first() -> None:
     ("field", "before", "after", "why"),
     [
         (IMAGE, "registry.example/web:1", "registry.example/web:2", None),
-        (IMAGE, "registry.example/web:1", "registry.exarnple/web:2", OTHER_IMAGE.text),
+        (IMAGE, "registry.example/web:1", "registry.exarnple/web:2", OTHER_IMAGE.note.text),
         (IMAGE, "web@sha256:12", "web@sha256:34", None),
         (IMAGE, "localhost:5000/web", "localhost:5000/web:2", None),
         ("spec.replicas", "3", "0", "no pods"),
@@ -95,7 +96,7 @@ def test_some_changes_need_a_closer_look(
     field: str, before: str | None, after: str | None, why: str | None
 ) -> None:
     mark = mark_of(change(field, before, after))
-    assert mark is None if why is None else why in mark.text
+    assert mark is None if why is None else why in mark.note.text
 
 
 def test_one_letter_that_is_another_is_marked() -> None:

@@ -77,18 +77,25 @@ def labels(request):
 @for_each(
     ("steps", "pods", "title", "effect"),
     [
-        (REPAIR, 3, "Run 3 steps on web and app", "Removes 3 pods. Adds 3 pods."),
+        (REPAIR, 3, "Change mode of app (3 steps)", "Removes 3 pods. Adds 3 pods."),
+        ((RESTART, setting(), RESTART), 3, "Change mode of app (3 steps)", "Replaces 3 pods."),
+        (
+            (setting(), EXEC, RESTART),
+            3,
+            "Change mode of app (3 steps)",
+            "Step 2: Run true in redis-0. Runs a command whose effect is unknown. Replaces 3 pods.",
+        ),
         ((setting(), RESTART), 3, "Change mode of app, then restart web", "Replaces 3 pods."),
         (
             (scale(3, 2), scale(2, 0), setting()),
             5,
-            "Run 3 steps on web and app",
+            "Change mode of app (3 steps)",
             "Removes 3 pods. Affects 5 existing pods in total.",
         ),
         (
             (EXEC, RESTART),
             3,
-            "Run a command in redis-0, then restart web",
+            "Run true in redis-0, then restart web",
             "Runs a command whose effect is unknown. Replaces 3 pods.",
         ),
     ],
@@ -108,8 +115,13 @@ def test_approvers_see_the_observation_and_what_cannot_be_rolled_back():
     assert section.lines == (
         "Rolls back on failure, without another approval.",
         "Observes web for 2m after the last step. A restart or lost availability is a failure.",
-        "Step 2 cannot be rolled back: Restart web.",
+        "Step 2: Cannot be rolled back.",
     )
+    assert section.own_lines == section.lines[:2]
+    assert [each.rollback for each in view_of(sequence(setting(), RESTART)).steps] == [
+        "Is rolled back on failure.",
+        "Cannot be rolled back.",
+    ]
     assert view_of(sequence(setting())).sections[0].lines[1].startswith("Nothing is observed")
     assert view_of(sequence(RESTART)).sections[0].lines[0] == "No step can be rolled back."
     assert "stay applied" in view_of(sequence(*REPAIR, safeguards={})).sections[0].lines[0]
@@ -203,13 +215,12 @@ def test_wait_reports_each_result_once():
     for each in (sequence(*REPAIR), running, running, failed(RAN, [entry(1), entry(0)])):
         log.update(each)
     lines = written.getvalue().splitlines()
-    assert [each.partition(":")[0] for each in lines if each.startswith("Step")] == [
+    assert [each.partition(":")[0] for each in lines] == [
         "Step 1 (Succeeded)",
         "Step 1 (Rolled back)",
         "Step 2 (Failed, rolled back)",
         "Step 3 (Not run)",
     ]
-    assert lines[-1] == "Rollback: All changes were rolled back."
 
 
 def test_the_csv_has_repeated_commands_and_what_is_still_applied():

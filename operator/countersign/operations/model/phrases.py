@@ -15,6 +15,10 @@ def unless_zero(phrase: Phrase, count: int) -> tuple[Phrase, ...]:
 
 
 def last_key(change: Change) -> str:
-    """The name of a changed field: ``LOG_LEVEL`` or ``nginx.conf``."""
+    """The name of a changed field: ``LOG_LEVEL``, ``nginx.conf`` or ``nodeSelector.pool``."""
     field = change.field.removesuffix(".value").removesuffix(".valueFrom")
-    return field[:-1].rpartition("[")[2] if field.endswith("]") else field.rpartition(".")[2]
+    if field.endswith("]"):
+        return field[:-1].rpartition("[")[2]
+    *parents, key = field.rpartition("]")[2].removeprefix(".").split(".")
+    is_ambiguous = bool(parents) and parents[-1] not in ("spec", "data", "binaryData", "metadata")
+    return f"{parents[-1]}.{key}" if is_ambiguous else key

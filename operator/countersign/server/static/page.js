@@ -120,7 +120,7 @@ function showPlanBefore(latest) {
 
 function deleted() {
   unfollow();
-  for (const each of live.querySelectorAll(".decide, .status, .way, form")) each.remove();
+  for (const each of live.querySelectorAll(".decide, .first, .status, form")) each.remove();
   live.classList.add("gone");
   live = null;
   clear("away", "ended", "refused", "changed");

@@ -27,10 +27,9 @@ from tests.support.objects.builders import (
 
 SHOWN = """\
 shop/scale-web  Pending
-Waiting for approval (0 of 1).
-
 Scale web from 3 to 5 replicas
 Adds 2 pods. Countersign cannot undo it.
+Waiting for approval (0 of 1).
 
 Action        kubectl scale deployment/web --replicas=5
 Reason        Sale at 20:00.
@@ -89,9 +88,8 @@ def test_a_rejection_is_shown_at_the_top_and_in_the_timeline() -> None:
         "result": {"durationMilliseconds": 1, "message": why, "changed": False},
     }
     shown = plain(details(pending(phase="Failed", status=status), NOW))
-    assert shown.startswith(f"shop/scale-web  Failed\n{why}\n")
+    assert shown.startswith(f"shop/scale-web  Failed to plan\nNothing was changed. {why}\n")
     assert f"✗ countersign: Cannot be planned: {why}\n" in shown
-    assert "Outcome" not in shown, "it would say no more"
 
 
 LINES = [f"line {number}" for number in range(1, 9)]
@@ -159,7 +157,7 @@ def test_a_finished_request_shows_its_outcome_and_how_to_undo_it() -> None:
         ],
     }
     shown = plain(details(pending(phase="Succeeded", status=status), NOW))
-    assert "Outcome\n  done\n  | line 1\n  | line 2\\x1b[2J\n" in shown
+    assert "Output\n  | line 1\n  | line 2\\x1b[2J\n" in shown
     assert "To undo it: kubectl countersign undo scale-web -n shop" in shown
     assert "Timeline\n  2026-11-27 11:59:00Z  ✗ countersign: Failed: why\n" in shown
 
@@ -177,17 +175,25 @@ def test_on_a_terminal_long_texts_are_wrapped_below_their_beginning(
     plan = item()["status"]["plan"] | {"steps": [plan_step(), plan_step()]}
     done = item(phase="Failed", status={"timeline": [event], "result": result, "plan": plan})
     api.put("approvalrequests", done)
-    assert """
-  Step 1 (Succeeded, still applied): Scale web from 3 to 5 replicas
-  Step 2 (Failed, changed nothing): Scale web from 3 to 5 replicas
+    _, shown = at_terminal("show", "scale-web")
+    assert (
+        """
+  Step 2 (Failed, changed nothing): Scale Deployment shop/web from 3 to 5
+    replicas
     word word word word word word word word word word word word word word word
     word word
-  failed
-
+    spec.replicas
+"""
+        in shown
+    )
+    assert (
+        """
 Timeline
   2026-11-27 11:59:00Z  ✓ countersign: Done: word word word word word word word
                           word word word word word
-""" in at_terminal("show", "scale-web")[1]
+"""
+        in shown
+    )
 
 
 def test_no_text_can_pass_for_a_change_where_it_is_wrapped(

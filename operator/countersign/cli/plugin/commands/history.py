@@ -265,7 +265,8 @@ def history_table(
 ) -> list[Line]:
     """Format past requests, each with what it was to change, and why it did not succeed."""
     from countersign.client.api import read
-    from countersign.view.helped import no_help
+    from countersign.i18n.language import ENGLISH
+    from countersign.view.helped import no_help, undo_offer
 
     requests = [read(each) for each in items]
     times = [_when(ended_at(each), now) for each in items]
@@ -286,8 +287,9 @@ def history_table(
         if request.undone_by:
             undone = "undone" if request.status.undone_by else "partly undone"
             table.append(indented("  ", f"{undone} by {', '.join(request.undone_by)}"))
-        if not request.status.undone_by:
-            table += (indented("  ", each) for each in no_help(request))
+        if not request.status.undone_by and (evidence := no_help(request)):
+            lines = (evidence, undo_offer(request, ENGLISH))
+            table += (indented("  ", text) for text in lines if text)
         if request.phase != "Succeeded" and request.status.message:
             table.append(indented("  ", request.status.message))
     return [*table, *note]

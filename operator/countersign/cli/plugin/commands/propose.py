@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Annotated
 
 import typer
@@ -70,7 +69,7 @@ async def propose(
     If another user has proposed the same action, the command prints a warning.
 
     The command waits a few seconds for the plan and prints a summary. With --wait, it waits up to
-    --timeout and prints the whole request. With -o, it waits only if you add --wait.
+    --timeout and prints the whole plan. With -o, it waits only if you add --wait.
     """
     from countersign.cli.plugin.inputs import repairs
     from countersign.client import playbooks
@@ -108,14 +107,12 @@ async def _wait_and_show(
     screen: Screen,
     output: OutputOptions,
 ) -> None:
-    """Wait until the request has reached a goal, and print it in full."""
-    if not output.for_programs:
-        screen.print()
+    """Wait until the request has reached a goal, and print its plan and its state."""
     request = await wait_for(client, item, goal, seconds, screen, output)
     if not output.for_programs:
-        from countersign.cli.plugin.output.details import details
+        from countersign.cli.plugin.output.details import brief
 
-        screen.print_lines(details(request, datetime.now(UTC), objection="you proposed it"))
+        screen.print_lines(brief(request))
 
 
 async def _propose(client: Client, proposed: Proposed, screen: Screen) -> Proposal:

@@ -164,7 +164,7 @@ class PlanWaitOptions(TimeoutOptions):
     """Options for waiting."""
 
     wait: Annotated[
-        bool, typer.Option("--wait", help="Wait for the request, then show it in full.")
+        bool, typer.Option("--wait", help="Wait for the request, then show its plan.")
     ] = False
     goal: Annotated[
         Goal,

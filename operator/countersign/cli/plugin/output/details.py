@@ -8,6 +8,7 @@ from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import BlastRadius
+from countersign.api.conditions import ConditionType
 from countersign.api.incident import Incident, IncidentPhase
 from countersign.api.phase import MOVING, Phase
 from countersign.api.playbook import Playbook, PlaybookState
@@ -16,27 +17,28 @@ from countersign.cli.plugin.output.lines import (
     Line,
     Span,
     field,
-    indented,
     line,
     phase,
     risk,
     sentences,
 )
-from countersign.cli.plugin.output.plans import headline, plan_lines, step_progress
+from countersign.cli.plugin.output.plans import plan_body, plan_lines
 from countersign.client.api import command_name, connection_options
 from countersign.client.playbooks import Links, links_of
+from countersign.client.targets.holds import can_end_hold
 from countersign.client.times import age, timestamp
-from countersign.client.waiting import message_of
+from countersign.client.waiting import is_unseen, message_of
 from countersign.i18n.language import ENGLISH
 from countersign.incidents.trust import playbook_trust
 from countersign.parsing.render import action_text, manifest_text
 from countersign.policy.requirement import rounded
+from countersign.schema.resources import SIGNATURES_MISSING
 from countersign.view.approvals import approvals, missing
+from countersign.view.headline import headline
 from countersign.view.helped import offers_undo
-from countersign.view.model import ApprovalView
+from countersign.view.model import ApprovalView, RequestView
 from countersign.view.origin import Origin
 from countersign.view.request import OldValues, view_of
-from countersign.view.steps import overview, step_views
 
 _SYMBOLS = {"success": ("✓", "green"), "warning": ("!", "yellow"), "error": ("✗", "red")}
 _CONDITIONS = {"True": "green", "False": "red", "Unknown": "yellow"}
@@ -69,12 +71,51 @@ def details(
     yield from summary(request, now, links, old_values, origins)
     yield from notice(known)
     yield from signatures(request)
-    yield from _outcome(request)
+    yield from _output(request)
     if links is not None and links.draft is not None:
         yield draft_line(links.draft)
     yield from timeline(request.status.timeline)
     yield from _conditions(request)
     yield from _next_commands(request, objection)
+
+
+def brief(request: ApprovalRequest) -> Iterator[Line]:
+    """What requesters do not know yet: the plan, the result, and who has to approve."""
+    view = view_of(request)
+    yield from _top(request, view)
+    if view.risk is not None:
+        yield from _risk(request, view, "  Risk")
+    yield from plan_body(view, request.status.message or "")
+    yield from _output(request)
+    yield from _next_commands(request, objection=None, is_requester=True)
+
+
+def _top(request: ApprovalRequest, view: RequestView) -> Iterator[Line]:
+    """The title, the headline, and what keeps a request that has not started from starting."""
+    first = headline(request, view)
+    yield line((request.key, "bold"), "  ", phase(request))
+    if view.effect:
+        yield line((view.title, "bold"), hang=2)
+    if first.alarm or first.text:
+        alarm = (first.alarm and f"{first.alarm} ", "bold red")
+        yield sentences(alarm, first.text, (f" {first.caution}", "yellow"))
+    is_unstarted = request.phase in (Phase.PENDING, Phase.APPROVED) and request.progress is None
+    if is_unstarted and not (view.missing and _only_lacks_approvals(request)):
+        yield sentences(message_of(request))
+
+
+def _only_lacks_approvals(request: ApprovalRequest) -> bool:
+    """Whether the message only repeats the first plan and the approvals that are missing."""
+    plan, approved = request.current_plan, request.status.condition(ConditionType.APPROVED)
+    if plan is None or approved is None or plan.revision > 1 or is_unseen(request):
+        return False
+    is_ordinary = plan.changes_anything and not request.spec.signatures
+    return is_ordinary and approved.reason == SIGNATURES_MISSING
+
+
+def _risk(request: ApprovalRequest, view: RequestView, label: str) -> Iterator[Line]:
+    (level, colour), reasons = risk(request), view.risk_reasons
+    yield from field(label, (f"{level}: {'; '.join(reasons)}" if reasons else level, colour))
 
 
 def summary(
@@ -87,12 +128,9 @@ def summary(
     """What is requested and planned: what approvers read before they decide."""
     spec, status = request.spec, request.status
     view = view_of(request, old_values=old_values, origins=origins)
-    yield line((request.key, "bold"), "  ", phase(request))
-    if status.message or request.phase is Phase.PENDING:
-        yield sentences(message_of(request))
+    yield from _top(request, view)
     yield line()
-    yield from headline(view)
-    yield from _action(request)
+    yield from _action(request, view)
     if view.reason:
         yield from field("Reason", view.reason)
     for state in view.states:
@@ -102,8 +140,7 @@ def summary(
     yield from _requester(request, now)
     yield from field("Runs as", f"service account {spec.service_account_name}")
     if view.risk is not None:
-        (level, colour), reasons = risk(request), view.risk_reasons
-        yield from field("Risk", (f"{level}: {'; '.join(reasons)}" if reasons else level, colour))
+        yield from _risk(request, view, "Risk")
     if spec.not_before is not None:
         yield from field("Not before", timestamp(spec.not_before))
     if status.expires_at is not None:
@@ -176,7 +213,9 @@ def _playbook(name: str, playbook: Playbook | str | None, now: datetime) -> Span
     return f"{name} ({spec.state}, trust {trust}: {record}{used})", _PLAYBOOKS[spec.state]
 
 
-def _action(request: ApprovalRequest) -> Iterator[Line]:
+def _action(request: ApprovalRequest, view: RequestView) -> Iterator[Line]:
+    if view.shows_manifests:
+        return
     if action := action_text(request):
         yield from field("Action", action)
     if manifest := manifest_text(request):
@@ -215,28 +254,12 @@ def _signature(each: ApprovalView) -> Line:
     )
 
 
-def _outcome(request: ApprovalRequest) -> Iterator[Line]:
-    """What an execution has done, with a heading if the message at the top does not say it all."""
-    steps = overview(request, tuple(step_views(request)))
-    lines = [text for step in steps for text in step_progress(step)]
-    lines += _result(request)
-    if lines:
+def _output(request: ApprovalRequest) -> Iterator[Line]:
+    """What commands and Jobs have printed."""
+    if (result := request.status.result) is not None and result.output:
         yield line()
-        yield line(("Progress" if request.phase in MOVING else "Outcome", "bold"))
-        yield from lines
-
-
-def _result(request: ApprovalRequest) -> Iterator[Line]:
-    result = request.status.result
-    if result is None:
-        return
-    if result.message != request.status.message:
-        yield indented("  ", result.message)
-    for text in (result.output or "").splitlines():
-        yield line("  | ", text)
-    if offers_undo(request):
-        command = f"kubectl countersign undo {command_name(request)}"
-        yield sentences("  To undo it: ", (command, "cyan"))
+        yield line(("Output", "bold"))
+        yield from (line("  | ", text) for text in result.output.splitlines())
 
 
 def draft_line(playbook: Playbook) -> Line:
@@ -284,22 +307,39 @@ def _conditions(request: ApprovalRequest) -> Iterator[Line]:
         )
 
 
-def _next_commands(request: ApprovalRequest, objection: str | None) -> Iterator[Line]:
-    """Commands for a request that has not ended."""
-    name = command_name(request)
-    if request.phase in MOVING and not request.spec.cancelled:
+def _next_commands(
+    request: ApprovalRequest, objection: str | None, *, is_requester: bool = False
+) -> Iterator[Line]:
+    """What the request still needs, and what the user can do about it."""
+    if lines := list(_offers(request, objection, is_requester=is_requester)):
         yield line()
-        yield sentences("To stop it: ", (f"kubectl countersign cancel {name}", "cyan"))
+        yield from lines
+
+
+def _offers(
+    request: ApprovalRequest, objection: str | None, *, is_requester: bool
+) -> Iterator[Line]:
+    def offer(text: str, verb: str, options: str = "") -> Line:
+        command = f"kubectl countersign {verb} {command_name(request)}{options}"
+        return sentences(f"{text}: ", (command, "cyan"))
+
+    if request.phase in MOVING and not request.spec.cancelled:
+        yield offer("To stop it", "cancel")
         if request.can_roll_back:
             yield sentences("To also roll it back, add ", ("--roll-back", "cyan"), ".")
+    if offers_undo(request) and "kubectl countersign undo" not in (request.status.message or ""):
+        yield offer("To undo it", "undo")
+    if can_end_hold(request):
+        yield offer("To end the hold now", "release")
     if request.phase is not Phase.PENDING or request.spec.dry_run or not request.current_plan:
         return
-    yield line()
     if needs := [ENGLISH.word(each) for each in missing(request, ENGLISH)]:
         yield sentences(" ".join(needs))
+        if is_requester:
+            yield offer("Approvers can view it with", "show")
+            return
         if objection is None:  # Policies can require a comment.
-            command = f"kubectl countersign approve {name} -m COMMENT"
-            yield sentences("To approve it: ", (command, "cyan"))
+            yield offer("To approve it", "approve", " -m COMMENT")
         else:
             yield sentences(f"You cannot approve it: {objection}.")
-    yield sentences("To see what it still needs: ", (f"kubectl countersign explain {name}", "cyan"))
+    yield offer("To see what it still needs", "explain")

@@ -102,13 +102,16 @@ PHASES = {
     "Expired": "magenta",
     "Cancelled": "magenta",
 }
+TONES = {"good": "green", "bad": "red", "warn": "yellow", "busy": "cyan", "": ""}
 RISKS = {"low": "green", "medium": "yellow", "high": "red", "critical": "bold red"}
 
 
 def phase(request: ApprovalRequest) -> Span:
-    """The phase of a request, colored, and whether its change was reverted."""
-    needs_attention = request.phase == "Failed" and not request.undone_by
-    return request.outcome, "red" if needs_attention else PHASES.get(request.outcome, "yellow")
+    """The state of a request, colored."""
+    from countersign.view.state import state_of
+
+    label, tone = state_of(request)
+    return label, TONES[tone] or "magenta"
 
 
 def risk(request: ApprovalRequest) -> Span:

@@ -6,21 +6,11 @@ from collections.abc import Iterator
 from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.cli.plugin.output.lines import Line, field, indented, line
+from countersign.cli.plugin.output.lines import TONES, Line, field, indented, line
 from countersign.client.times import age
-from countersign.view.model import RequestView, StepView
+from countersign.view.model import ImpactRow, RequestView, StepView
 
 _COLOURS = {"before": "red", "after": "green", "gap": "dim", "same": ""}
-_TONES = {"good": "green", "bad": "red", "warn": "yellow", "busy": "cyan", "": ""}
-
-
-def headline(view: RequestView) -> Iterator[Line]:
-    """The title and the effect of a request that has a plan."""
-    if view.effect:
-        yield line((view.title, "bold"), hang=2)
-        undo = (view.undo, "" if view.can_undo else "yellow")
-        yield line(view.effect, " ", undo, hang=2)
-        yield line()
 
 
 def plan_lines(request: ApprovalRequest, view: RequestView, now: datetime) -> Iterator[Line]:
@@ -36,40 +26,52 @@ def plan_lines(request: ApprovalRequest, view: RequestView, now: datetime) -> It
         (" - stale: a new one is being made" if stale else "", "red"),
     )
     yield line("  ", (plan.digest, "dim"))
+    yield from plan_body(view, request.status.message or "")
+
+
+def plan_body(view: RequestView, message: str) -> Iterator[Line]:
+    """The steps and what they affect. ``message`` has been shown, and is not repeated."""
     for step in view.steps:
-        yield from _step(step)
+        yield from _step(step, message)
     yield from _impact(view)
     for section in view.sections:
-        for number, text in enumerate(section.lines):
+        for number, text in enumerate(section.own_lines):
             yield from field("" if number else f"  {section.title} ", text)
-    for warning in view.warnings:
+    for warning in view.plan_warnings:
         yield from field("  Warning", (warning, "bold yellow"))
     for unknown in view.unknown:
         yield from field("  Unknown", (unknown, "yellow"))
 
 
-def step_progress(step: StepView) -> Iterator[Line]:
-    """The status of a step, and why it failed. Nothing before the execution has started."""
-    if (status := step.status) is not None:
-        label = (status.label, _TONES[status.tone])
-        yield line(f"  Step {step.number} (", label, f"): {step.title}", hang=4)
-        yield from (indented("    ", each) for each in status.errors)
-
-
-def _step(step: StepView) -> Iterator[Line]:
-    yield line("  ", (step.label and f"{step.label}: ", "bold"), (step.summary, "cyan"), hang=4)
+def _step(step: StepView, message: str) -> Iterator[Line]:
+    status, label = step.status, (step.label, "bold")
+    state = (f" ({status.label})", TONES[status.tone]) if status and step.label else ""
+    yield line("  ", label, state, step.label and ": ", (step.summary, "cyan"), hang=4)
+    for error in status.errors if status else ():
+        if error.removesuffix(".") not in message:
+            yield indented("    ", (error, "red"))
+    for text in step.manifest.split("\n") if step.manifest else ():
+        yield line("    ", (f"+ {text}", "green"), hang=6)
     for row in step.rows:
-        yield line("    ", row.field, hang=6)
-        for each in row.diff:
-            yield line("    ", (each.signed, _COLOURS[each.kind]), hang=6)
+        if not step.manifest:
+            yield line("    ", row.field, hang=6)
+            yield from (
+                line("    ", (each.signed, _COLOURS[each.kind]), hang=6) for each in row.diff
+            )
         if row.mark:
-            yield indented("    ! ", (row.mark, "bold yellow"))
+            mark = f"{row.field}: {row.mark}" if step.manifest else row.mark
+            yield indented("    ! ", (mark, "bold yellow"))
     if not step.rows:
         yield line("    ", ("nothing to change", "dim"))
+    yield from (indented("    ", text) for text in (step.rollback, *step.waits) if text)
 
 
 def _impact(view: RequestView) -> Iterator[Line]:
-    for row in view.impact:
-        yield from field("  Impact", (row.described, "red" if row.is_severe else ""))
+    for note, rows in view.impact_by_note.items():
+        text = rows[0].described
+        if len(rows) > 1:
+            text = "; ".join(ImpactRow(row.workload, row.pods).described for row in rows)
+            text = f"Each {note}: {text}" if note else text
+        yield from field("  Impact", (text, "red" if rows[0].is_severe else ""))
     if view.services:
         yield from field("  Impact", f"Services: {', '.join(view.services)}")

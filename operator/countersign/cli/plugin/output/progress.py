@@ -15,7 +15,7 @@ class ProgressLog:
     def __init__(self, screen: Screen) -> None:
         self._screen = screen
         self._states: dict[int, str] = {}
-        self._lines: set[str] = set()
+        self._lines: set[str] | None = None
 
     def update(self, request: ApprovalRequest) -> None:
         if request.is_single_action or request.progress is None:
@@ -27,8 +27,14 @@ class ProgressLog:
             if self._states.get(step.number) != status.state:
                 self._states[step.number] = status.state
                 self._screen.info(step_line(step))
-        for section in sections_of(request, ENGLISH):
-            for text in (f"{section.title}: {each}" for each in section.lines):
+        lines = [
+            f"{section.title}: {text}"
+            for section in sections_of(request, ENGLISH)
+            for text in section.own_lines
+        ]
+        # The first lines describe the plan, and the result is printed in full.
+        if self._lines is not None and not request.phase.terminal:
+            for text in lines:
                 if text not in self._lines:
-                    self._lines.add(text)
                     self._screen.info(text)
+        self._lines = set(lines)

@@ -149,6 +149,9 @@ def _row(item: JsonObject, now: datetime) -> Row:
         phase = f"{phase}, reverted"
     elif part(status, "helped").get("answer") == "No":
         phase = f"{phase}, did not help"
+    colour = PHASES.get(phase, "red")
+    if phase == "Failed" and "plan" not in status:
+        phase, colour = "Failed to plan", "magenta"
     risk, expires = status.get("riskLevel") or "", "-"
     if ends := status.get("expiresAt"):
         end = datetime.fromisoformat(ends)
@@ -156,7 +159,7 @@ def _row(item: JsonObject, now: datetime) -> Row:
     return {
         "NAMESPACE": str(metadata.get("namespace")),
         "NAME": metadata["name"],
-        "PHASE": (phase, PHASES.get(phase, "yellow")),
+        "PHASE": (phase, colour),
         "RISK": (risk, RISKS.get(risk, "")),
         "SIGNED": status.get("signed") or "",
         "APPROVERS": _approvers(status),

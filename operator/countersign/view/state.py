@@ -1,0 +1,41 @@
+"""The state of a request in a few words, and whether that is good or bad news."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from countersign.api.conditions import ConditionType
+from countersign.api.phase import Phase
+
+if TYPE_CHECKING:
+    from countersign.api.approval_request import ApprovalRequest
+    from countersign.view.model import Tone
+
+_TONES: dict[Phase, Tone] = {
+    Phase.PENDING: "warn",
+    Phase.APPROVED: "busy",
+    Phase.EXECUTING: "busy",
+    Phase.SUCCEEDED: "good",
+    Phase.FAILED: "bad",
+    Phase.DENIED: "bad",
+}
+
+
+def state_of(request: ApprovalRequest) -> tuple[str, Tone]:
+    """The label is English, such as ``Succeeded, did not help``."""
+    status, progress, label = request.status, request.progress, request.outcome
+    if request.phase is Phase.FAILED and status.plan is None:
+        return "Failed to plan", ""
+    if not request.phase.terminal and progress and progress.failure and progress.failure.roll_back:
+        return f"{label}, rolling back", "bad"
+    if request.undone_by:
+        return label, "" if status.undone_by else "warn"
+    if status.condition(ConditionType.REVERTED) or request.why_no_help or has_lost_hold(request):
+        return label, "bad"
+    return label, _TONES.get(request.phase, "") if label.startswith(request.phase) else ""
+
+
+def has_lost_hold(request: ApprovalRequest) -> bool:
+    """Whether a hold has ended although Git does not have the change, and no one asked for that."""
+    hold = request.status.hold
+    return request.successful and hold is not None and hold.state in ("Expired", "Superseded")

@@ -1,0 +1,85 @@
+"""The title of a request and of its steps, put together from what their operations report."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.i18n.language import ENGLISH, Language
+from countersign.i18n.phrase import Phrase
+from countersign.operations.model.plan import Plan, PlanStep
+from countersign.parsing.render import action_text
+from countersign.view.marks import severity
+
+_BOTH = 2
+_SUPPORTING = ("Scale", "RestartRollout", "PauseRollout", "ResumeRollout", "CordonNode")
+"""Operations that runbooks put around the step that they are about."""
+
+
+def title(request: ApprovalRequest, language: Language = ENGLISH) -> str:
+    """What a request does, even if it could not be planned: ``Set 11 variables of checkout``."""
+    plan, operation = request.status.plan, request.spec.operation
+    if plan is None:
+        return operation.short if operation else action_text(request).replace("\n", " && ")
+    text = _plan_title(plan, language)
+    if request.spec.undoes is None:
+        return text
+    undo = Phrase("Undo {request}: {title}")
+    return language.word(undo.of(request=request.spec.undoes, title=_lowered(text)))
+
+
+def step_title(step: PlanStep, language: Language) -> str:
+    """What one step does: ``Restart web``."""
+    return language.word(step.operation.title(step.planned).of(name=step.target.name))
+
+
+def titled_steps(plan: Plan) -> Sequence[PlanStep]:
+    """The steps that the title names: all if they fit, and otherwise the most significant one."""
+    steps = _changing(plan)
+    if _are_alike(plan, steps) or (plan.is_ordered and len(steps) == _BOTH):
+        return steps
+    return [max(steps, key=_significance)]
+
+
+def _changing(plan: Plan) -> list[PlanStep]:
+    return [step for step in plan.steps if step.changes] or list(plan.steps)
+
+
+def _are_alike(plan: Plan, steps: Sequence[PlanStep]) -> bool:
+    """Whether they do the same to objects with different names."""
+    first, *others = (step.operation.title(step.planned) for step in steps)
+    names = {step.target.name for step in steps}
+    differ = len(names) == len(steps) if plan.is_ordered else len(names) > 1
+    return differ and all(other == first for other in others)
+
+
+def _significance(step: PlanStep) -> tuple[bool, int, bool, int]:
+    is_main = step.operation.type not in _SUPPORTING
+    return bool(step.deletes), severity(step), is_main, step.risk.rank if step.risk else 0
+
+
+def _plan_title(plan: Plan, language: Language) -> str:
+    steps, titled = _changing(plan), titled_steps(plan)
+    first = titled[0]
+    if _are_alike(plan, steps):
+        names = joined([step.target.name for step in steps], language)
+        return language.word(first.operation.title(first.planned).of(name=names))
+    text, count = step_title(first, language), len(steps) - len(titled)
+    if len(titled) > 1:
+        second = _lowered(step_title(titled[1], language))
+        return language.word(Phrase("{first}, then {second}").of(first=text, second=second))
+    more = Phrase("{title}, and {count} more")
+    if plan.is_ordered:
+        more = Phrase("{title} ({steps} steps)").of(steps=len(plan.steps))
+    return language.word(more.of(title=text, count=count)) if count else text
+
+
+def joined(names: Sequence[str], language: Language) -> str:
+    """``a, b and c``, with each name once."""
+    *others, last = dict.fromkeys(names)
+    both = Phrase("{names} and {last}").of(names=language.listed(others), last=last)
+    return language.word(both) if others else last
+
+
+def _lowered(text: str) -> str:
+    return text[0].lower() + text[1:]

@@ -1,0 +1,158 @@
+"""The first screen shows what will happen, the worst thing about it, and why it was proposed."""
+
+from __future__ import annotations
+
+import json
+from itertools import product
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from devcluster import Cluster, OperatorProcess
+from tests.browser.test_accessibility import check, incident
+from tests.browser.test_approving import Open, show
+from tests.support.cluster.holds import in_git, sync
+from tests.support.cluster.plugin import People
+from tests.support.cluster.steps import UNSCHEDULABLE, steps
+from tests.support.cluster.team import Team
+from tests.support.objects.workloads import config_map, workload
+
+PHONE, DESK = {"width": 390, "height": 664}, {"width": 1440, "height": 800}
+"""What a browser leaves for the page, on screens of 390 by 844 and 1440 by 900 pixels."""
+EXPECTED = {
+    "restart": ("Restart checkout", "", "Replaces 3 pods."),
+    "privileged": ("Create Deployment debug-proxy", "Runs a privileged container", "Starts new"),
+    "command": ("Run redis-cli FLUSHALL in redis", "", "effect is unknown"),
+    "runbook": ("Set QUEUE of worker (3 steps)", "worker loses all its ready pods", "Removes 3"),
+    "hold": (
+        "Scale git from 1 to 4 replicas",
+        "",
+        "Includes a hold against GitOps syncs for up to 4h",
+    ),
+    "image": ("Replace the image of checkout", "Runs a different image in checkout", "Replaces"),
+    "settings": ("Change nginx.conf of proxy", "", "Restarts no pods"),
+    "undo": ("Undo pool: ", "", "Replaces 3 pods"),
+    "pool": ("Set POOL_SIZE of mailer", "", "Done; 3 of 3"),
+    "no-help": ("Scale search from 3 to 4 replicas", "It did not help", ""),
+    "rolled-back": ("Change nodeSelector.no of web (3 steps)", "Step 2 of 3 failed", ""),
+    "typo": ("chekout", "", "Nothing was changed."),
+}
+"""Parts of the title, of the red line, and of the line after it."""
+NGINX = "server {{\n  listen 80;\n  client_max_body_size {};\n  location / {{ proxy_pass http://web; }}\n}}\n"
+
+
+@pytest.fixture(scope="module")
+def shop(cluster: Cluster, operator: OperatorProcess) -> Team:
+    team = Team.new(cluster, account="all")
+    for name in ("web", "checkout", "worker", "mailer", "search"):
+        team.deploy(name)
+    pod = workload("Deployment", "redis")["spec"]["template"]["spec"]
+    team.create(
+        {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "redis"}, "spec": pod},
+        {**config_map("proxy"), "data": {"nginx.conf": NGINX.format("1m")}},
+        incident("slow", "The search is slow."),
+    )
+    sync(team, in_git() | {"metadata": {"name": "git"}})
+    for name in ("web", "checkout", "worker", "mailer", "search"):
+        team.settled(name)
+    team.becomes("Pod", "redis", lambda pod: pod["status"]["phase"] == "Running", "to run")
+    finish(team)
+    propose(team)
+    return team
+
+
+def finish(team: Team) -> None:
+    repair = steps(
+        "kubectl scale deployment/web --replicas=4",
+        UNSCHEDULABLE,
+        "kubectl label deployment/web pool=new",
+        rollbackOnFailure=True,
+        verify={"timeout": "6s"},
+    )
+    team.propose("rolled-back", description="Move web to the new nodes.", **repair)
+    team.planned("rolled-back")
+    team.approve("rolled-back")
+    pool = "kubectl set env deployment/mailer POOL_SIZE=2"
+    team.executed("pool", action=pool, description="The mail server rejects connections.")
+    scale = "kubectl scale deployment/search --replicas=4"
+    team.executed("no-help", action=scale, incident="slow", description="Searches take 5 s.")
+    team.becomes("Incident", "slow", lambda slow: slow["status"]["phase"] == "Resolved", "to end")
+    team.patch("Incident", "slow", {"spec": {"effectivenessScore": 1}})
+    team.when("no-help", lambda status: status.get("helped", {}).get("answer") == "No")
+    typo = "kubectl rollout restart deployment/chekout"
+    team.propose("typo", action=typo, description="The connection pool is exhausted.")
+    for name in ("typo", "rolled-back"):
+        team.when(name, lambda status: status.get("phase") == "Failed")
+
+
+def propose(team: Team) -> None:
+    proxy = workload("Deployment", "debug-proxy")
+    pod = proxy["spec"]["template"]["spec"]
+    pod["hostNetwork"], pod["containers"][0]["securityContext"] = True, {"privileged": True}
+    settings = json.dumps({"data": {"nginx.conf": NGINX.format("50m")}})
+    runbook = steps(
+        "kubectl scale deployment/worker --replicas=0",
+        "sleep 10",
+        "kubectl set env deployment/worker QUEUE=orders-v2",
+        "kubectl scale deployment/worker --replicas=3",
+        rollbackOnFailure=True,
+    )
+    apply = {"type": "Apply", "apply": {"manifest": json.dumps(proxy)}}
+    proposals = {
+        "restart": {"action": "kubectl rollout restart deployment/checkout"},
+        "privileged": {"operation": apply},
+        "command": {"action": "kubectl exec redis -- redis-cli FLUSHALL"},
+        "runbook": runbook,
+        "hold": steps("kubectl scale deployment/git --replicas=4", hold="4h"),
+        "image": {"action": "kubectl set image deployment/checkout main=exarnple/web:2"},
+        "settings": {"action": f"kubectl patch configmap proxy -p '{settings}'"},
+    }
+    reason = "Orders have failed since 02:10, and the runbook for this alert recommends it."
+    for name, spec in proposals.items():
+        team.propose(name, description=reason, **spec)
+    undo = People(team).run("agent", "undo", "pool", "--name", "undo", "-m", "Mail is delayed.")
+    assert undo.status == 0, undo.err
+    for name in (*proposals, "undo"):
+        team.planned(name)
+
+
+def is_on_first_screen(page: Page, selector: str) -> bool:
+    """Whether it ends above the buttons, which cover the bottom of a phone."""
+    return page.evaluate(
+        """(selector) => {
+            const bars = [...document.querySelectorAll(".decide, .first")].filter((bar) => bar.offsetHeight);
+            const end = Math.min(innerHeight, ...bars.map((bar) => bar.getBoundingClientRect().top));
+            return document.querySelector(selector).getBoundingClientRect().bottom <= end;
+        }""",
+        selector,
+    )
+
+
+@pytest.mark.parametrize(("scheme", "locale"), list(product(("light", "dark"), ("en", "zh-TW"))))
+def test_the_first_screen_has_the_point(shop: Team, opened: Open, scheme: str, locale: str) -> None:
+    page = opened("alice", size=PHONE, scheme=scheme, locale=locale)
+    for name, (title, alarm, text) in EXPECTED.items():
+        page.set_viewport_size(PHONE)
+        show(page, shop, name)
+        for selector, expected in (("h1", title), (".alarm", alarm), (".headline", text)):
+            expect(page.locator(selector)).to_have_count(int(bool(expected)))
+            if expected and locale == "en":
+                expect(page.locator(selector)).to_contain_text(expected)
+        assert is_on_first_screen(page, "blockquote"), name
+        assert "kubectl countersign" not in page.locator("main").inner_text()
+        is_pending = shop.request(name)["status"]["phase"] == "Pending"
+        if is_pending:
+            expect(page.locator(".first a, #ask-approve").first).to_be_in_viewport(ratio=1)
+        check(page, f"{name}-phone-{scheme}-{locale}", with_axe=locale == "en")
+        page.set_viewport_size(DESK)
+        check(page, f"{name}-desk-{scheme}-{locale}", with_axe=False)
+        for _ in range(2 * is_pending):
+            expect(page.locator("#ask-approve")).to_be_in_viewport(ratio=1)
+            page.evaluate("scrollTo(0, document.documentElement.scrollHeight)")
+
+
+def test_an_undo_links_to_its_original(shop: Team, opened: Open) -> None:
+    page = opened("alice")
+    show(page, shop, "undo")
+    page.get_by_role("link", name="View the request that it undoes").click()
+    expect(page.locator("h1")).to_have_text("Set POOL_SIZE of mailer")

@@ -1,0 +1,154 @@
+"""The first line about a request is the most important statement that is true."""
+
+import json
+
+from countersign.operations.objects.differences import differences
+from countersign.view.headline import headline
+from countersign.view.request import view_of
+from countersign.view.state import state_of
+from tests.support.for_each import for_each
+from tests.support.objects.builders import item, pending, plan_step
+from tests.support.objects.plans import step, with_steps
+from tests.unit.view.test_steps import REPAIR, entry, failed, scale, sequence, setting
+
+TIME = "2026-11-27T12:00:00Z"
+DONE = "Done; 5 of 5 replicas are available."
+
+
+def first_line(request, **options):
+    first = headline(request, view_of(request), **options)
+    return first.alarm, f"{first.text} {first.caution}".strip()
+
+
+def creation(name, kind="Deployment", pod=None, **spec):
+    fields = {"spec": {**spec, **({"template": {"spec": pod}} if pod else {})}}
+    manifest = {"apiVersion": "apps/v1", "kind": kind, "metadata": {"name": name}, **fields}
+    changes = [change.to_json() for change in differences({}, fields)]
+    made = step("Apply", name, kind=kind, with_={"manifest": json.dumps(manifest)}, changes=changes)
+    del made["target"]["uid"]
+    return made
+
+
+PRIVILEGED = {"containers": [{"name": "main", "securityContext": {"privileged": True}}]}
+
+
+@for_each(
+    ("pod", "alarm"),
+    [
+        ({"containers": [{"name": "main"}]}, ""),
+        (PRIVILEGED, "Runs a privileged container in proxy."),
+        (
+            {"serviceAccountName": "admin", "hostNetwork": True, **PRIVILEGED},
+            (
+                "Runs a privileged container in proxy. Puts proxy on the node's network. "
+                "1 more change needs attention."
+            ),
+        ),
+    ],
+)
+def test_the_most_dangerous_change_comes_first(pod, alarm):
+    request = with_steps(creation("proxy", pod=pod), pods=0)
+    assert first_line(request) == (alarm, "Starts new pods. Countersign cannot undo it.")
+    assert view_of(request).effect == f"{alarm} Starts new pods.".strip()
+
+
+def test_the_title_names_the_most_dangerous_object():
+    request = with_steps(creation("web", "Service", type="NodePort"), creation("p", pod=PRIVILEGED))
+    assert view_of(request).title == "Create Deployment p, and 1 more"
+
+
+def test_a_workload_without_replicas_starts_no_pods():
+    assert view_of(with_steps(creation("web", replicas=0), pods=0)).effect == "Restarts no pods."
+
+
+def test_a_new_object_is_yaml_unless_the_plan_hides_a_value():
+    [shown] = view_of(with_steps(creation("web", replicas=2, note="a\nb"))).steps
+    assert shown.manifest.endswith("spec:\n  replicas: 2\n  note: |-\n    a\n    b")
+    [hidden] = view_of(with_steps(creation("web", password="hunter2-hunter2"))).steps
+    assert hidden.manifest == ""
+
+
+@for_each(
+    ("command", "title"),
+    [
+        (["redis-cli", "FLUSHALL"], "Run redis-cli FLUSHALL in db"),
+        (["sh", "-c", "a\nb"], "Run sh -c 'a b' in db"),
+        (["mysql", "--password=hunter2-hunter2"], "Run a command in db"),
+    ],
+)
+def test_the_title_has_the_command_but_no_password(command, title):
+    request = with_steps(step("Exec", "db", kind="Pod", with_={"command": command}))
+    assert view_of(request).title == title
+
+
+def test_a_hold_is_named_before_the_approval():
+    _, text = first_line(sequence(scale(3, 5), safeguards={"holdSeconds": 4 * 3600}))
+    assert text == "Adds 2 pods. Includes a hold against GitOps syncs for up to 4h. Can be undone."
+
+
+def test_an_undo_is_named_once_the_operator_has_accepted_it():
+    assert view_of(pending(spec={"undoes": "up"})).title.startswith("Undo up: scale web ")
+    assert "Undo" not in view_of(pending(spec={"undoes": "up"}, status={"plan": None})).title
+
+
+def hold(state):
+    return {"hold": {"state": state, "message": f"{state}.", "until": TIME, "objects": []}}
+
+
+def reverted():
+    condition = item()["status"]["conditions"][0] | {"type": "Reverted", "message": "Reverted."}
+    return {"conditions": [condition]}
+
+
+@for_each(
+    ("status", "expected", "tone"),
+    [
+        ({}, ("", DONE), "good"),
+        (
+            {
+                "helped": {
+                    "answer": "No",
+                    "reason": "Unhealthy",
+                    "message": "Pods restart.",
+                    "at": TIME,
+                }
+            },
+            ("It did not help. Pods restart.", ""),
+            "bad",
+        ),
+        (reverted(), ("Reverted.", ""), "bad"),
+        ({"undoneBy": "undo-it"}, ("", "Undone by undo-it."), ""),
+        (hold("Held"), ("", f"{DONE} Held."), "good"),
+        (hold("Expired"), ("Expired.", ""), "bad"),
+    ],
+)
+def test_after_a_success_it_has_the_latest_news(status, expected, tone):
+    message = f"{plan_step()['summary']}: done; 5 of 5 replicas are available."
+    request = pending(phase="Succeeded", status={"message": message, **status})
+    assert (first_line(request), state_of(request)[1]) == (expected, tone)
+
+
+def test_during_a_rollback_it_has_the_cause_and_not_the_plan():
+    request = failed([entry(0), entry(1, "Failed")], phase="Executing", message="Step 2.")
+    assert first_line(request) == ("Rolling back. Cause: It broke.", "Step 2.")
+    assert state_of(request) == ("Executing, rolling back", "bad")
+
+
+@for_each(
+    ("ran", "rolled_back", "alarm"),
+    [
+        ([entry(0), entry(1, "Failed")], [], "Deployment shop/web was left with 0 replicas. Bad."),
+        ([entry(0), entry(1, "Failed")], [entry(1), entry(0)], "Bad."),
+        ([entry(0), entry(1), entry(2), entry(3, "Failed")], [], "Bad."),
+    ],
+)
+def test_a_failure_names_a_workload_that_it_leaves_without_pods(ran, rolled_back, alarm):
+    request = failed(ran, rolled_back, steps=(*REPAIR, setting("c")), message="Bad.")
+    assert first_line(request) == (alarm, "")
+
+
+def test_commands_can_be_left_out():
+    message = "It failed. To undo it: kubectl countersign undo it -n shop"
+    request = pending(phase="Failed", status={"message": message})
+    assert first_line(request) == (message, "")
+    assert first_line(request, commands=False) == ("It failed.", "")
