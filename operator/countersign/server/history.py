@@ -151,12 +151,13 @@ async def spreadsheet(user: User, chosen: Filter) -> str:
     phases = [each for each in ENDED if not chosen.outcome or each in OUTCOMES[chosen.outcome]]
     if not phases:
         raise ClientError("The export contains only finished requests.")
+    cluster = await audit.cluster_name(user.client)
     rows: list[list[str]] = []
 
     def add(item: JsonObject) -> bool:
         """Keep the row, and not the request, which takes ten times as much memory."""
         if chosen.wants(item, now) and (request := read_or_none(item)) is not None:
-            rows.append(audit.row(request))
+            rows.append(audit.row(request, cluster))
         return False
 
     await pages.listed(user.client, add, phases=[str(each) for each in phases])

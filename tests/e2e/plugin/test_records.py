@@ -60,6 +60,9 @@ def test_an_auditor_gets_a_table_of_who_signed_what_and_when(people: People) -> 
         "Steps": "",
         "Still applied": "",
         "Safeguards": "",
+        "Cluster": "",
+        "Incident": "",
+        "Links": "",
     }
     assert restarted["Began at"] <= restarted["Ended at"] <= denied["Signed at"]
     assert denied["Signed by"] == "bob (denied)"

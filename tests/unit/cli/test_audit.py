@@ -113,6 +113,44 @@ def test_no_text_becomes_a_formula(text: str, cell: str) -> None:
     assert cells(phase="Failed", status={"message": text})["Why not"] == cell
 
 
+def test_the_last_columns_join_a_row_to_its_cluster_incident_and_tickets() -> None:
+    assert audit.COLUMNS[24:] == ("Safeguards", "Cluster", "Incident", "Links")
+    assert audit.row(pending())[25:] == ["", "", ""]
+    links = [{"name": name, "url": f"https://example.com/{name}"} for name in ("ticket", "runbook")]
+    request = pending(spec={"description": "For INC-2031.", "links": links})
+    assert audit.row(request, "prod-eu")[25:] == [
+        "prod-eu",
+        "inc-2031",
+        "ticket=https://example.com/ticket runbook=https://example.com/runbook",
+    ]
+
+
+def test_the_last_columns_have_no_formulas_or_passwords() -> None:
+    links = [{"name": "-A1", "url": "https://example.com/;=1+1?password=hunter2hunter2"}]
+    *_, cluster, incident, link = audit.row(pending(spec={"incident": "=1", "links": links}), "@a")
+    assert (cluster, incident) == ("'@a", "'=1")
+    assert link.startswith("'-A1=https://example.com/;'=1+1")
+    assert "hunter2" not in link
+
+
+def test_the_cluster_is_named_by_the_environment_or_the_operator_or_not_at_all(
+    api: StoringApi, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def cluster() -> str:
+        assert invoke(["history", "-o", "csv"]) == Exit.DONE
+        [row] = csv.DictReader(io.StringIO(capsys.readouterr().out))
+        return row["Cluster"]
+
+    api.put("approvalrequests", item(phase="Denied"))
+    assert cluster() == ""
+    path = "/apis/apps/v1/namespaces/countersign-system/deployments/countersign-operator"
+    container = {"env": [{"name": "COUNTERSIGN_CLUSTER_NAME", "value": "prod-eu"}]}
+    api.objects[path] = {"spec": {"template": {"spec": {"containers": [container]}}}}
+    assert cluster() == "prod-eu"
+    monkeypatch.setenv("COUNTERSIGN_CLUSTER_NAME", "staging")
+    assert cluster() == "staging"
+
+
 def test_a_table_is_in_utf_8_everywhere(monkeypatch: pytest.MonkeyPatch) -> None:
     """Excel knows it by its mark. Windows has another encoding for pipes, and adds carriage returns."""
     written = io.BytesIO()

@@ -6,6 +6,7 @@ OWASP's ASVS (1.2.10) has an apostrophe put before such a text.
 
 from __future__ import annotations
 
+import os
 import re
 from collections.abc import Iterator, Sequence
 from datetime import datetime
@@ -14,7 +15,14 @@ from typing import TYPE_CHECKING
 from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode, TimelineEvent
+from countersign.client.knowledge import DEFAULT_NAMESPACE, NAMESPACE
+from countersign.client.permitted import PermittedReader
+from countersign.cluster.interface import ObjectPath
+from countersign.cluster.leader_election import LEASE
+from countersign.cluster.objects import listed, part
 from countersign.i18n.language import ENGLISH
+from countersign.incidents.status import incident_name
+from countersign.operations.objects.secrets import without_secrets
 from countersign.parsing.render import action_text, render
 from countersign.schema.models import format_seconds
 from countersign.text.untrusted import escape
@@ -23,6 +31,7 @@ from countersign.view.steps import reported_steps, step_line
 
 if TYPE_CHECKING:
     from countersign.api.approval_request import ApprovalRequest
+    from countersign.client.api import Client
 
 COLUMNS = (
     "Proposed at",
@@ -50,6 +59,9 @@ COLUMNS = (
     "Steps",
     "Still applied",
     "Safeguards",
+    "Cluster",
+    "Incident",
+    "Links",
 )
 _FORMULA = re.compile(r'(^|;)(?=[\s"]*[=+\-@＝＋－＠])')
 """The beginning of a formula.
@@ -57,9 +69,25 @@ _FORMULA = re.compile(r'(^|;)(?=[\s"]*[=+\-@＝＋－＠])')
 Where cells end with semicolons, one can begin after each of them, and quotes there are removed.
 """
 _UNKNOWN = "unknown"
+_CLUSTER_NAME = "COUNTERSIGN_CLUSTER_NAME"
 
 
-def row(request: ApprovalRequest) -> list[str]:
+async def cluster_name(client: Client) -> str:
+    """The name in the environment, or else in the operator's Deployment; empty if it is unknown.
+
+    The name of a kubeconfig context is no substitute, because users choose their own. Raises
+    ``ApiError``.
+    """
+    if name := os.environ.get(_CLUSTER_NAME, "").strip():
+        return name
+    namespace = os.environ.get(NAMESPACE) or DEFAULT_NAMESPACE
+    path = ObjectPath("apps/v1", "deployments", namespace, LEASE)
+    pod = part(await PermittedReader(client).get(path), "spec", "template", "spec")
+    variables = (each for one in listed(pod, "containers") for each in listed(one, "env"))
+    return str({each["name"]: each.get("value") for each in variables}.get(_CLUSTER_NAME) or "")
+
+
+def row(request: ApprovalRequest, cluster: str = "") -> list[str]:
     """The cells of a request, in the order of ``COLUMNS``. Times are in UTC."""
     status, times = request.status, _signing_times(request)
     signers = [each.signer for each in request.spec.signatures]
@@ -89,6 +117,9 @@ def row(request: ApprovalRequest) -> list[str]:
         ", ".join(each.name for each in status.policies),
         "" if status.required_signatures is None else str(status.required_signatures),
         *_steps(request),
+        cluster,
+        incident_name(request, action_text(request)) or request.spec.incident or "",
+        " ".join(f"{each.name}={without_secrets(each.url)}" for each in request.spec.links),
     )
     return [_FORMULA.sub(r"\1'", escape(each)) for each in cells]
 

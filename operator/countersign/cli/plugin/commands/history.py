@@ -32,6 +32,7 @@ from countersign.stores.archive import ended_at
 
 if TYPE_CHECKING:
     from countersign.api.approval_request import ApprovalRequest
+    from countersign.client.api import Client
 
 _COLUMNS = ("WHEN", "NAME", "PHASE", "REQUESTED-BY", "SIGNED-BY", "TOOK")
 _PEOPLE = ("REQUESTED-BY", "SIGNED-BY")
@@ -148,7 +149,7 @@ async def history(
 
         source = invocation.get_parameter_source("limit")
         limit = choice.limit if source and source.name == "COMMANDLINE" else None
-        rows = await _find(choice, scope, where, limit, lambda _, request: audit.row(request))
+        rows = await _find(choice, scope, where, limit, as_rows=True)
         if rows.missing:  # The gap would not be visible in the file.
             raise UnreachableError(rows.missing)
         screen.spreadsheet([audit.COLUMNS, *rows.found])
@@ -160,7 +161,7 @@ async def history(
         if rows.not_compared:
             screen.info(f"Not checked for deleted requests: {rows.not_compared}")
         return
-    items = await _find(choice, scope, where, choice.limit, lambda item, _: item)
+    items = await _find(choice, scope, where, choice.limit)
     shown = OutputOptions(output.output)
     if shown.for_programs:
         formats.write_list(screen, shown.output, items.found)
@@ -181,8 +182,10 @@ async def _find(
     scope: NamespaceScope,
     where: ClusterOptions,
     limit: int | None,
-    keep: Callable[[JsonObject, ApprovalRequest], Any],
+    *,
+    as_rows: bool = False,
 ) -> Latest[Any]:
+    """The latest requests as JSON, or as rows of the table for auditors."""
     from countersign.client.api import in_phases
     from countersign.client.knowledge import archived
     from countersign.client.records.unlisted import compare_with_knowledge_base
@@ -198,7 +201,7 @@ async def _find(
             requester=(await client.who()).name if choice.mine else None,
             target=choice.target,
         )
-        latest = Latest(selection, keep, limit)
+        latest = Latest(selection, await _audit_row(client) if as_rows else _item, limit)
         await latest.add(client.pages(selection.namespace, in_phases(phases)))
         # After the cluster: what is archived meanwhile is in both.
         try:
@@ -212,6 +215,17 @@ async def _find(
         else:
             await compare_with_knowledge_base(client, latest)
     return latest
+
+
+def _item(item: JsonObject, _: ApprovalRequest) -> JsonObject:
+    return item
+
+
+async def _audit_row(client: Client) -> Callable[[JsonObject, ApprovalRequest], Any]:
+    from countersign.client.records import audit
+
+    cluster = await audit.cluster_name(client)
+    return lambda _, request: audit.row(request, cluster)
 
 
 def _mention_others(screen: Screen, latest: Latest[Any]) -> None:
