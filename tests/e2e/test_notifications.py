@@ -19,6 +19,7 @@ from typer.testing import CliRunner
 from countersign.cli.app import app
 from devcluster import Cluster
 from tests.support.cluster.own_operators import without_operator
+from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
 
@@ -161,6 +162,20 @@ def test_plan_decision_and_outcome_are_notified(setup: Setup) -> None:
         signed = f"{headers['webhook-id']}.{headers['webhook-timestamp']}.".encode() + body
         digest = hmac.new(base64.b64decode(KEY), signed, hashlib.sha256).digest()
         assert headers["webhook-signature"] == f"v1,{base64.b64encode(digest).decode()}"
+
+
+def test_no_one_is_asked_to_approve_a_request_that_lacks_its_ticket(setup: Setup) -> None:
+    team = setup.team
+    team.deploy("unticketed")
+    links = [{"name": "ticket", "urlPrefix": "https://tickets.example.com"}]
+    apply_policy(team, match={"targetNames": ["unticketed"]}, links=links)
+    team.propose("unticketed", action="kubectl rollout restart deployment/unticketed")
+    status = team.ended("unticketed")
+    delete_policies(team)
+    assert status["phase"] == "Denied"
+    assert [name for name in status["effects"] if "message-" in name] == ["message-decided"]
+    uid = team.get("approval", "unticketed")["metadata"]["uid"]
+    assert list(eventually(lambda: setup.events(uid), what="the denial")) == ["decided"]
 
 
 def test_a_channel_that_was_down_gets_all_messages_once_it_is_back(setup: Setup) -> None:

@@ -69,6 +69,12 @@ class ApprovalRequest(Model):
         planned = self.status.condition(ConditionType.PLANNED)
         return self.status.plan if planned is not None and planned.status == "True" else None
 
+    @property
+    def denied_by_policy(self) -> bool:
+        """Whether a policy has denied it, and not an approver."""
+        last = [(each.type, each.actor_role) for each in self.status.timeline[-1:]]
+        return self.phase is Phase.DENIED and last == [("decide", "policy")]
+
     def is_proposed_by(self, user: str) -> bool:
         """Whether a user is the requester, or created the request on the requester's behalf."""
         return user in (self.spec.requested_by, self.spec.submitted_by)

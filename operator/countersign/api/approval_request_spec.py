@@ -33,6 +33,7 @@ MUTABLE_SPEC_FIELDS = (
     "holdEnded",
     "holdEndedBy",
 )
+LINK_NAME = "^[A-Za-z0-9-]+$"
 _URL = r"^https?://[-.:\[\]A-Za-z0-9]+([/?#][!#-;=?-\[\]^_a-~]*)?$"
 """A host without a login before it, and then only characters that are visible and no markup."""
 
@@ -43,7 +44,7 @@ class Link(Model):
     name: str = Field(
         description="Label of the link: one word, for example dashboard or runbook.",
         max_length=63,
-        pattern="^[A-Za-z0-9-]+$",
+        pattern=LINK_NAME,
     )
     url: str = Field(
         description="An http or https URL without a user name or password.",

@@ -97,7 +97,7 @@ class Proposal:
     """A request that was created, or an open one of the same user that proposes the same.
 
     ``other`` is an open request of another user that proposes the same action, and ``denied`` the
-    latest one that was denied today.
+    latest one that an approver denied today.
     """
 
     item: JsonObject
@@ -134,11 +134,14 @@ async def _open_requests_like(client: Client, body: JsonObject) -> list[JsonObje
 
 
 async def denied_like(client: Client, body: JsonObject) -> ApprovalRequest | None:
-    """The latest request that proposes the same action and was denied today, in UTC."""
+    """The latest request that proposes the same action and that an approver denied today, in UTC.
+
+    A policy's denial does not count: the new request may have what was missing, such as a ticket.
+    """
     today = f"{COMPLETED_ON}={datetime.now(UTC).date()}"
     denied = await _requests_like(client, body, f"{in_phases([Phase.DENIED])},{today}")
-    found = read_or_none(denied[0]) if denied else None
-    return found if found is not None and found.phase is Phase.DENIED else None
+    requests = (each for each in map(read_or_none, denied) if each and each.phase is Phase.DENIED)
+    return next((each for each in requests if not each.denied_by_policy), None)
 
 
 async def _requests_like(client: Client, body: JsonObject, fields: str) -> list[JsonObject]:
@@ -280,17 +283,24 @@ async def undo(
 
 
 async def undo_once(
-    client: Client, request: ApprovalRequest, reason: str | None, name: str | None = None
+    client: Client,
+    request: ApprovalRequest,
+    reason: str | None,
+    name: str | None = None,
+    *,
+    links: Sequence[JsonObject] = (),
 ) -> list[Proposal]:
     """Propose the operations that undo a request, unless the user has done so before.
 
     They become the steps of one request. If there are too many, or the cluster does not support
-    steps, several requests are created, which are called NAME-1, NAME-2 and so on.
+    steps, several requests are created, which are called NAME-1, NAME-2 and so on. Without
+    ``links``, they have those of the request, because a policy may require its ticket.
     """
     operations = undo_operations(request)
     sentences = (reason or f"Undoes {request.key}.", clip(caveats(request)))
     spec = {
         "description": " ".join(filter(None, sentences)),
+        "links": list(links) or [each.to_json() for each in request.spec.links] or None,
         "serviceAccountName": request.spec.service_account_name,
         "incident": _local_incident(request),
         "undoes": request.metadata.name,

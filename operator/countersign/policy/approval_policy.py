@@ -35,6 +35,7 @@ from countersign.policy.requirements.checks import RequiredChecks
 from countersign.policy.requirements.exemptions import AutoApprove, BreakGlass, Objection
 from countersign.policy.requirements.freeze_windows import FreezeWindows
 from countersign.policy.requirements.holds import MaxHold
+from countersign.policy.requirements.justification import Justification
 from countersign.policy.requirements.limits import Cooldown, RateLimit
 from countersign.policy.requirements.quorum import (
     RequiredComment,
@@ -81,6 +82,7 @@ class PolicyRequire(
     Thresholds,
     RequiredComment,
     RequiredDigest,
+    Justification,
     Expiry,
     FreezeWindows,
     Cooldown,

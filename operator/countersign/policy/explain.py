@@ -177,7 +177,7 @@ def described_safeguards(safeguards: Safeguards) -> Iterator[str]:
 
 
 def _met(found: Assessment) -> tuple[str, ...]:
-    """The satisfied requirements: the number of signatures, and thresholds."""
+    """The satisfied requirements: the number of signatures, thresholds, description and links."""
     missing = {(each.policy, each.what) for each in found.quorum.missing}
     thresholds = [
         f"{each.what} of policy {policy.name}"
@@ -186,7 +186,12 @@ def _met(found: Assessment) -> tuple[str, ...]:
         if each.policy and (each.policy, each.what) not in missing
     ]
     enough = [] if found.quorum.to_come else [f"{found.quorum.signed} signatures"]
-    return (*enough, *thresholds)
+    provided = [
+        f"{what} for policy {policy.name}"
+        for policy in found.policies
+        for what in policy.require.provided(found.request.spec)
+    ]
+    return (*enough, *thresholds, *provided)
 
 
 def _signatures_need(found: Assessment) -> tuple[str, ...]:

@@ -21,7 +21,7 @@ from countersign.policy.facts import PastApproval, RequestFacts, facts_of, past_
 from countersign.policy.requirement import Denial
 from countersign.schema.models import format_seconds
 
-_TEXTS = {"action", "operation", "steps", "description", "links", "blast_radius"}
+_TEXTS = {"action", "operation", "steps", "blast_radius"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,10 +72,11 @@ def finished_request(
     approval, original = past_approval(request, now), request.metadata.original
     annotations = {ORIGINAL: original} if original is not None else None
     metadata = request.metadata.model_copy(update={"annotations": annotations})
-    stored = request.model_copy(update={"metadata": metadata}).model_dump_json(
+    # Policies only check whether there is a description, so one character of it is enough.
+    spec = request.spec.model_copy(update={"description": request.spec.description.strip()[:1]})
+    stored = request.model_copy(update={"metadata": metadata, "spec": spec}).model_dump_json(
         by_alias=True, exclude_defaults=True, exclude={"spec": _TEXTS, "status": True}
     )
-    last_event = request.status.timeline[-1:]
     return FinishedRequest(
         facts=approval.facts if approval is not None else facts_of(request, plan),
         digest=plan.digest,
@@ -85,8 +86,7 @@ def finished_request(
         approval=approval,
         stored=stored.encode(),
         signed_at=_signed_at(request),
-        denied_by_policy=request.phase is Phase.DENIED
-        and any((each.type, each.actor_role) == ("decide", "policy") for each in last_event),
+        denied_by_policy=request.denied_by_policy,
         safeguards=NO_SAFEGUARDS if plan.safeguards == NO_SAFEGUARDS else plan.safeguards,
     )
 

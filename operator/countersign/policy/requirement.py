@@ -4,6 +4,7 @@ The requirements themselves are in
 - ``quorum.py``: who has to sign, and which signatures count,
 - ``exemptions.py``: automatic approval and break-glass,
 - ``freeze_windows.py`` and ``limits.py``: when a signed request has to wait,
+- ``justification.py``: the description and the links that a request must have,
 - ``safeguards.py``: what a plan has to include,
 - ``restrictions.py``: expiry, denial and the kill switch.
 

@@ -101,6 +101,14 @@ def _sentences(policy: ParsedPolicy) -> Iterator[str]:
         yield page_text("Execution is suspended.")
     if require.deny is not None:
         yield page_text("Denied: {message}", message=require.deny.message)
+    if require.description:
+        yield page_text("Requests without a description are denied.")
+    for link in require.links:
+        yield page_text(
+            "Requests without a link named {name} to a page under {url} are denied.",
+            name=link.name,
+            url=link.url_prefix,
+        )
     yield from _people(require)
     if (automatic := approved_automatically(policy)) != "nothing":
         yield page_text("Approved automatically if the conditions are met: {what}.", what=automatic)

@@ -125,6 +125,24 @@ async def test_the_file_for_auditors_has_no_formulas(site: Site) -> None:
         await spreadsheet(site.alice, Filter(outcome="waiting"))
 
 
+async def test_the_file_for_auditors_names_the_cluster(
+    site: Site, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    site.put("one")
+    monkeypatch.setenv("COUNTERSIGN_CLUSTER_NAME", "prod-eu")
+    [row] = csv.DictReader(io.StringIO(await spreadsheet(site.alice, Filter())))
+    assert row["Cluster"] == "prod-eu"
+
+
+async def test_the_rules_name_the_description_and_links_that_requests_need(site: Site) -> None:
+    links = [{"name": "ticket", "urlPrefix": "https://example.com/"}]
+    site.put_policy(policy_body("changes", description=True, links=links))
+    assert written(await rules(site.alice)) == [
+        "Requests without a description are denied.",
+        "Requests without a link named ticket to a page under https://example.com/ are denied.",
+    ]
+
+
 async def test_a_fitting_playbook_can_be_proposed_for_an_incident(site: Site) -> None:
     metadata = item()["metadata"]
     operation = {"type": "RestartRollout", "target": {"kind": "Deployment", "name": "web"}}

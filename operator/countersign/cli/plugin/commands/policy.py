@@ -173,7 +173,7 @@ def _left_out(left_out: LeftOut) -> Iterator[str]:
         (left_out.undo_unknown, "that undo others, for which undoAlone decides"),
         (left_out.namespace_unknown, "in namespaces whose labels are not known"),
         (left_out.unreadable, "that this version of the plugin cannot read"),
-        (left_out.waiting, "still waiting, which may run as soon as you apply the file"),
+        (left_out.waiting, "still waiting, which the file may approve or deny immediately"),
     ):
         if number:
             yield f"Left out: {_requests(number)} {why}."

@@ -1,0 +1,107 @@
+"""What a requester must provide: a description, and links such as a ticket.
+
+Neither can be added to an existing request, so a request that lacks one is denied.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from urllib.parse import unquote, urlsplit
+
+from pydantic import Field
+
+from countersign.api.approval_request_spec import LINK_NAME, ApprovalRequestSpec
+from countersign.policy.requirement import Blocker, Denial, Requirement, Review
+from countersign.schema.models import LeanModel, schema
+
+_PREFIX = r"^https?://[-.A-Za-z0-9]+(:[0-9]{1,5})?(/[-/._~%+:@A-Za-z0-9]*)?$"
+_DEFAULT_PORTS = {"http": ":80", "https": ":443"}
+_PARENT_SEGMENT = re.compile(r"[/\\]\.\.")
+"""Some servers also read ``..;`` as the parent, and a backslash as a slash."""
+
+
+class RequiredLink(LeanModel):
+    """A link that requests must have."""
+
+    name: str = Field(
+        description="Name of the link in the request's spec.links, for example ticket.",
+        max_length=63,
+        pattern=LINK_NAME,
+    )
+    url_prefix: str = Field(
+        description="The URL that the link must start with, without a query or a fragment, for "
+        "example https://tickets.example.com/browse/. The scheme, host and port must be the same. "
+        "The path is compared by whole segments, unless it ends with a hyphen, as in /browse/OPS-.",
+        max_length=256,
+        pattern=_PREFIX,
+    )
+
+    def is_in(self, spec: ApprovalRequestSpec) -> bool:
+        urls = (link.url for link in spec.links if link.name == self.name)
+        return any(_is_under(url, self.url_prefix) for url in urls)
+
+
+def _is_under(url: str, prefix: str) -> bool:
+    """Whether a URL is that of ``prefix``, or of a page below it."""
+    try:
+        (origin, path), (required_origin, start) = _origin_and_path(url), _origin_and_path(prefix)
+    except ValueError:  # The host has brackets, but is not an IPv6 address.
+        return False
+    if origin != required_origin or _PARENT_SEGMENT.search(_decoded(path)):
+        return False
+    return path == start or path.startswith(start if start.endswith(("/", "-")) else f"{start}/")
+
+
+def _origin_and_path(url: str) -> tuple[str, str]:
+    """The origin has the whole authority, so that nothing can be hidden around the host."""
+    parts = urlsplit(url)
+    authority = parts.netloc.lower().removesuffix(_DEFAULT_PORTS[parts.scheme])
+    return f"{parts.scheme}://{authority}", parts.path or "/"
+
+
+def _decoded(path: str) -> str:
+    """The path without percent-encoding, of which each proxy may remove one layer."""
+    while (decoded := unquote(path)) != path:
+        path = decoded
+    return path
+
+
+class Justification(Requirement):
+    """Denies requests that lack a description or a link."""
+
+    description: bool | None = Field(
+        default=None,
+        description="If true, a request whose spec.description is missing or blank is denied.",
+    )
+    links: tuple[RequiredLink, ...] = Field(
+        default=(),
+        description="Links that a request must have in spec.links, such as a ticket. A request "
+        "that lacks one is denied. Countersign does not open the links.",
+        max_length=4,
+        json_schema_extra=schema(list_type="map", list_map_keys=["name"]),
+    )
+
+    def blockers(self, review: Review) -> Iterator[Blocker]:
+        for comment in self._lacking(review.request.spec):
+            message = f"Denied by policy {review.policy}: {comment}"
+            yield Denial(policy=review.policy, comment=comment, message=message)
+
+    def provided(self, spec: ApprovalRequestSpec) -> Iterator[str]:
+        """What is required and the request has, for example "link ticket"."""
+        if self.description and spec.description.strip():
+            yield "description"
+        yield from (f"link {each.name}" for each in self.links if each.is_in(spec))
+
+    def _lacking(self, spec: ApprovalRequestSpec) -> Iterator[str]:
+        if self.description and not spec.description.strip():
+            yield (
+                "A description is required. Create a new request with --description TEXT "
+                "(spec.description)."
+            )
+        for each in self.links:
+            if not each.is_in(spec):
+                yield (
+                    f"A link named {each.name} to a page under {each.url_prefix} is required. "
+                    f"Create a new request with --link {each.name}=URL (spec.links)."
+                )
