@@ -5741,10 +5741,11 @@ spec:
                 x-kubernetes-validations:
                 - message: Set at least one field in require. An empty require has no effect.
                   rule: has(self.signatures) || has(self.from) || has(self.comment) || has(self.digest)
-                    || has(self.expiresAfter) || has(self.freezeWindows) || has(self.cooldown) || has(self.rateLimit)
-                    || has(self.observeFor) || has(self.rollbackOnFailure) || has(self.checks) || has(self.maxHold)
-                    || has(self.autoApprove) || has(self.undoAlone) || has(self.deny) || has(self.suspendMessage)
-                    || has(self.suspend) || has(self.breakGlass) || has(self.chatOperations)
+                    || has(self.links) || has(self.description) || has(self.expiresAfter) || has(self.freezeWindows)
+                    || has(self.cooldown) || has(self.rateLimit) || has(self.observeFor) || has(self.rollbackOnFailure)
+                    || has(self.checks) || has(self.maxHold) || has(self.autoApprove) || has(self.undoAlone)
+                    || has(self.deny) || has(self.suspendMessage) || has(self.suspend) || has(self.breakGlass)
+                    || has(self.chatOperations)
                 - message: deny and autoApprove cannot both be set.
                   rule: '!(has(self.deny) && has(self.autoApprove))'
                 - message: observeFor requires rollbackOnFailure.
@@ -5808,6 +5809,37 @@ spec:
                     type: boolean
                     description: If true, an approval counts only if it names the plan digest. Defaults
                       to true for high and critical risk.
+                  links:
+                    type: array
+                    description: Links that a request must have in spec.links, such as a ticket. A request
+                      that lacks one is denied. Countersign does not open the links.
+                    maxItems: 4
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
+                    items:
+                      type: object
+                      description: A link that requests must have.
+                      properties:
+                        name:
+                          type: string
+                          description: Name of the link in the request's spec.links, for example ticket.
+                          pattern: ^[A-Za-z0-9-]+$
+                          maxLength: 63
+                        urlPrefix:
+                          type: string
+                          description: The URL that the link must start with, without a query or a fragment,
+                            for example https://tickets.example.com/browse/. The scheme, host and port
+                            must be the same. The path is compared by whole segments, unless it ends with
+                            a hyphen, as in /browse/OPS-.
+                          pattern: ^https?://[-.A-Za-z0-9]+(:[0-9]{1,5})?(/[-/._~%+:@A-Za-z0-9]*)?$
+                          maxLength: 256
+                      required:
+                      - name
+                      - urlPrefix
+                  description:
+                    type: boolean
+                    description: If true, a request whose spec.description is missing or blank is denied.
                   expiresAfter:
                     type: string
                     description: Expire requests that are not approved within this time after their creation,

@@ -557,6 +557,10 @@ spec:
                     required:
                     - message
                     type: object
+                  description:
+                    description: If true, a request whose spec.description is missing
+                      or blank is denied.
+                    type: boolean
                   digest:
                     description: If true, an approval counts only if it names the
                       plan digest. Defaults to true for high and critical risk.
@@ -721,6 +725,37 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                     x-kubernetes-list-type: map
+                  links:
+                    description: Links that a request must have in spec.links, such
+                      as a ticket. A request that lacks one is denied. Countersign
+                      does not open the links.
+                    items:
+                      description: A link that requests must have.
+                      properties:
+                        name:
+                          description: Name of the link in the request's spec.links,
+                            for example ticket.
+                          maxLength: 63
+                          pattern: ^[A-Za-z0-9-]+$
+                          type: string
+                        urlPrefix:
+                          description: The URL that the link must start with, without
+                            a query or a fragment, for example https://tickets.example.com/browse/.
+                            The scheme, host and port must be the same. The path is
+                            compared by whole segments, unless it ends with a hyphen,
+                            as in /browse/OPS-.
+                          maxLength: 256
+                          pattern: ^https?://[-.A-Za-z0-9]+(:[0-9]{1,5})?(/[-/._~%+:@A-Za-z0-9]*)?$
+                          type: string
+                      required:
+                      - name
+                      - urlPrefix
+                      type: object
+                    maxItems: 4
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
                   maxHold:
                     description: The longest spec.hold, for example 4h. A request
                       with a longer one is denied, and 0s denies all holds. If no
@@ -806,12 +841,12 @@ spec:
                 - message: Set at least one field in require. An empty require has
                     no effect.
                   rule: has(self.signatures) || has(self.from) || has(self.comment)
-                    || has(self.digest) || has(self.expiresAfter) || has(self.freezeWindows)
-                    || has(self.cooldown) || has(self.rateLimit) || has(self.observeFor)
-                    || has(self.rollbackOnFailure) || has(self.checks) || has(self.maxHold)
-                    || has(self.autoApprove) || has(self.undoAlone) || has(self.deny)
-                    || has(self.suspendMessage) || has(self.suspend) || has(self.breakGlass)
-                    || has(self.chatOperations)
+                    || has(self.digest) || has(self.links) || has(self.description)
+                    || has(self.expiresAfter) || has(self.freezeWindows) || has(self.cooldown)
+                    || has(self.rateLimit) || has(self.observeFor) || has(self.rollbackOnFailure)
+                    || has(self.checks) || has(self.maxHold) || has(self.autoApprove)
+                    || has(self.undoAlone) || has(self.deny) || has(self.suspendMessage)
+                    || has(self.suspend) || has(self.breakGlass) || has(self.chatOperations)
                 - message: deny and autoApprove cannot both be set.
                   rule: '!(has(self.deny) && has(self.autoApprove))'
                 - message: observeFor requires rollbackOnFailure.
