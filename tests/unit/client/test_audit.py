@@ -47,7 +47,7 @@ ROWS: tuple[tuple[dict[str, Any], str], ...] = (
             "Deployment/web|medium|alice, bob (not counted)|2026-11-27T12:01:00Z, unknown|signatures: Policy night|"
             "2026-11-27T12:03:00Z|2026-11-27T12:05:00Z|Failed|It has timed out.||Sale at 20:00.|"
             f"alice: ok|{KNOWN.metadata.uid}|{PLAN.digest}|"
-            "kubectl scale deployment/web --replicas=5 --namespace=shop|night, shop|2|||"
+            "kubectl scale deployment/web --replicas=5 --namespace=shop|night, shop|2||||||"
         ),
     ),
     (
@@ -67,7 +67,7 @@ ROWS: tuple[tuple[dict[str, Any], str], ...] = (
         },
         (
             "2026-11-27T11:56:50Z|shop|scale-web||kubectl scale deployment/web --replicas=5|"
-            f"||||||unknown|Pending|||||{KNOWN.metadata.uid}|||||||"
+            f"||||||unknown|Pending|||||{KNOWN.metadata.uid}||||||||||"
         ),
     ),
 )
