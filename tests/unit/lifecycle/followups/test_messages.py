@@ -234,6 +234,16 @@ async def test_approvers_are_not_notified_of_what_a_policy_approves() -> None:
     assert [message.step for message in notifier.messages] == ["decided", "executed"]
 
 
+@for_each("require", [{"description": True}, {"deny": {"message": "Never."}}])
+async def test_no_one_is_asked_to_approve_what_a_policy_denies(require: JsonObject) -> None:
+    notifier = FakeNotifier()
+    harness = ReconcilerHarness(notifier=notifier, **UNWATCHED)
+    harness.policies.circumstances = under(policy(**require))
+    await harness.reconcile()
+    assert [message.step for message in notifier.messages] == ["decided"]
+    assert harness.request.denied_by_policy
+
+
 async def test_users_are_asked_to_sign_once_a_policy_no_longer_approves_it() -> None:
     notifier = FakeNotifier()
     harness = ReconcilerHarness(notifier=notifier, **UNWATCHED)
