@@ -81,8 +81,7 @@ def test_a_successful_request_costs_few_requests_to_the_api_server(
     team.settled()
     team.allow("Label", "RestartRollout")
     since = now()
-    # Created, not applied: kubectl apply leaves an annotation for whose sake it would write the
-    # signature in two requests, and the operator might see the object between them.
+    # Created, not applied: after kubectl apply, the operator also writes the field managers.
     team.propose("one", action=action)
     team.planned("one")
     team.sign("one")

@@ -10,8 +10,9 @@ metadata:
   labels:
     app.kubernetes.io/component: operator
 rules:
-# No create and no delete. It patches one annotation, which identifies copies of a request. Approving and
-# canceling require other permissions, which it does not have.
+# No create and no delete. It patches one annotation, which identifies copies of a request, and the owner
+# of kubectl's annotation in managedFields. Approving and canceling require
+# other permissions, which it does not have.
 - apiGroups: [countersign.dev]
   resources: [approvalrequests]
   verbs: [get, list, watch, patch]

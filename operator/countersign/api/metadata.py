@@ -2,12 +2,27 @@
 
 from __future__ import annotations
 
+from typing import Annotated, Any
+
+from pydantic import BeforeValidator, Field
+
+from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.schema.models import Model, Time
 from countersign.schema.resources import GROUP
 
 ORIGINAL = f"{GROUP}/original"
 """Annotation of a request with its own UID. In a copy, as from a backup, it names the original."""
 OBJECT_NAME = r"^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+
+
+def _client_side_appliers(managed_fields: list[dict[str, Any]] | None) -> tuple[int, ...]:
+    return tuple(
+        index
+        for index, entry in enumerate(managed_fields or ())
+        if entry.get("operation") == "Update"
+        and f"f:{LAST_APPLIED}"
+        in entry.get("fieldsV1", {}).get("f:metadata", {}).get("f:annotations", {})
+    )
 
 
 class Metadata(Model):
@@ -21,6 +36,10 @@ class Metadata(Model):
     creation_timestamp: Time
     deletion_timestamp: Time | None = None
     annotations: dict[str, str] | None = None
+    client_side_appliers: Annotated[tuple[int, ...], BeforeValidator(_client_side_appliers)] = (
+        Field(default=(), validation_alias="managedFields", exclude=True)
+    )
+    """The indexes of the entries in ``managedFields`` that kubectl takes for client-side apply."""
 
     @property
     def original(self) -> str | None:

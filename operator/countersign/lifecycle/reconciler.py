@@ -17,7 +17,7 @@ import structlog
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
-from countersign.api.conditions import ConditionType, phase_of
+from countersign.api.conditions import phase_of
 from countersign.api.phase import MOVING, Phase
 from countersign.cluster.interface import Cluster
 from countersign.errors import ApiError, is_transient
@@ -33,7 +33,7 @@ from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.planning.planner import IsWriter, Planner
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.network.prometheus import Prometheus
-from countersign.notifications.events import EventDraft
+from countersign.notifications.events import later_warnings
 from countersign.policy.decision import Done, Execute, Record
 from countersign.telemetry.metrics import PrometheusMeter
 from countersign.timing.clock import Clock
@@ -124,6 +124,7 @@ class Reconciler:
     async def _advance(self, request: ApprovalRequest, stop: Stop | None) -> Reconciled:
         """Take a step, write the status, and then post its Events."""
         self._outbox.messages.send(request)
+        request = await self._ready_for_kubectl(request)
         try:
             step = await self._next_step(request, stop)
         except ApiError:
@@ -170,6 +171,15 @@ class Reconciler:
 
     # --- Steps --------------------------------------------------------------------------------
 
+    async def _ready_for_kubectl(self, request: ApprovalRequest) -> ApprovalRequest:
+        """Let approvers use server-side apply on a request from client-side apply."""
+        if request.phase is Phase.PENDING and request.metadata.client_side_appliers:
+            try:
+                return await self._status_writer.disown_last_applied(request)
+            except ApiError as error:  # No decision depends on it. The next step tries again.
+                log.info("field managers could not be updated", error=str(error))
+        return request
+
     async def _next_step(self, request: ApprovalRequest, stop: Stop | None) -> Transition:
         """``stop`` is that of an attempt. Without one, the action does not run."""
         if request.phase in MOVING and phase_of(request.status.conditions) is Phase.PENDING:
@@ -191,12 +201,10 @@ class Reconciler:
                 return await self._approval.step(request, decision)
 
     async def _follow_up(self, request: ApprovalRequest) -> Transition:
-        status = await self._outbox.run_tasks(request)
-        reverted = status.condition(ConditionType.REVERTED)
-        events: tuple[EventDraft, ...] = ()
-        if reverted is not None and request.status.condition(ConditionType.REVERTED) is None:
-            events = (EventDraft("reverted", "Warning", "Reverted", reverted.message),)
-        return Transition(status, events, self._outbox.next_run(request.with_status(status)))
+        after = request.with_status(await self._outbox.run_tasks(request))
+        earlier = {event.step for event in later_warnings(request)}
+        events = tuple(event for event in later_warnings(after) if event.step not in earlier)
+        return Transition(after.status, events, self._outbox.next_run(after))
 
     async def _after_internal_error(self, request: ApprovalRequest, error: Exception) -> Transition:
         now = self._clock.now()

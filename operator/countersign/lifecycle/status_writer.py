@@ -13,6 +13,7 @@ from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.errors import ApiError
 from countersign.notifications.events import EventDraft, Noted, event_object
+from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.policy.approval_policy import POLICY_PLURAL
 from countersign.schema.resources import API_VERSION, PLURAL
 from countersign.timing.clock import Clock
@@ -68,6 +69,25 @@ class KubernetesStatusWriter:
         mark = {ORIGINAL: request.metadata.uid}
         body = {"metadata": {**precondition(request.metadata), "annotations": mark}}
         call = Call("PATCH", request_path(request).url, body, PatchType.MERGE)
+        return read_as(ApprovalRequest, "request", await self._connection.request(call))
+
+    async def disown_last_applied(self, request: ApprovalRequest) -> ApprovalRequest:
+        """Leave kubectl's annotation without a field manager, if the request has not changed.
+
+        ``kubectl apply --server-side`` gives its own manager all fields of the manager that owns
+        the annotation (``migrateToSSAIfNecessary``). An approver would own ``spec.action``, and
+        each apply of only an approval would try to remove it.
+        """
+        owned = f"fieldsV1/f:metadata/f:annotations/f:{LAST_APPLIED.replace('/', '~1')}"
+        version = request.metadata.resource_version
+        body = [
+            {"op": "test", "path": "/metadata/resourceVersion", "value": version},
+            *(
+                {"op": "remove", "path": f"/metadata/managedFields/{index}/{owned}"}
+                for index in request.metadata.client_side_appliers
+            ),
+        ]
+        call = Call("PATCH", request_path(request).url, body, PatchType.JSON)
         return read_as(ApprovalRequest, "request", await self._connection.request(call))
 
     async def completed(self, body: Mapping[str, Any]) -> JsonObject | None:

@@ -58,6 +58,8 @@ _REQUEST_COLUMNS: list[Column] = [
     ("Age", "date", ".metadata.creationTimestamp", 0, "Time since creation."),
     ("Approvers", "string", ".status.approvers.names", 1, "Who can approve it."),
     ("Expires", "string", ".status.expiresAt", 1, "When it expires unless it is approved."),
+    ("Helped", "string", ".status.helped.answer", 1, "Whether the change helped."),
+    ("Hold", "string", ".status.hold.state", 1, "State of the hold."),
     ("Message", "string", ".status.message", 1, "Summary of the current state."),
 ]
 _POLICY_COLUMNS: list[Column] = [

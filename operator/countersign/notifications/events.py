@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, Literal, Protocol
 
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.conditions import ConditionType
 from countersign.api.metadata import Metadata
+from countersign.notifications.message import has_lost_hold, is_withdrawn
 from countersign.notifications.protection import ProtectionNotification, ProtectionState
 from countersign.schema.models import format_time
 from countersign.schema.resources import API_VERSION, KIND
@@ -33,6 +37,18 @@ class Noted(Protocol):
 
     @property
     def metadata(self) -> Metadata: ...
+
+
+def later_warnings(request: ApprovalRequest) -> Iterator[EventDraft]:
+    """The Events for what has gone wrong since a request succeeded."""
+    status = request.status
+    if (reverted := status.condition(ConditionType.REVERTED)) is not None:
+        yield EventDraft("reverted", "Warning", "Reverted", reverted.message)
+    elif request.why_no_help is not None and is_withdrawn(request):
+        # An undo or a score writes the answer elsewhere, but the same task follows each No.
+        yield EventDraft("did-not-help", "Warning", "DidNotHelp", request.why_no_help)
+    if status.hold is not None and has_lost_hold(request):
+        yield EventDraft("hold-lost", "Warning", f"Hold{status.hold.state}", status.hold.message)
 
 
 def event_name(request: Noted, event_draft: EventDraft) -> str:

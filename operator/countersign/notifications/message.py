@@ -150,7 +150,7 @@ def message_due(before: ApprovalRequest, after: ApprovalRequest) -> str | None:
 
 
 def _due_after_end(before: ApprovalRequest, after: ApprovalRequest) -> str | None:
-    if _is_withdrawn(after) and not _is_withdrawn(before):
+    if is_withdrawn(after) and not is_withdrawn(before):
         return _NO_HELP
     if has_lost_hold(after) and not has_lost_hold(before):
         return _HOLD_LOST
@@ -167,7 +167,7 @@ def _hold_expires_soon(request: ApprovalRequest) -> bool:
     return request.status.hold is not None and bool(request.status.hold.expires_soon)
 
 
-def _is_withdrawn(request: ApprovalRequest) -> bool:
+def is_withdrawn(request: ApprovalRequest) -> bool:
     """Whether the task that withdraws a success has run at least once. Each run has a message."""
     task = request.status.tasks.get(WITHDRAWAL)
     return task is not None and task.message is not None

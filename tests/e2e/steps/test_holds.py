@@ -161,6 +161,10 @@ def test_the_later_check_accepts_held_and_superseded_changes_and_a_hold_expires(
     sync(team, config_map("kept", color="blue"))
     assert outcome(team, "kept") == "Persisted"
     team.when("kept", lambda status: "completedOn" in status)
+    for name, state in (("short", "Expired"), ("other", "Superseded")):
+        team.assert_event(name, f"Hold{state}")
+        assert team.wide_row(name)["HOLD"] == state
+    assert team.reasons("kept") == ["Succeeded"]
 
 
 def test_policies_limit_holds(team: Team) -> None:

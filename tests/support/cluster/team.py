@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import subprocess
 import uuid
 from collections.abc import Callable
@@ -332,6 +333,12 @@ class Team:
     def assert_event(self, request: str, reason: str) -> None:
         """An Event of this reason is there, or comes: it is posted after the status it is about."""
         eventually(lambda: reason in self.reasons(request), what=f"an Event {reason}")
+
+    def wide_row(self, request: str) -> dict[str, str]:
+        """The cells of a request in ``kubectl get -o wide``, by heading."""
+        headings, row = self.kubectl("get", "approval", request, "-o", "wide").stdout.splitlines()
+        columns = re.finditer(r"(\S+) *", headings)
+        return {column[1]: row[column.start() : column.end()].strip() for column in columns}
 
     def knowledge(self, uid: str) -> JsonObject:
         """The knowledge entry of a request, by its UID, or {}."""

@@ -35,6 +35,8 @@ APPROVED_REASONS = {
 """Reasons of the condition Approved, and of its Events."""
 _NO_CHANGE_NOW = " Nothing would change now: cancel the request unless it is meant to run later."
 _TARGET_LIMIT = 512
+_APPROVAL_LIMIT = 300
+"""The most characters about the approval in an Event, which also needs room for the result."""
 _PLANS_WITHOUT_DELAY = 3
 _MAX_PLAN_DELAY = 3600.0
 """Seconds."""
@@ -59,9 +61,15 @@ class Transition:
 def event_draft(
     step: str, reason: str, status: ApprovalRequestStatus, *, well: bool = False
 ) -> EventDraft:
-    """An Event with the message of a status; ``step`` makes its name unique."""
+    """An Event with the message of a status; ``step`` makes its name unique.
+
+    The Event of a result starts with who approved the request.
+    """
     type_: Literal["Normal", "Warning"] = "Normal" if well else "Warning"
-    return EventDraft(step=step, type=type_, reason=reason, note=status.message or reason)
+    note, approved = status.message or reason, status.condition(ConditionType.APPROVED)
+    if status.result is not None and approved is not None and approved.status == "True":
+        note = f"{clip(approved.message, _APPROVAL_LIMIT).removesuffix('.')}. {note}"
+    return EventDraft(step=step, type=type_, reason=reason, note=note)
 
 
 # --- Planning -------------------------------------------------------------------------------------

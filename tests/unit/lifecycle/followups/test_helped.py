@@ -166,6 +166,36 @@ async def test_a_restart_withdraws_the_success_everywhere() -> None:
     assert [each.text for each in result_lines(message, message.view, ENGLISH)] == [offer]
 
 
+def warnings(repair: Repair) -> list[tuple[str, str]]:
+    posted = repair.status_writer.posted
+    return [(event.reason, event.note) for event in posted if event.type == "Warning"]
+
+
+@in_virtual_time
+async def test_a_warning_event_follows_the_write_of_the_answer_no_once() -> None:
+    repair = Repair(incident="inc-2031")
+    await repair.succeed()
+    repair.restart_pod()
+    repair.status_writer.error = forbidden()
+    await repair.pass_time(301)
+    assert (repair.request.status.helped, warnings(repair)) == (None, [])
+    repair.status_writer.error = None
+    assert await repair.answer() == "No/Unhealthy"
+    assert warnings(repair) == [("DidNotHelp", repair.request.why_no_help)]
+
+
+@pytest.mark.parametrize(("replicas", "reasons"), [(3, ["Reverted"]), (4, []), (5, [])])
+@in_virtual_time
+async def test_a_revert_has_one_warning_event_and_other_answers_have_none(
+    replicas: int, reasons: list[str]
+) -> None:
+    repair = Repair()
+    await repair.succeed()
+    repair.write("argocd-controller", "replicas", replicas)
+    await repair.answer()
+    assert [reason for reason, _ in warnings(repair)] == reasons
+
+
 @in_virtual_time
 async def test_a_later_release_that_crashes_counts_for_nothing() -> None:
     repair = Repair(incident="inc-2031")
