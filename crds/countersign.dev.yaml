@@ -5542,6 +5542,16 @@ spec:
       jsonPath: .status.expiresAt
       description: When it expires unless it is approved.
       priority: 1
+    - name: Helped
+      type: string
+      jsonPath: .status.helped.answer
+      description: Whether the change helped.
+      priority: 1
+    - name: Hold
+      type: string
+      jsonPath: .status.hold.state
+      description: State of the hold.
+      priority: 1
     - name: Message
       type: string
       jsonPath: .status.message

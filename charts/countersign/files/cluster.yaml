@@ -995,6 +995,16 @@ spec:
       name: Expires
       priority: 1
       type: string
+    - description: Whether the change helped.
+      jsonPath: .status.helped.answer
+      name: Helped
+      priority: 1
+      type: string
+    - description: State of the hold.
+      jsonPath: .status.hold.state
+      name: Hold
+      priority: 1
+      type: string
     - description: Summary of the current state.
       jsonPath: .status.message
       name: Message
