@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Coroutine, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -10,6 +11,7 @@ from typing import Any, TypeVar
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.incident import Incident, IncidentPhase
+from countersign.api.metadata import OBJECT_NAME
 from countersign.api.playbook import Playbook, PlaybookState, PlaybookStep
 from countersign.api.tasks import PLAYBOOK, TaskState
 from countersign.client.api import Client, connection_options, gather
@@ -175,6 +177,27 @@ def _on_bastion(step: PlaybookStep) -> Operation | None:
     command = ssh_on_bastion(step.ssh or "")
     found = parse(command) if command else None
     return found if isinstance(found, Operation) else None
+
+
+async def missing_incident(client: Client, item: JsonObject, option: str) -> str:
+    """A warning if the incident of a new request does not exist. ``option`` has named it.
+
+    This is not an error, because ``spec.incident`` can also name a ticket in another system.
+    """
+    incident = item["spec"].get("incident", "")
+    where, name = locate_incident(incident.lower(), item["metadata"]["namespace"])
+    if not all(re.fullmatch(OBJECT_NAME, each) for each in (where, name)):
+        return ""
+    try:
+        await client.incident(where, name)
+    except NotFoundError:
+        return (
+            f"There is no incident {name} in namespace {where}. For an incident in another "
+            f"namespace, cancel this request and propose it with {option} NAMESPACE/NAME."
+        )
+    except (ApiError, ClientError):
+        pass  # The request exists, so a failed check must not fail the proposal.
+    return ""
 
 
 def ssh_on_bastion(text: str) -> str | None:

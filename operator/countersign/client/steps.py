@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -20,6 +21,9 @@ from countersign.parsing import Foreign, Rejection, steps
 from countersign.parsing.rejection import ParseError
 from countersign.parsing.runbook import ReadOnly, RunbookStep, is_read_only, parse_steps
 from countersign.parsing.script import here_document
+
+_MANIFEST = re.compile(r'(?:[\s{"]|---|#.*+)*+(?:apiVersion|kind)"?:')
+"""The start of a manifest in YAML or JSON."""
 
 
 @dataclass(frozen=True)
@@ -91,6 +95,7 @@ def read_steps(
         raise ClientError("The list of steps is empty. Add at least one action.")
     singles: list[str | JsonObject] = []
     for action in given:
+        _reject_manifest(action)
         singles += texts_of(action) if isinstance(action, str) else [action]
         if rejection := steps.too_many(singles):
             raise ClientError(rejection.message)
@@ -105,6 +110,15 @@ def read_steps(
                 earlier = [step for step in read if isinstance(step, ProposedStep)]
                 read.append(_with_here_document(action) or expand(action, earlier))
     return list(_parsed(read))
+
+
+def _reject_manifest(action: str | JsonObject) -> None:
+    if _MANIFEST.match(action) if isinstance(action, str) else "apiVersion" in action:
+        raise ClientError(
+            "This is a Kubernetes manifest, not an operation. To apply it, send this text as the "
+            "action: a line with kubectl apply -f - <<'EOF', then the manifest, then a line with "
+            "EOF."
+        )
 
 
 def _parsed(read: Sequence[ProposedStep | str]) -> Iterator[ProposedStep]:

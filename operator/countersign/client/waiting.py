@@ -85,11 +85,13 @@ async def reaction(client: Client, signed: ApprovalRequest) -> ApprovalRequest:
     return latest
 
 
-async def followed_up(client: Client, request: ApprovalRequest, task: str) -> None:
+async def followed_up(
+    client: Client, request: ApprovalRequest, task: str, seconds: float = _BEGIN_SECONDS
+) -> None:
     """Wait some seconds for a follow-up task that is pending."""
     with suppress(TimeoutError, ApiError):
         async with (
-            asyncio.timeout(_BEGIN_SECONDS),
+            asyncio.timeout(seconds),
             aclosing(versions(client, request)) as all_versions,
         ):
             async for latest in all_versions:

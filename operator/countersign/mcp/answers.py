@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, Literal
 
 from pydantic import Field, SerializerFunctionWrapHandler, model_serializer
 
@@ -22,6 +22,7 @@ from countersign.policy.explain import Explanation
 from countersign.schema.models import LeanModel, Time
 from countersign.stores.records import KnowledgeEntry
 from countersign.text.untrusted import clip, visible
+from countersign.view.helped import no_help, offers_undo
 from countersign.view.model import RequestView, StepView
 from countersign.view.origin import Origin
 from countersign.view.request import view_of
@@ -118,19 +119,24 @@ class InGit(Answer):
     changes: tuple[Change, ...] = Field(description="The first 30 fields to change there.")
 
 
+class HelpedAnswer(Answer):
+    """Whether a successful request helped."""
+
+    answer: Literal["Pending", "Yes", "No", "Unknown"]
+    message: str = Field(description="The evidence, and what to do next.")
+
+
 class RequestSummary(Answer):
     """A request in a list."""
 
     name: str = Field(description="NAMESPACE/NAME, as other tools accept it.")
     phase: Phase
-    finished: bool = Field(
-        description="Whether it has finished. Only Succeeded means that the change was made."
-    )
+    finished: bool = Field(description="Only the phase Succeeded means that the change was made.")
     outcome: str = Field(
         default="", description="The phase with a note, if there is one: Failed, rolled back."
     )
-    action: str = Field(default="", description="The action, as it was parsed.")
-    message: str = Field(description="The current status or the outcome.")
+    action: str = ""
+    message: str
     requested_by: str = ""
     created_at: Time
 
@@ -138,17 +144,20 @@ class RequestSummary(Answer):
 class RequestAnswer(RequestSummary):
     """A request with its plan and its outcome."""
 
-    note: str = Field(default="", description="Whether the same action was already proposed.")
+    note: str = ""
+    helped: HelpedAnswer | None = Field(
+        default=None, description="The check after a success. Absent if there is none."
+    )
     risk: Risk | None = None
     plan: PlanAnswer | None = None
     in_git: tuple[InGit, ...] = Field(
         default=(), description="For targets that Argo CD or Flux manages: what to change in Git."
     )
     missing: tuple[str, ...] = Field(default=(), description="The approvals that it still needs.")
-    tell_the_human: str = Field(default="", description="How a human can approve or deny it.")
-    reason: Quote = Field(description="Why it was proposed.")
-    comments: tuple[Quote, ...] = Field(default=(), description="The approvers' comments.")
-    output: Quote | None = Field(default=None, description="The output of a command.")
+    tell_the_human: str = ""
+    reason: Quote
+    comments: tuple[Quote, ...] = ()
+    output: Quote | None = None
 
 
 def summary(request: ApprovalRequest) -> RequestSummary:
@@ -173,14 +182,18 @@ def repeated(proposal: Proposal) -> str:
     return f"{proposal.other.spec.requested_by} has proposed the same: {proposal.other.key}."
 
 
-def details(request: ApprovalRequest, page: str | None) -> RequestAnswer:
-    """The answer about one request; ``page`` is the URL of its page in the web UI."""
+def details(request: ApprovalRequest, page: str | None, *, brief: bool = False) -> RequestAnswer:
+    """The answer about one request; ``page`` is the URL of its page in the web UI.
+
+    With ``brief``, the plan omits what other fields contain.
+    """
     spec, status, view = request.spec, request.status, view_of(request)
     output = status.result.output if status.result is not None else None
     return RequestAnswer(
         **_summary(request) | ({"action": view.title} if status.plan else {}),
         risk=status.risk_level,
-        plan=_plan(status.plan, view) if status.plan is not None else None,
+        helped=_helped(request),
+        plan=_plan(request, status.plan, view, brief=brief) if status.plan is not None else None,
         missing=view.missing,
         tell_the_human=_approval(request, page) if status.missing_signatures else "",
         reason=_quote(spec.requested_by or "unknown", spec.description),
@@ -188,6 +201,44 @@ def details(request: ApprovalRequest, page: str | None) -> RequestAnswer:
             _quote(each.signer, each.comment) for each in spec.signatures if each.comment
         ),
         output=_quote("the command", output) if output else None,
+    )
+
+
+def progress(request: ApprovalRequest, page: str | None) -> RequestAnswer:
+    """The answer for an agent that knows the plan and its own reason: only what has happened."""
+    answer = details(request, page, brief=True)
+    plan = None
+    if answer.plan is not None and request.progress is not None:
+        without_changes = {"changes": (), "more_changes": None}
+        plan = PlanAnswer(
+            summary=answer.plan.summary,
+            undo=answer.plan.undo,
+            steps=tuple(step.model_copy(update=without_changes) for step in answer.plan.steps),
+            checks=answer.plan.checks,
+            sections=answer.plan.sections,
+        )
+    reason = Quote(written_by=answer.reason.written_by)
+    return answer.model_copy(update={"plan": plan, "reason": reason})
+
+
+def with_tools(request: ApprovalRequest, text: str) -> str:
+    """A text for users, with the tool that undoes the request instead of the plugin's command."""
+    command = f"kubectl countersign undo {request.metadata.name} -n {request.metadata.namespace}"
+    return text.replace(command, f"undo_request with name {request.key}")
+
+
+def _helped(request: ApprovalRequest) -> HelpedAnswer | None:
+    if (helped := request.status.helped) is not None:
+        offer = ""
+        if helped.answer == "No" and offers_undo(request):
+            offer = " To undo it, call undo_request."
+        return HelpedAnswer(answer=helped.answer, message=helped.message + offer)
+    if not request.awaits_check:
+        return None
+    return HelpedAnswer(
+        answer="Pending",
+        message="Countersign checks in a few minutes whether the change helped. To get the answer, "
+        "call wait_for_request with until=helped.",
     )
 
 
@@ -211,14 +262,18 @@ def _summary(request: ApprovalRequest) -> dict[str, Any]:
         "finished": request.phase.terminal,
         "outcome": "" if request.outcome == request.phase else request.outcome,
         "action": status.plan.summary if status.plan is not None else understood,
-        "message": message_of(request),
+        "message": with_tools(request, message_of(request)),
         "requested_by": request.spec.requested_by or "",
         "created_at": request.metadata.creation_timestamp,
     }
 
 
-def _plan(plan: Plan, view: RequestView) -> PlanAnswer:
+def _plan(request: ApprovalRequest, plan: Plan, view: RequestView, *, brief: bool) -> PlanAnswer:
     changes = [change for step in plan.steps for change in step.in_full]
+    steps, per_step = view.reported_steps, _MAX_STEP_CHANGES
+    if brief and steps:
+        changes, per_step = [], max(per_step, _MAX_CHANGES // len(steps))
+    in_helped = no_help(request) if brief else ()
     return PlanAnswer(
         summary=plan.summary,
         effect=view.effect,
@@ -227,28 +282,28 @@ def _plan(plan: Plan, view: RequestView) -> PlanAnswer:
         changes=tuple(map(_short, changes[:_MAX_CHANGES])),
         more_changes=len(changes) - _MAX_CHANGES if len(changes) > _MAX_CHANGES else None,
         affected=tuple(each.described for each in view.impact),
-        warnings=view.warnings,
+        warnings=tuple(with_tools(request, w) for w in view.warnings if w not in in_helped),
         marks=view.marks,
         unknown=view.unknown,
         risk_reasons=view.risk_reasons,
-        steps=tuple(_step(each, plan.steps[each.number - 1]) for each in view.reported_steps),
+        steps=tuple(_step(request, step, plan.steps[step.number - 1], per_step) for step in steps),
         checks=view.checks,
         sections={each.title: each.lines for each in view.sections},
     )
 
 
-def _step(step: StepView, planned: PlanStep) -> StepAnswer:
+def _step(request: ApprovalRequest, step: StepView, planned: PlanStep, limit: int) -> StepAnswer:
     status, changes = step.status, planned.in_full
     return StepAnswer(
         number=step.number,
         title=step.title,
         target=step.target,
-        changes=tuple(map(_short, changes[:_MAX_STEP_CHANGES])),
-        more_changes=len(changes[_MAX_STEP_CHANGES:]) or None,
+        changes=tuple(map(_short, changes[:limit])),
+        more_changes=len(changes[limit:]) or None,
         has_rollback=step.has_rollback,
         state=status.state if status else None,
         status=status.label if status else "",
-        errors=status.errors if status else (),
+        errors=tuple(with_tools(request, error) for error in status.errors) if status else (),
     )
 
 

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import re
+import time
 from collections.abc import Awaitable, Callable
 from datetime import UTC, datetime
 from itertools import count
-from typing import Annotated, Any
+from typing import Annotated, Any, Literal
 
 from mcp.server.mcpserver import Context
 from mcp_types import InputRequiredResult
@@ -15,6 +16,7 @@ from pydantic import Field, field_validator
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import Link
 from countersign.api.phase import ENDED, OPEN
+from countersign.api.tasks import REVERT_CHECK
 from countersign.client import playbooks, policies, proposals, steps, waiting
 from countersign.client.api import Client, read, read_or_none
 from countersign.client.errors import ClientError, WaitTimeoutError
@@ -71,6 +73,10 @@ Hold = Annotated[
         "keep it while you update Git.",
     ),
 ]
+Brief = Annotated[bool, Field(description="Omit what the answer would repeat. Recommended.")]
+WithoutPlan = Annotated[
+    bool, Field(description="Return only what has happened, without the plan. Recommended.")
+]
 
 
 def _safeguards(observe_seconds: int | None, *, rollback: bool) -> JsonObject:
@@ -84,6 +90,20 @@ def _safeguards(observe_seconds: int | None, *, rollback: bool) -> JsonObject:
 
 def _verification(seconds: int | None) -> JsonObject | None:
     return None if seconds is None else {"timeout": f"{seconds}s"}
+
+
+async def _after(
+    client: Client,
+    request: ApprovalRequest,
+    goal: Goal,
+    seconds: float,
+    report: Callable[[ApprovalRequest], Awaitable[None]] | None = None,
+) -> ApprovalRequest:
+    """The request when it has reached the goal, or time is up."""
+    try:
+        return await waiting.wait(client, request, goal, seconds, report)
+    except WaitTimeoutError:
+        return await client.request(request.key)
 
 
 class LabeledLink(Link):
@@ -140,6 +160,7 @@ class RequestTools(Tools):
         observe_seconds: Observation = None,
         verify_timeout_seconds: VerifyTimeout = None,
         hold_minutes: Hold = None,
+        brief: Brief = False,
     ) -> RequestAnswer:
         """Propose a change to the cluster. Approvers review its plan and approve or deny it.
 
@@ -163,8 +184,10 @@ class RequestTools(Tools):
             proposed = steps.read_steps(action if isinstance(action, list) else [action])
             there = client.within(namespace)
             body = steps.steps_body(proposed, spec, namespace=there.chosen_namespace)
-            answer = await self._propose(there, body)
-        note = " ".join((answer.note, *steps.notes_of(proposed))).strip()
+            proposal = await proposals.propose_once(there, body)
+            answer = await self._planned(there, proposal, brief=brief)
+            warning = await playbooks.missing_incident(there, proposal.item, "incident")
+        note = " ".join(filter(None, (answer.note, warning, *steps.notes_of(proposed))))
         return answer.model_copy(update={"note": note})
 
     async def propose_playbook(  # noqa: PLR0913 - the parameters are the tool's schema
@@ -182,6 +205,7 @@ class RequestTools(Tools):
         observe_seconds: Observation = None,
         verify_timeout_seconds: VerifyTimeout = None,
         hold_minutes: Hold = None,
+        brief: Brief = False,
     ) -> RequestAnswer:
         """Propose a playbook, a repair that has worked before, for an incident.
 
@@ -194,9 +218,13 @@ class RequestTools(Tools):
             spec["description"] = one_line(reason)
             spec["verify"] = _verification(verify_timeout_seconds)
             spec["hold"] = hold_minutes and f"{hold_minutes}m"
-            return await self._propose(there, await playbooks.repair_body(there, repair, spec))
+            body = await playbooks.repair_body(there, repair, spec)
+            proposal = await proposals.propose_once(there, body)
+            return await self._planned(there, proposal, brief=brief)
 
-    async def undo_request(self, context: Context, name: Name, reason: Reason) -> RequestAnswer:
+    async def undo_request(
+        self, context: Context, name: Name, reason: Reason, *, brief: Brief = False
+    ) -> RequestAnswer:
         """Propose to undo what a finished request has changed. Returns the new request.
 
         It needs approval like any other. Restarts, commands and deletions cannot be undone.
@@ -205,41 +233,34 @@ class RequestTools(Tools):
             request = await client.request(name)
             there = client.within(request.metadata.namespace)
             first, *others = await proposals.undo_once(there, request, one_line(reason))
-            answer = await self._planned(there, first)
+            answer = await self._planned(there, first, brief=brief)
         if not others:
             return answer
         names = ", ".join(read(each.item).key for each in others)
         note = f"{answer.note} The undo continues in these requests, in this order: {names}."
         return answer.model_copy(update={"note": note.strip()})
 
-    async def _propose(self, client: Client, body: JsonObject) -> RequestAnswer:
-        """Create a request unless it repeats an open one."""
-        return await self._planned(client, await proposals.propose_once(client, body))
-
-    async def _planned(self, client: Client, proposal: proposals.Proposal) -> RequestAnswer:
+    async def _planned(
+        self, client: Client, proposal: proposals.Proposal, *, brief: bool
+    ) -> RequestAnswer:
         """Describe a request after waiting a moment for its plan."""
-        answer = await self._after(client, read(proposal.item), Goal.PLANNED, _MOMENT)
+        request = await _after(client, read(proposal.item), Goal.PLANNED, _MOMENT)
+        answer = await self._details(client, request, brief=brief)
         return answer.model_copy(update={"note": answers.repeated(proposal)})
 
-    async def _after(
-        self,
-        client: Client,
-        request: ApprovalRequest,
-        goal: Goal,
-        seconds: float,
-        report: Callable[[ApprovalRequest], Awaitable[None]] | None = None,
+    async def _details(
+        self, client: Client, request: ApprovalRequest, *, brief: bool = False
     ) -> RequestAnswer:
-        """Describe the request when it has reached the goal, or time is up."""
-        try:
-            request = await waiting.wait(client, request, goal, seconds, report)
-        except WaitTimeoutError:
-            request = await client.request(request.key)
-        return await self._details(client, request)
-
-    async def _details(self, client: Client, request: ApprovalRequest) -> RequestAnswer:
-        answer = answers.details(request, self._page.of(request))
+        answer = answers.details(request, self._page.of(request), brief=brief)
         found = await origins.read(client, request)
         return answer.model_copy(update={"in_git": answers.in_git(request, found)})
+
+    async def _outcome(
+        self, client: Client, request: ApprovalRequest, *, brief: bool
+    ) -> RequestAnswer:
+        if brief:
+            return answers.progress(request, self._page.of(request))
+        return await self._details(client, request)
 
     async def cancel_request(
         self,
@@ -249,6 +270,7 @@ class RequestTools(Tools):
         roll_back: Annotated[
             bool, Field(description="Also run the rollback that was approved with the plan.")
         ] = False,
+        brief: WithoutPlan = False,
     ) -> RequestAnswer:
         """Cancel a request that you have proposed, or stop its execution."""
         async with self.client(context) as client:
@@ -256,7 +278,8 @@ class RequestTools(Tools):
             if not request.is_proposed_by(me.name):
                 raise ClientError(f"{request.key} was proposed by {request.spec.requested_by}.")
             request = read(await proposals.cancel(client, name, roll_back=roll_back))
-            return await self._after(client, request, Goal.END, _MOMENT)
+            request = await _after(client, request, Goal.END, _MOMENT)
+            return await self._outcome(client, request, brief=brief)
 
     # --- Following --------------------------------------------------------------------------------
 
@@ -265,13 +288,20 @@ class RequestTools(Tools):
         context: Context,
         name: Name,
         seconds: Annotated[int, Field(ge=1, le=600, description="The longest time to wait.")] = 50,
+        *,
+        until: Annotated[
+            Literal["finished", "helped"],
+            Field(description="With helped, also wait for the check whether the change helped."),
+        ] = "finished",
+        brief: WithoutPlan = False,
     ) -> RequestAnswer | InputRequiredResult:
         """Wait until a request has finished, or until the timeout.
 
         If finished is false in the result, call this tool again: approval can take hours. You can
-        do other work in the meantime.
+        do other work in the meantime. If helped is Pending, the change was made, but it is not
+        known yet whether it helped: call this tool again with until=helped.
         """
-        steps = count(1)
+        steps, deadline = count(1), time.monotonic() + seconds
 
         async def report(request: ApprovalRequest) -> None:
             await context.report_progress(next(steps), message=request.status.message)
@@ -282,12 +312,19 @@ class RequestTools(Tools):
             if (answer := as_answer(context, offer)) is not None:
                 return answer
             async with as_request(context, offer):
-                return await self._after(client, request, Goal.END, seconds, report)
+                request = await _after(client, request, Goal.END, seconds, report)
+            if until == "helped" and request.awaits_check:
+                left = deadline - time.monotonic()
+                await waiting.followed_up(client, request, REVERT_CHECK, left)
+                request = await client.request(request.key)
+            return await self._outcome(client, request, brief=brief)
 
-    async def show_request(self, context: Context, name: Name) -> RequestAnswer:
+    async def show_request(
+        self, context: Context, name: Name, *, brief: Brief = False
+    ) -> RequestAnswer:
         """Show a request: its plan, what it is waiting for, and its outcome."""
         async with self.client(context) as client:
-            return await self._details(client, await client.request(name))
+            return await self._details(client, await client.request(name), brief=brief)
 
     async def explain_request(self, context: Context, name: Name) -> Explained:
         """Explain why a request is not approved yet: what is missing, and who can approve it."""
@@ -295,7 +332,8 @@ class RequestTools(Tools):
             request, now = await client.request(name), datetime.now(UTC)
             trust = (await playbooks.read_links(client, request)).trust(request, now)
             found = await policies.explain_request(client, request, now, trust)
-            return Explained(**dict(found.explanation), unseen=found.unseen)
+        message = answers.with_tools(request, found.explanation.message)
+        return Explained(**dict(found.explanation) | {"message": message}, unseen=found.unseen)
 
     async def list_requests(
         self,

@@ -15,6 +15,7 @@ from pydantic import Field, ValidationError
 from countersign.client.api import Client
 from countersign.client.errors import from_api_error
 from countersign.errors import ApiError, CountersignError
+from countersign.mcp.schemas import compact
 from countersign.schema.models import first_problem
 from countersign.text.untrusted import one_line
 
@@ -55,10 +56,13 @@ class Server(MCPServer):
     """
 
     async def list_tools(self) -> list[Tool]:
-        """All tools, with schemas that say so."""
+        """All tools, with input schemas that say so, and short output schemas."""
         return [
             each.model_copy(
-                update={"input_schema": {**each.input_schema, "additionalProperties": False}}
+                update={
+                    "input_schema": {**each.input_schema, "additionalProperties": False},
+                    "output_schema": each.output_schema and compact(each.output_schema),
+                }
             )
             for each in await super().list_tools()
         ]
@@ -67,7 +71,7 @@ class Server(MCPServer):
         self, name: str, arguments: dict[str, Any], context: Context[Any, Any] | None = None
     ) -> CallToolResult | InputRequiredResult:
         """Call a tool. Optional arguments may be null, as some agents send them."""
-        schemas = {each.name: each.input_schema for each in await self.list_tools()}
+        schemas = {each.name: each.input_schema for each in await super().list_tools()}
         if name not in schemas:
             raise MCPError(INVALID_PARAMS, f"Unknown tool: {name}")
         known, required = schemas[name]["properties"], schemas[name].get("required", ())

@@ -6,8 +6,10 @@ import json
 from collections.abc import Iterator
 
 import pytest
+from mcp import Client, StdioServerParameters
 
 from devcluster.cluster import Cluster
+from tests.support.cluster.agents import Agent
 from tests.support.cluster.caller import OWN
 from tests.support.cluster.own_operators import without_operator
 from tests.support.cluster.plugin import People
@@ -69,6 +71,8 @@ def assert_withdrawn(team: Team, reason: str) -> None:
         what="the incident to reopen",
     )
     assert counts(team) == (0, 1)
+    team.assert_event("fix", "DidNotHelp")
+    assert team.wide_row("fix")["HELPED"] == "No"
 
 
 def test_an_undo_withdraws_the_success_and_becomes_no_playbook(repaired: Team) -> None:
@@ -87,3 +91,44 @@ def test_a_low_score_withdraws_the_success_and_history_offers_the_undo(repaired:
     shown = " ".join(People(repaired).run("alice", "history").out.split())
     assert "It did not help. A user rated the repair of incident inc-1 1 of 5." in shown
     assert "To undo it, run: kubectl countersign undo fix" in shown
+
+
+def agent_of(team: Team) -> Client:
+    args = ["countersign", "mcp", "--namespace", team.namespace, "--context", "agent"]
+    return Client(StdioServerParameters(command="kubectl", args=args, env=People(team).env))
+
+
+async def test_an_agent_gets_each_fact_once_and_waits_for_the_check(checking: Cluster) -> None:
+    team = Team.new(checking)
+    team.add(workload("Deployment"))
+    action = [f"kubectl scale deployment/web --replicas={each}" for each in (3, 4)]
+    async with agent_of(team) as client:
+        agent = Agent(client)
+        proposed = await agent.call(
+            "propose_action", action=action, reason="Load.", incident="INC-9", brief=True
+        )
+        name = proposed["name"]
+        assert f"There is no incident inc-9 in namespace {team.namespace}." in proposed["note"]
+        full = await agent.call("show_request", name=name)
+        assert [change["after"] for change in full["plan"].pop("changes")] == ["3", "4"]
+        assert proposed["plan"] == full["plan"]
+        assert [step["changes"][0]["after"] for step in proposed["plan"]["steps"]] == ["3", "4"]
+        team.approve(name.partition("/")[2])
+        done = await agent.call("wait_for_request", name=name, until="helped", brief=True)
+    status = team.request(name.partition("/")[2])["status"]
+    assert done["helped"] == {key: status["helped"][key] for key in ("answer", "message")}
+    assert [step["state"] for step in done["plan"]["steps"]] == ["Succeeded"] * 2
+    assert "spec.replicas" not in json.dumps(done)
+    assert "Load." not in json.dumps(done)
+
+
+async def test_an_agent_is_offered_the_tool_to_undo_what_did_not_help(repaired: Team) -> None:
+    score = json.dumps({"spec": {"effectivenessScore": 1}})
+    repaired.kubectl("patch", "incident", "inc-1", "--type=merge", "-p", score)
+    assert_withdrawn(repaired, "LowScore")
+    async with agent_of(repaired) as client:
+        full = await Agent(client).call("show_request", name="fix")
+        brief = await Agent(client).call("show_request", name="fix", brief=True)
+    assert full["helped"]["message"].endswith("1 of 5. To undo it, call undo_request.")
+    assert "kubectl countersign undo" not in json.dumps(full)
+    assert (json.dumps(brief).count("1 of 5"), json.dumps(brief).count("undo_request")) == (1, 1)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import json
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from types import SimpleNamespace
@@ -114,6 +115,51 @@ async def test_a_rejected_action_reports_what_to_write_instead() -> None:
     assert "The action was rejected" in text
     assert "scale is missing; write {type: Scale" in typed
     assert server.calls == []
+
+
+async def test_a_bare_manifest_is_rejected_with_the_command_that_applies_it() -> None:
+    manifest = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a"}}
+    written = "# Settings\n---\nkind: ConfigMap\napiVersion: v1\nmetadata: {name: a}\n"
+    async with connected(*NOTHING_LIKE_IT, item()) as (agent, server):
+        for action in (manifest, written, ["restart web", json.dumps(manifest)]):
+            text = await agent.refused("propose_action", action=action, reason="?")
+            assert "a line with kubectl apply -f - <<'EOF', then the manifest" in text
+        advised = f"kubectl apply -f - <<'EOF'\n{written}EOF"
+        await agent.call("propose_action", action=advised, reason="?")
+    assert server.calls[2].body["spec"]["operation"]["type"] == "Apply"
+
+
+async def test_the_output_schemas_stay_half_as_long_as_in_version_0_3() -> None:
+    """They had 77,000 characters. ``tests/unit/compat`` checks that they keep every field."""
+    async with connected() as (agent, _):
+        tools = (await agent.client.list_tools()).tools
+    assert sum(len(json.dumps(tool.output_schema)) for tool in tools) <= 77_000 / 2
+
+
+SINCE = "2026-03-01T12:00:00Z"
+UNCHECKED = {"effects": {"revert-check": {"state": "Pending", "since": SINCE}}}
+
+
+async def test_an_agent_is_told_that_the_check_is_pending_and_waits_for_it() -> None:
+    helped = {"answer": "Yes", "reason": "Healthy", "message": "It is available.", "at": SINCE}
+    pending_check = item(phase="Succeeded", status=UNCHECKED)
+    checked = item(phase="Succeeded", status={"helped": helped})
+    async with connected(pending_check) as (agent, server):
+        answer = await agent.call("wait_for_request", name="r")
+        assert (answer["finished"], answer["helped"]["answer"]) == (True, "Pending")
+        assert "wait_for_request with until=helped" in answer["helped"]["message"]
+        server.answers = [pending_check, [{"type": "MODIFIED", "object": checked}], checked]
+        answer = await agent.call("wait_for_request", name="r", until="helped")
+    assert answer["helped"] == {"answer": "Yes", "message": "It is available."}
+
+
+async def test_the_wait_for_the_check_ends_on_time_or_if_there_is_no_check() -> None:
+    pending_check = item(phase="Succeeded", status=UNCHECKED)
+    never = [asyncio.get_running_loop().create_future()]
+    async with connected(pending_check, never, pending_check, item(phase="Denied")) as (agent, _):
+        answer = await agent.call("wait_for_request", name="r", until="helped", seconds=1)
+        assert answer["helped"]["answer"] == "Pending"
+        assert "helped" not in await agent.call("wait_for_request", name="r", until="helped")
 
 
 async def test_an_agent_cannot_publish_the_value_of_a_secret() -> None:
