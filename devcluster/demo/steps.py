@@ -260,7 +260,7 @@ digest: {.status.plan.digest}
             Run(
                 "kubectl --context=alice events --for approvalrequest/restart-web",
                 shows=(
-                    r"Normal +Succeeded +ApprovalRequest/restart-web +Restart Deployment shop/web",
+                    r"Normal +Succeeded +ApprovalRequest/restart-web +Approved by alice. Restart",
                 ),
             ),
             Say("The request also has its own timeline."),

@@ -179,8 +179,11 @@ async def test_a_warning_event_follows_the_write_of_the_answer_no_once() -> None
     repair.status_writer.error = forbidden()
     await repair.pass_time(301)
     assert (repair.request.status.helped, warnings(repair)) == (None, [])
-    repair.status_writer.error = None
+    repair.status_writer.error, repair.store.error = None, forbidden()
     assert await repair.answer() == "No/Unhealthy"
+    repair.store.error = None  # The tasks that have failed write the status again.
+    await repair.pass_time(600)
+    assert repair.request.status.tasks["withdrawal"].state == "Done"
     assert warnings(repair) == [("DidNotHelp", repair.request.why_no_help)]
 
 
