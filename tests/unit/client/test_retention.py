@@ -147,6 +147,7 @@ APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
         ({"managedFields": [owns("Apply", "alice", **SIGNATURE)]}, False),
         ({"managedFields": [owns("Apply", "alice", **SIGNATURE, **ACTION)]}, True),
         ({"managedFields": [owns("Apply", "kustomize-controller", **{"f:operation": {}})]}, True),
+        ({"managedFields": [owns("Apply", "kustomize-controller", **{"f:steps": {}})]}, True),
         ({"managedFields": [owns("Update", "argocd-controller", **ACTION)]}, True),
         # A hook of Argo CD: each sync creates another one.
         (

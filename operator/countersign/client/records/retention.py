@@ -161,4 +161,4 @@ def _has_name(manifest: str) -> bool:
 def _says_what_to_do(entry: JsonObject) -> bool:
     """Whether a field manager owns the action. Those of approvers own only signatures."""
     spec = (entry.get("fieldsV1") or {}).get("f:spec") or {}
-    return not {"f:action", "f:operation"}.isdisjoint(spec)
+    return not {"f:action", "f:operation", "f:steps"}.isdisjoint(spec)
