@@ -79,7 +79,10 @@ async def test_an_agent_proposes_a_person_approves_and_the_agent_learns_the_outc
         assert HIDDEN in found["report"]["text"]
         [fitting] = await agent.call("list_playbooks", incident=found["name"])
         names = {"playbook": fitting["name"], "incident": found["name"]}
-        second = (await agent.call("propose_playbook", **names, reason="Again."))["name"]
+        links = [{"name": "ticket", "url": "https://tickets.example.com/OPS-1"}]
+        again = await agent.call("propose_playbook", **names, reason="Again.", links=links)
+        second = again["name"]
+        assert team.request(second.partition("/")[2])["spec"]["links"] == links
         assert [each["name"] for each in await agent.call("list_requests")] == [second]
         assert [each["name"] for each in await agent.call("list_requests", finished=True)] == [name]
         await agent.call("cancel_request", name=second)

@@ -32,7 +32,8 @@ def test_a_requester_adds_what_the_denial_names(people: People) -> None:
     team = people.team
     apply_policy(team, **REQUIRED, autoApprove={"riskAtMost": "high"})
     said = people.run("agent", "propose", SCALE, "--name", "bare")
-    assert "--description TEXT" in " ".join(said.out.split())
+    assert said.status == 1
+    assert "--description TEXT" in " ".join(said.err.split())
     assert "--link ticket=URL" in " ".join(people.run("agent", "explain", "bare").out.split())
     other_host = f"ticket={TICKETS}.evil.test/OPS-1"
     people.run("agent", "propose", SCALE, "--name", "evil", "-d", "Load.", "--link", other_host)

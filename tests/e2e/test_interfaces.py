@@ -117,6 +117,8 @@ def test_every_interface_shows_every_warning_and_mark(cluster, operator):
             assert not lacking, f"{interface} lacks this for {name}"
     assert {name for name, view in views.items() if view.warnings} >= WITH_WARNINGS
     assert {name for name, view in views.items() if view.marks} == WITH_MARKS
+    assert views["privileged"].effect.startswith("Runs a privileged container in web.")
+    assert "redis-cli FLUSHALL" in views["exec"].title
     assert {name for name, view in views.items() if view.unknown} >= {"exec", "job"}
 
 
@@ -152,12 +154,18 @@ def test_every_interface_shows_the_steps_and_the_rollback(cluster, operator):
         item = team.request(name)
         view = views[name] = view_of(ApprovalRequest.model_validate(item))
         rollback, *_ = view.sections
-        facts = (view.title, view.effect, view.undo, *view.warnings, *view.unknown, *rollback.lines)
+        limits = (
+            line.partition(": ")[2] for line in rollback.repeats
+        )  # Without the step's number.
+        facts = (view.title, view.effect, view.undo, *view.warnings, *view.unknown)
+        facts += (*rollback.own_lines, *limits)
         assert not_shown(item, "signature-wanted-1", facts) == {}
-    assert views["one-object"].title == "Run 3 steps on web"
-    assert views["one-object"].effect.startswith("Removes 2 pods. Adds 2 pods.")
+    assert views["one-object"].title == "Set LOG_LEVEL of web (3 steps)"
+    assert views["one-object"].effect.endswith(
+        "loses all its ready pods. Removes 2 pods. Adds 2 pods."
+    )
     assert views["restart"].title == "Change the labels of settings, then restart web"
-    assert "Step 2 cannot be rolled back: Restart web." in views["restart"].sections[0].lines
+    assert "Step 2: Cannot be rolled back." in views["restart"].sections[0].lines
     assert views["no-workload"].sections[0].lines[1].startswith("Nothing is observed")
     assert "Adds 3 pods." in views["command"].effect
 

@@ -228,6 +228,12 @@ class ApprovalRequest(Model):
         return self.phase is Phase.SUCCEEDED and reverted is None and self.why_no_help is None
 
     @property
+    def has_lost_hold(self) -> bool:
+        """Whether a hold has ended although Git does not have the change, and no user asked."""
+        hold = self.status.hold
+        return hold is not None and hold.state in ("Superseded", "Expired") and self.successful
+
+    @property
     def why_no_help(self) -> str | None:
         """The evidence that it did not help; None if there is none."""
         helped = self.status.helped

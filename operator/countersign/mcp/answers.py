@@ -22,7 +22,7 @@ from countersign.policy.explain import Explanation
 from countersign.schema.models import LeanModel, Time
 from countersign.stores.records import KnowledgeEntry
 from countersign.text.untrusted import clip, visible
-from countersign.view.helped import no_help, offers_undo
+from countersign.view.helped import offers_undo
 from countersign.view.model import RequestView, StepView
 from countersign.view.origin import Origin
 from countersign.view.request import view_of
@@ -273,7 +273,7 @@ def _plan(request: ApprovalRequest, plan: Plan, view: RequestView, *, brief: boo
     steps, per_step = view.reported_steps, _MAX_STEP_CHANGES
     if brief and steps:
         changes, per_step = [], max(per_step, _MAX_CHANGES // len(steps))
-    in_helped = no_help(request) if brief else ()
+    warnings = view.plan_warnings if brief else view.warnings
     return PlanAnswer(
         summary=plan.summary,
         effect=view.effect,
@@ -282,7 +282,7 @@ def _plan(request: ApprovalRequest, plan: Plan, view: RequestView, *, brief: boo
         changes=tuple(map(_short, changes[:_MAX_CHANGES])),
         more_changes=len(changes) - _MAX_CHANGES if len(changes) > _MAX_CHANGES else None,
         affected=tuple(each.described for each in view.impact),
-        warnings=tuple(with_tools(request, w) for w in view.warnings if w not in in_helped),
+        warnings=tuple(with_tools(request, warning) for warning in warnings),
         marks=view.marks,
         unknown=view.unknown,
         risk_reasons=view.risk_reasons,

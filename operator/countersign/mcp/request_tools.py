@@ -124,6 +124,11 @@ class LabeledLink(Link):
         return stored
 
 
+Links = Annotated[
+    tuple[LabeledLink, ...], Field(description="Links that help approvers review it.")
+]
+
+
 class RequestTools(Tools):
     """Agents read the docstrings."""
 
@@ -147,9 +152,7 @@ class RequestTools(Tools):
             ),
         ],
         reason: Reason,
-        links: Annotated[
-            tuple[LabeledLink, ...], Field(description="Links that help approvers review it.")
-        ] = (),
+        links: Links = (),
         incident: Annotated[str, Field(description="Name of the incident it repairs.")] = "",
         confidence: Annotated[
             float | None, Field(ge=0, le=1, description="Your confidence that it will help.")
@@ -201,6 +204,7 @@ class RequestTools(Tools):
         ] = None,
         namespace: Where = "",
         *,
+        links: Links = (),
         rollback_on_failure: Rollback = False,
         observe_seconds: Observation = None,
         verify_timeout_seconds: VerifyTimeout = None,
@@ -216,6 +220,7 @@ class RequestTools(Tools):
             there = client.within(namespace)
             spec = _safeguards(observe_seconds, rollback=rollback_on_failure)
             spec["description"] = one_line(reason)
+            spec["links"] = [each.to_json() for each in links] or None
             spec["verify"] = _verification(verify_timeout_seconds)
             spec["hold"] = hold_minutes and f"{hold_minutes}m"
             body = await playbooks.repair_body(there, repair, spec)

@@ -10,7 +10,7 @@ from typing import Any, Literal, Protocol
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import ConditionType
 from countersign.api.metadata import Metadata
-from countersign.notifications.message import has_lost_hold, is_withdrawn
+from countersign.notifications.message import is_withdrawn
 from countersign.notifications.protection import ProtectionNotification, ProtectionState
 from countersign.schema.models import format_time
 from countersign.schema.resources import API_VERSION, KIND
@@ -47,7 +47,7 @@ def later_warnings(request: ApprovalRequest) -> Iterator[EventDraft]:
     elif request.why_no_help is not None and is_withdrawn(request):
         # An undo or a score writes the answer elsewhere, but the same task follows each No.
         yield EventDraft("did-not-help", "Warning", "DidNotHelp", request.why_no_help)
-    if status.hold is not None and has_lost_hold(request):
+    if status.hold is not None and request.has_lost_hold:
         yield EventDraft("hold-lost", "Warning", f"Hold{status.hold.state}", status.hold.message)
 
 

@@ -152,15 +152,9 @@ def message_due(before: ApprovalRequest, after: ApprovalRequest) -> str | None:
 def _due_after_end(before: ApprovalRequest, after: ApprovalRequest) -> str | None:
     if is_withdrawn(after) and not is_withdrawn(before):
         return _NO_HELP
-    if has_lost_hold(after) and not has_lost_hold(before):
+    if after.has_lost_hold and not before.has_lost_hold:
         return _HOLD_LOST
     return _HOLD_EXPIRING if _hold_expires_soon(after) and not _hold_expires_soon(before) else None
-
-
-def has_lost_hold(request: ApprovalRequest) -> bool:
-    """Whether a hold has ended although Git does not have the change, and no user asked for it."""
-    hold = request.status.hold
-    return hold is not None and hold.state in ("Superseded", "Expired") and request.successful
 
 
 def _hold_expires_soon(request: ApprovalRequest) -> bool:
@@ -223,7 +217,7 @@ def _step(request: ApprovalRequest, name: str) -> NotificationStep | None:
         "decided": (NotificationStep.DECIDED, ended),
         "executed": (NotificationStep.EXECUTED, ended),
         _HOLD_EXPIRING: (NotificationStep.EXPIRING_SOON, _hold_expires_soon(request)),
-        _HOLD_LOST: (NotificationStep.EXPIRING_SOON, has_lost_hold(request)),
+        _HOLD_LOST: (NotificationStep.EXPIRING_SOON, request.has_lost_hold),
         _NO_HELP: (NotificationStep.EXECUTED, request.why_no_help is not None),
     }
     if name.startswith("held-"):

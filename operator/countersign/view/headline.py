@@ -13,7 +13,6 @@ from countersign.i18n.phrase import Phrase
 from countersign.text.commands import without_commands
 from countersign.view.helped import no_help
 from countersign.view.model import Headline, RequestView
-from countersign.view.state import has_lost_hold
 
 _Text: TypeAlias = Callable[[str], str]
 """Prepares a text that the operator has stored for display."""
@@ -59,7 +58,7 @@ def _later_news(request: ApprovalRequest, language: Language, stored: _Text) -> 
         return Headline(stored(reverted.message), "")
     if request.why_no_help is not None:
         return Headline(no_help(request, language), "")
-    if status.hold is not None and has_lost_hold(request):
+    if status.hold is not None and request.has_lost_hold:
         return Headline(stored(status.hold.message), "")
     return None
 

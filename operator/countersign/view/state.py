@@ -30,12 +30,6 @@ def state_of(request: ApprovalRequest) -> tuple[str, Tone]:
         return f"{label}, rolling back", "bad"
     if request.undone_by:
         return label, "" if status.undone_by else "warn"
-    if status.condition(ConditionType.REVERTED) or request.why_no_help or has_lost_hold(request):
+    if status.condition(ConditionType.REVERTED) or request.why_no_help or request.has_lost_hold:
         return label, "bad"
     return label, _TONES.get(request.phase, "") if label.startswith(request.phase) else ""
-
-
-def has_lost_hold(request: ApprovalRequest) -> bool:
-    """Whether a hold has ended although Git does not have the change, and no one asked for that."""
-    hold = request.status.hold
-    return request.successful and hold is not None and hold.state in ("Expired", "Superseded")

@@ -622,3 +622,16 @@ def test_one_person_can_try_it_by_acting_as_another(people: People) -> None:
     assert refused.err.startswith(
         "error: You may not act as bob: that requires the impersonate verb"
     )
+
+
+def test_propose_wait_for_a_restart_fits_in_15_lines(web: Team) -> None:
+    for goal in ("planned", "end"):
+        if goal == "end":
+            apply_policy(web, autoApprove={"riskAtMost": "medium"})
+        options = ("--name", goal, "--wait", "--for", goal)
+        said = People(web).run("agent", "propose", "restart web", *options)
+        assert said.status == 0, said.err
+        assert sum(len(line) // 80 + 1 for line in (said.out + said.err).splitlines()) <= 15
+        assert said.out.count("Restart Deployment") == 1
+        web.delete("approval", goal)
+    delete_policies(web)

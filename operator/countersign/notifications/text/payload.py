@@ -18,7 +18,6 @@ from countersign.notifications.message import (
     Notification,
     NotificationStatus,
     NotificationStep,
-    has_lost_hold,
 )
 from countersign.notifications.protection import Message, ProtectionNotification, ProtectionStep
 
@@ -99,7 +98,7 @@ def _expiring(message: Notification) -> str:
     if message.phase is not Phase.SUCCEEDED:
         return "Expires soon, still not approved"
     return (
-        "The hold has ended" if has_lost_hold(message.approval_request) else "The hold expires soon"
+        "The hold has ended" if message.approval_request.has_lost_hold else "The hold expires soon"
     )
 
 

@@ -6,7 +6,12 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from countersign.cli.plugin.commands.proposed import show_plan, show_proposed, warn_of_others
+from countersign.cli.plugin.commands.proposed import (
+    check_not_denied,
+    show_plan,
+    show_proposed,
+    warn_of_others,
+)
 from countersign.cli.plugin.commands.wait import wait_for
 from countersign.cli.plugin.inputs.action_source import ActionSource, Proposed
 from countersign.cli.plugin.inputs.request_options import PlanWaitOptions, RequestFields
@@ -109,6 +114,7 @@ async def _wait_and_show(
 ) -> None:
     """Wait until the request has reached a goal, and print its plan and its state."""
     request = await wait_for(client, item, goal, seconds, screen, output)
+    check_not_denied(request)
     if not output.for_programs:
         from countersign.cli.plugin.output.details import brief
 

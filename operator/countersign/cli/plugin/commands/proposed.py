@@ -8,7 +8,7 @@ from countersign.cli.plugin import formats
 from countersign.cli.plugin.commands.wait import wait_for
 from countersign.cli.plugin.options import OutputOptions
 from countersign.cli.plugin.output.screen import Screen
-from countersign.client.errors import WaitTimeoutError
+from countersign.client.errors import UnsuccessfulError, WaitTimeoutError
 from countersign.client.goal import Goal
 from countersign.cluster.interface import JsonObject
 
@@ -39,16 +39,23 @@ async def show_plan(
 ) -> ApprovalRequest | None:
     """Wait some seconds for the plan, and print it in a sentence. Returns the planned request.
 
-    Raises ``UnsuccessfulError`` if the operator rejects the action.
+    Raises ``UnsuccessfulError`` if the operator rejects the action, or a policy denies it.
     """
     try:
         request = await wait_for(client, item, Goal.PLANNED, _PLANNING_SECONDS, screen, output)
     except WaitTimeoutError as late:
         screen.info(str(late))
         return None
+    check_not_denied(request)
     screen.print(request.status.message or "")
     _suggest_show(screen, request)
     return request
+
+
+def check_not_denied(request: ApprovalRequest) -> None:
+    """Raise ``UnsuccessfulError`` if a policy has denied a new request, although it has a plan."""
+    if request.denied_by_policy:
+        raise UnsuccessfulError(f"{request.key} is {request.phase}: {request.status.message}")
 
 
 def _suggest_show(screen: Screen, request: ApprovalRequest) -> None:
