@@ -110,7 +110,8 @@ def test_every_interface_shows_every_warning_and_mark(cluster, operator):
         view = views[name] = view_of(ApprovalRequest.model_validate(item))
         marks = [row.mark for step in view.steps for row in step.rows if row.mark]
         states = [step.state for step in view.steps if step.state]
-        facts = (view.title, view.effect, view.undo, *view.warnings, *view.unknown, *view.missing)
+        facts = (view.title, view.dangers, view.consequences, view.undo, *view.warnings)
+        facts += (*view.unknown, *view.missing)
         for interface, text in interfaces(item).items():
             print(f"{name}, {interface}: {text}")  # To read them side by side, run pytest -s.
             lacking = [each for each in (*facts, *marks, *states) if each not in text]
@@ -157,8 +158,8 @@ def test_every_interface_shows_the_steps_and_the_rollback(cluster, operator):
         limits = (
             line.partition(": ")[2] for line in rollback.repeats
         )  # Without the step's number.
-        facts = (view.title, view.effect, view.undo, *view.warnings, *view.unknown)
-        facts += (*rollback.own_lines, *limits)
+        facts = (view.title, view.dangers, view.consequences, view.undo, *view.warnings)
+        facts += (*view.unknown, *rollback.own_lines, *limits)
         assert not_shown(item, "signature-wanted-1", facts) == {}
     assert views["one-object"].title == "Set LOG_LEVEL of web (3 steps)"
     assert views["one-object"].effect.endswith(

@@ -25,7 +25,7 @@ from countersign.server import pages, words
 from countersign.server.entries import ending, outcome
 from countersign.server.pages import Menu, User
 from countersign.server.rollout import rollout
-from countersign.view.headline import headline
+from countersign.view.headline import headline, is_only_planned
 from countersign.view.helped import offers_undo
 from countersign.view.model import RequestView
 from countersign.view.request import view_of
@@ -79,6 +79,7 @@ async def request(
         request=found,
         outcome=ending(found),
         headline=headline(found, view, words.current(), commands=False),
+        is_only_planned=is_only_planned(found),
         view=view,
         read_first=_length(view) if _needs_reading(view) else 0,
         action=action_text(found),

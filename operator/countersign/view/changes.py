@@ -8,14 +8,10 @@ from difflib import SequenceMatcher, unified_diff
 from itertools import islice
 from typing import Literal
 
-import yaml
-
-from countersign.errors import RejectedError
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.apply import Apply
 from countersign.operations.bases.dry_run_operation import DryRunOperation
-from countersign.operations.bases.manifest import read_manifest
 from countersign.operations.delete_resource import DeleteResource
 from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.plan import PlanStep
@@ -59,35 +55,19 @@ def step_view(step: PlanStep, language: Language, old_values: Mapping[str, str])
         summary=language.translate(step.summary),
         path=path,
         rows=tuple(rows),
-        manifest=_new_object(step),
+        new_object=_new_object(step),
         compares=step.target.uid is not None and operation.is_predictable,
         state=step.state and language.translate(step.state),
     )
 
 
 def _new_object(step: PlanStep) -> str:
-    """The YAML of an object that the step creates; empty if the plan hides a part of it."""
+    """The manifest of an object that the step creates; empty if the plan hides a part of it."""
     operation = step.operation
-    if not isinstance(operation, Apply) or step.target.uid is not None:
+    if not isinstance(operation, Apply) or step.target.uid is not None or not step.changes:
         return ""
-    if not step.changes or any(change.after == HIDDEN for change in step.in_full):
-        return ""
-    try:
-        objects = read_manifest(operation.parameters.manifest)
-    except RejectedError:  # An earlier release has accepted it.
-        return ""
-    text = yaml.dump_all(objects, Dumper=_Dumper, sort_keys=False, allow_unicode=True, width=1000)
-    return str(text).removesuffix("\n")
-
-
-class _Dumper(yaml.SafeDumper):
-    """Writes texts of several lines as blocks, and repeats values instead of using aliases."""
-
-    def represent_scalar(self, tag: str, value: str, style: str | None = None) -> yaml.ScalarNode:
-        return super().represent_scalar(tag, value, "|" if "\n" in value else style)
-
-    def ignore_aliases(self, _data: object) -> bool:
-        return True
+    hides = any(change.after == HIDDEN for change in step.in_full)
+    return "" if hides else operation.parameters.manifest
 
 
 def _without_quotes(step: PlanStep, change: Change) -> Change:

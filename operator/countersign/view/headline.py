@@ -31,7 +31,7 @@ def headline(
         return language.translate(text if commands else without_commands(text))
 
     progress, message = request.progress, stored(request.status.message or "")
-    if request.phase in (Phase.PENDING, Phase.APPROVED) and progress is None:
+    if is_only_planned(request):
         undo, caution = (view.undo, "") if view.can_undo else ("", view.undo)
         return Headline(view.dangers, language.sentences((view.consequences, undo)), caution)
     if request.phase is Phase.FAILED and request.status.plan is None:
@@ -43,6 +43,14 @@ def headline(
         return Headline("", message)
     cause = stored(progress.failure.message.removesuffix(".") + ".")
     return Headline(language.word(Phrase("Rolling back. Cause: {cause}").of(cause=cause)), message)
+
+
+def is_only_planned(request: ApprovalRequest) -> bool:
+    """Whether its headline is about the plan: it has not started yet, or it is a dry run."""
+    if request.phase is Phase.APPROVED:
+        return request.progress is None
+    is_dry_run = request.spec.dry_run and request.phase is Phase.SUCCEEDED
+    return request.phase is Phase.PENDING or is_dry_run
 
 
 def _later_news(request: ApprovalRequest, language: Language, stored: _Text) -> Headline | None:

@@ -108,12 +108,14 @@ MARKS = (
     # The measured impact reports whether ready pods are lost.
     Mark(r"\bspec\.replicas", "0", Phrase("This leaves no pods."), None),
 )
+_ANY_FIELD = re.compile(f"(?:{'|'.join(mark.field for mark in MARKS)})$")
+"""A plan can have thousands of changes, and few of them are marked."""
 
 
 def mark_of(change: Change) -> Mark | None:
     """Why a change needs more attention than others; None if it does not."""
     before, after = change.before, change.after
-    if after is None:
+    if after is None or not _ANY_FIELD.search(f".{change.field}"):
         return None
     for mark in MARKS:
         if mark is OTHER_IMAGE and (not before or split_image(before)[0] == split_image(after)[0]):

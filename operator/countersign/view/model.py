@@ -6,11 +6,13 @@ All texts are translated, but not escaped: they can contain anything that a requ
 from __future__ import annotations
 
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Literal
 
 from countersign.api.check_progress import CheckReport
 from countersign.api.step_states import StepState
 from countersign.operations.model.risk import Risk
+from countersign.view.manifest import as_yaml
 
 Tone = Literal["good", "bad", "warn", "busy", ""]
 """How interfaces color a state."""
@@ -136,12 +138,17 @@ class StepView:
     has_rollback: bool = False
     status: StepStatus | None = None
     """None until the execution has started."""
-    manifest: str = ""
-    """The YAML of an object that it creates, which has the same values as ``rows``."""
+    new_object: str = ""
+    """The manifest of an object that it creates, which has the same values as ``rows``."""
     rollback: str = ""
     """Whether a failure rolls it back, as a sentence; empty if that does not matter now."""
     waits: tuple[str, ...] = ()
     """Sentences: what the request waits for after it."""
+
+    @cached_property
+    def manifest(self) -> str:
+        """``new_object`` as YAML. This is slow, and most interfaces do not need it."""
+        return self.new_object and as_yaml(self.new_object)
 
     @property
     def heading(self) -> str:

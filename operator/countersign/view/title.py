@@ -36,7 +36,7 @@ def step_title(step: PlanStep, language: Language) -> str:
 def titled_steps(plan: Plan) -> Sequence[PlanStep]:
     """The steps that the title names: all if they fit, and otherwise the most significant one."""
     steps = _changing(plan)
-    if _are_alike(plan, steps) or (plan.is_ordered and len(steps) == _BOTH):
+    if len(steps) == 1 or _are_alike(plan, steps) or (plan.is_ordered and len(steps) == _BOTH):
         return steps
     return [max(steps, key=_significance)]
 

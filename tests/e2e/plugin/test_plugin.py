@@ -70,7 +70,6 @@ def test_kubectl_countersign_proposes_approves_waits_and_undoes(people: People) 
     name = name_of(proposed)
     assert name.startswith("scale-web-")
     assert "    spec.replicas\n    - 1\n    + 5\n" in proposed.out
-    assert "Links         graph: https://grafana.example/d/web?orgId=1\n" in proposed.out
 
     listed = people.kubectl("alice", "list", "--to-sign")
     assert listed.status == Exit.DONE
@@ -91,6 +90,7 @@ def test_kubectl_countersign_proposes_approves_waits_and_undoes(people: People) 
     assert waited.out.startswith(f"{place}/{name} is Succeeded. Scale Deployment {place}/web")
 
     shown = people.run("eve", "show", f"{place}/{name}")
+    assert "Links         graph: https://grafana.example/d/web?orgId=1\n" in shown.out
     for words in ("Reason        Sale at 20:00.", "✓ alice (sre) approves: Go ahead.", "Timeline"):
         assert words in shown.out
     printed = people.run("bob", "history", "deploy/web", "--since", "1h", "--phase", "succeeded")

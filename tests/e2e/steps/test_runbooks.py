@@ -86,7 +86,7 @@ kubectl wait --for=condition=ready pod -l app=web""",
         *(["deleted"], ["condition"], [], ["condition"])
     ]
     shown = " ".join(People(web).run("alice", "show", "fix").out.split())
-    assert f"After step 2, until Job {web.namespace}/migrate has complete=True" in shown
+    assert f"Then waits until Job {web.namespace}/migrate has complete=True" in shown
     assert "does not exist, so its deletion is left out" in shown
     assert "rollout status is left out, because step 4 is verified anyway" in shown
     succeeds(web)

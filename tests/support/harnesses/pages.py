@@ -15,12 +15,13 @@ from countersign.server.pages import User
 class _OneRequest:
     """An API server with one request and no policies. The user may not read anything else."""
 
-    def __init__(self, item: JsonObject) -> None:
-        self._item = item
+    def __init__(self, item: JsonObject, forbidden: tuple[str, ...]) -> None:
+        self._item, self._forbidden = item, forbidden
 
     async def request(self, call: Call) -> JsonObject:
         if call.path.endswith("/selfsubjectaccessreviews"):
-            return {"status": {"allowed": True}}
+            verb = call.body["spec"]["resourceAttributes"]["verb"]
+            return {"status": {"allowed": verb not in self._forbidden}}
         if call.path.endswith(f"/approvalrequests/{self._item['metadata']['name']}"):
             return self._item
         if call.path.endswith("/approvalrequests"):
@@ -30,7 +31,7 @@ class _OneRequest:
         raise ApiError("forbidden", code=HTTPStatus.FORBIDDEN)
 
 
-def user_who_sees(item: JsonObject) -> User:
+def user_who_sees(item: JsonObject, forbidden: tuple[str, ...] = ()) -> User:
     """Alice, who may approve this request: ``await request_page.request(user, name)``."""
-    connection: Any = _OneRequest(item)
+    connection: Any = _OneRequest(item, forbidden)
     return User(Client(connection, item["metadata"]["namespace"]), Person("alice", ("sre",)))

@@ -19,7 +19,7 @@ from countersign.server.inbox import inbox
 from countersign.view.request import view_of
 from tests.support.for_each import for_each
 from tests.support.harnesses.pages import user_who_sees
-from tests.support.objects.builders import OTHER, item, pending, plan_step, signed_by
+from tests.support.objects.builders import OTHER, item, pending, plan_step, scaled_back, signed_by
 from tests.unit.server.test_app import api_with, press
 
 AGENT = "system:serviceaccount:shop:claude"
@@ -158,3 +158,12 @@ async def test_why_an_approval_was_rejected_is_translated(form: dict[str, str]) 
     _, page = await press(api_with(), "approve", language="zh-TW", **form)
     [problem] = re.findall('<p class="problem" role="alert">(.*?)</p>', page)
     assert ENGLISH_WORDS.findall(problem) == []
+
+
+@for_each("may_propose", [True, False])
+async def test_undo_is_offered_only_to_users_who_can_propose(may_propose: bool) -> None:
+    result = {"durationMilliseconds": 1, "message": "Done.", "changed": True}
+    plan = item()["status"]["plan"] | {"steps": [plan_step(undo=scaled_back())]}
+    done = item(phase="Succeeded", status={"plan": plan, "result": result})
+    user = user_who_sees(done, forbidden=() if may_propose else ("create",))
+    assert ('id="ask-undo"' in await request_page.request(user, "scale-web")) is may_propose

@@ -81,6 +81,12 @@ def test_the_title_has_the_command_but_no_password(command, title):
     assert view_of(request).title == title
 
 
+def test_a_dry_run_keeps_the_headline_of_its_plan():
+    plan = with_steps(creation("proxy", pod=PRIVILEGED)).status.plan.to_json()
+    request = pending(phase="Succeeded", spec={"dryRun": True}, status={"plan": plan})
+    assert first_line(request)[0] == "Runs a privileged container in proxy."
+
+
 def test_a_hold_is_named_before_the_approval():
     _, text = first_line(sequence(scale(3, 5), safeguards={"holdSeconds": 4 * 3600}))
     assert text == "Adds 2 pods. Includes a hold against GitOps syncs for up to 4h. Can be undone."

@@ -34,7 +34,7 @@ from countersign.parsing.render import action_text, manifest_text
 from countersign.policy.requirement import rounded
 from countersign.schema.resources import SIGNATURES_MISSING
 from countersign.view.approvals import approvals, missing
-from countersign.view.headline import headline
+from countersign.view.headline import headline, is_only_planned
 from countersign.view.helped import offers_undo
 from countersign.view.model import ApprovalView, RequestView
 from countersign.view.origin import Origin
@@ -99,8 +99,7 @@ def _top(request: ApprovalRequest, view: RequestView) -> Iterator[Line]:
     if first.alarm or first.text:
         alarm = (first.alarm and f"{first.alarm} ", "bold red")
         yield sentences(alarm, first.text, (f" {first.caution}", "yellow"))
-    is_unstarted = request.phase in (Phase.PENDING, Phase.APPROVED) and request.progress is None
-    if is_unstarted and not (view.missing and _only_lacks_approvals(request)):
+    if is_only_planned(request) and not (view.missing and _only_lacks_approvals(request)):
         yield sentences(message_of(request))
 
 

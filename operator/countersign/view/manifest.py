@@ -1,0 +1,28 @@
+"""A manifest as YAML, however its requester has written it."""
+
+from __future__ import annotations
+
+import yaml
+
+from countersign.errors import RejectedError
+from countersign.operations.bases.manifest import read_manifest
+
+
+class _Dumper(yaml.SafeDumper):
+    """Writes texts of several lines as blocks, and repeats values instead of using aliases."""
+
+    def represent_scalar(self, tag: str, value: str, style: str | None = None) -> yaml.ScalarNode:
+        return super().represent_scalar(tag, value, "|" if "\n" in value else style)
+
+    def ignore_aliases(self, _data: object) -> bool:
+        return True
+
+
+def as_yaml(manifest: str) -> str:
+    """Without comments, which could mislead approvers. Empty if it cannot be read."""
+    try:
+        objects = read_manifest(manifest)
+    except RejectedError:  # An earlier release has accepted it.
+        return ""
+    text = yaml.dump_all(objects, Dumper=_Dumper, sort_keys=False, allow_unicode=True, width=1000)
+    return str(text).removesuffix("\n")
