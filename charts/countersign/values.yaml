@@ -132,11 +132,15 @@ grafana:
 #   shop:
 #     allow: [restart, scale]
 #     allowKinds: [certificates.cert-manager.io]
+#     viewers: [auditors]
 #     proposers: [shop-developers]
 #     approvers: [{group: sre, upTo: high}]
 #     agents: [{name: claude, view: true}]
 #     protection: {mode: warn, writers: [argocd/argocd-application-controller]}
 teams: {}
+
+# The groups that can read which namespaces have requests, so that the inbox and `list -A` find a team's namespaces.
+namespaceReaders: ["system:authenticated"]
 
 # Additional objects, such as ApprovalPolicies. They are not evaluated as templates.
 extraObjects: []

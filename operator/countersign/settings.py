@@ -51,6 +51,8 @@ class Settings(EnvironmentSettings):
     """Namespaces whose requests are processed, as a JSON list; by default all."""
     approver_groups: list[str] = []
     """Groups that may be able to approve requests, as a JSON list."""
+    team_approver_groups: dict[str, list[str]] = {}
+    """The same for single namespaces, as a JSON object of lists."""
     probe_host: str = "0.0.0.0"  # noqa: S104
     """Address of the HTTP server for probes and metrics."""
     probe_port: int = 8080

@@ -142,6 +142,12 @@ def test_helm_rejects_a_namespaced_custom_kind_as_an_object(
     assert "is namespaced" in answer.stderr
 
 
+def test_viewers_get_only_the_viewer_role_in_their_namespace(helm: Helm) -> None:
+    teams = {"shop": {"viewers": ["auditors"], "manageNamespace": False}}
+    expected = accounts.group_binding("shop", "countersign-viewer", "auditors")
+    assert rendered(helm, teams) == [expected]
+
+
 def test_an_empty_team_gets_only_a_namespace_that_an_uninstall_keeps(helm: Helm) -> None:
     [namespace] = rendered(helm, {"123": {}})
     assert namespace["metadata"]["name"] == "123"

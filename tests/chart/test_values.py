@@ -117,6 +117,24 @@ def test_the_documented_values_are_valid(helm: Helm) -> None:
     assert str(Path(settings["COUNTERSIGN_NOTIFICATIONS"]).parent) in folders
 
 
+def test_the_operator_gets_the_approver_groups_of_each_team(
+    helm: Helm, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    approvers = [{"group": "sre"}, {"group": 'On "Call"'}, {"group": "sre", "upTo": "high"}]
+    values = {"teams": {"shop": {"approvers": approvers}, "search": {}}}
+    name = "COUNTERSIGN_TEAM_APPROVER_GROUPS"
+    monkeypatch.setenv(name, environment(by_name(helm.template(values=values)), "operator")[name])
+    assert Settings().team_approver_groups == {"shop": ["sre", 'On "Call"']}
+
+
+def test_the_names_of_namespaces_can_be_restricted_to_groups(helm: Helm) -> None:
+    objects = by_name(helm.template(values={"namespaceReaders": ["staff"]}))
+    [reader] = objects["RoleBinding countersign-namespace-reader"]["subjects"]
+    assert (reader["kind"], reader["name"]) == ("Group", "staff")
+    [operator] = objects["RoleBinding countersign-operator"]["subjects"]
+    assert operator["name"] == "countersign-operator"
+
+
 def test_every_setting_can_be_a_value_as_users_write_it(
     helm: Helm, monkeypatch: pytest.MonkeyPatch
 ) -> None:

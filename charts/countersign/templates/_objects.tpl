@@ -11,7 +11,7 @@
 {{ toYaml $object }}
 {{ end }}
 
-{{/* Writes the objects of a file in files/. Arguments: root, file name, patches by kind. */}}
+{{/* Writes the objects of a file in files/. Arguments: root, file name, patches by KIND or KIND/NAME. */}}
 {{- define "countersign.file" }}
 {{- $root := first . }}
 {{- $patches := last . }}
@@ -19,7 +19,8 @@
 {{- range $root.Files.Get (print "files/" (index . 1)) | splitList "\n---\n" }}
 {{- $object := fromYaml . }}
 {{- if not (and $skipsCrds (eq $object.kind "CustomResourceDefinition")) }}
-{{- include "countersign.object" (list $root (mergeOverwrite $object (get $patches $object.kind | default dict))) }}
+{{- $patch := get $patches (print $object.kind "/" $object.metadata.name) | default (get $patches $object.kind) }}
+{{- include "countersign.object" (list $root (mergeOverwrite $object ($patch | default dict))) }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -7,7 +7,12 @@
 {{- end }}
 {{- /* The CRDs are not in crds/, because Helm does not upgrade that folder. */}}
 {{- $account := dict "metadata" (.Values.operator.serviceAccount | default dict) }}
-{{ include "countersign.file" (list . "cluster.yaml" (dict "ServiceAccount" $account)) }}
+{{- $readers := list }}
+{{- range .Values.namespaceReaders | default (list "system:authenticated") }}
+{{- $readers = append $readers (dict "apiGroup" "rbac.authorization.k8s.io" "kind" "Group" "name" .) }}
+{{- end }}
+{{- $patches := dict "ServiceAccount" $account "RoleBinding/countersign-namespace-reader" (dict "subjects" $readers) }}
+{{ include "countersign.file" (list . "cluster.yaml" $patches) }}
 {{- if semverCompare ">=1.36-0" .Capabilities.KubeVersion.Version }}
 {{ include "countersign.file" (list . "since-1.36.yaml" dict) }}
 {{- end }}

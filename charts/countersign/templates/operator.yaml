@@ -6,6 +6,13 @@
 {{- $_ := set $env "COUNTERSIGN_NOTIFICATIONS" "/etc/countersign/notifications/notifications.yaml" }}
 {{- end }}
 {{- with $.Values.clusterName }}{{ $_ := set $env "COUNTERSIGN_CLUSTER_NAME" . }}{{ end }}
+{{- $approvers := dict }}
+{{- range $namespace, $team := $.Values.teams }}
+{{- $groups := list }}
+{{- range $team.approvers }}{{ $groups = append $groups .group }}{{ end }}
+{{- with $groups }}{{ $_ := set $approvers $namespace (uniq .) }}{{ end }}
+{{- end }}
+{{- with $approvers }}{{ $_ := set $env "COUNTERSIGN_TEAM_APPROVER_GROUPS" (toJson .) }}{{ end }}
 {{- $checks := $.Values.checks | default dict }}
 {{- if and $checks.basicAuthSecret $checks.bearerTokenSecret }}
 {{- fail "Set checks.basicAuthSecret or checks.bearerTokenSecret, not both." }}

@@ -58,6 +58,7 @@ docs/guides/teams.md lists the permissions that each value grants.
 
 {{- /* Groups. Each approver role covers exactly one risk level. */}}
 {{- $grants := list }}
+{{- range $team.viewers }}{{ $grants = append $grants (list "countersign-viewer" .) }}{{ end }}
 {{- range $team.proposers }}{{ $grants = append $grants (list "countersign-proposer" .) }}{{ end }}
 {{- range $approver := $team.approvers }}
   {{- range list "low" "medium" "high" "critical" }}

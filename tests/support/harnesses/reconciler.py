@@ -101,6 +101,7 @@ class ReconcilerHarness:
         self.prometheus: Any = None
         self.writers: set[str] = set()
         self.approver_groups: tuple[str, ...] = ()
+        self.team_groups: dict[str, list[str]] = {}
         self._deciding: FakePolicies | PolicyCache = self.policies
         self._trust: TrustProvider | None = None
         self._notifier = notifier
@@ -132,7 +133,8 @@ class ReconcilerHarness:
             notifier=notifier,
             check_helped=self._check_helped,
         )
-        approvers = ApproverFinder(self.access, self._deciding, self.approver_groups)  # type: ignore[arg-type]
+        groups = self.approver_groups, self.team_groups
+        approvers = ApproverFinder(self.access, self._deciding, *groups)  # type: ignore[arg-type]
         undone = UndoneRequests(self.incident_repository, self.access)  # type: ignore[arg-type]
         return Reconciler(
             self.cluster,

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import asyncio
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 import structlog
 
@@ -41,11 +41,20 @@ class ApproverFinder:
     """Asks the API server who can approve requests, and caches the answers."""
 
     def __init__(
-        self, connection: Connection, policy_cache: PolicyCache, known_groups: Sequence[str] = ()
+        self,
+        connection: Connection,
+        policy_cache: PolicyCache,
+        known_groups: Sequence[str] = (),
+        team_groups: Mapping[str, Sequence[str]] | None = None,
     ) -> None:
-        """``known_groups`` are groups of approvers to check even if no policy names them."""
+        """``known_groups`` are groups of approvers to check even if no policy names them.
+
+        ``team_groups`` are those of single namespaces. They come first, because only a few groups
+        are checked.
+        """
         self._connection = connection
         self._known_groups = known_groups
+        self._team_groups = team_groups or {}
         self._policy_cache = policy_cache
         self._lock = asyncio.Lock()  # Requests that are planned together have the same questions.
         self._answers: dict[tuple[str, Risk, Subject], bool] = {}
@@ -78,7 +87,8 @@ class ApproverFinder:
 
     async def _find(self, found: Assessment) -> Approvers | None:
         signers = self._policy_cache.signers
-        likely = (*_groups(found, signers), *self._known_groups)
+        of_team = self._team_groups.get(found.facts.namespace, ())
+        likely = (*of_team, *_groups(found, signers), *self._known_groups)
         groups = await self._able(found, (("", (each,)) for each in likely))
         names = tuple(group for _, (group,) in groups)
         others = (each for each in _users(found, signers) if set(names).isdisjoint(each[1]))

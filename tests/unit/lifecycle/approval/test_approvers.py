@@ -98,6 +98,16 @@ async def test_groups_of_other_policies_are_asked_about_too() -> None:
     assert approvers(of) == (("on-call",), ())
 
 
+async def test_all_groups_of_the_team_are_named_however_many_teams_there_are() -> None:
+    of = harness(able=("leads", "on-call"))
+    of.approver_groups = tuple(f"group-{number}" for number in range(MAX_APPROVERS))
+    of.team_groups = {"payments": ["accountants"], "shop": ["leads", "on-call"]}
+    of.reconciler = of.started()
+    await of.reconcile()
+    assert approvers(of) == (("leads", "on-call"), ())
+    assert "accountants" not in of.access.asked
+
+
 async def test_on_a_new_cluster_the_groups_of_the_settings_are_asked_about() -> None:
     of = harness(able=("sre-leads",))
     of.approver_groups = ("sre", "sre-leads")
