@@ -17,6 +17,10 @@ rules:
 - apiGroups: [countersign.dev]
   resources: [approvalrequests]
   verbs: [get, list, watch, patch, update]
+# The incident and the playbook that a request names.
+- apiGroups: [countersign.dev]
+  resources: [incidents, playbooks]
+  verbs: [get, list, watch]
 - apiGroups: [countersign.dev]
   resources: [approvalrequests/low]
   verbs: [approve]
@@ -36,6 +40,10 @@ rules:
 - apiGroups: [countersign.dev]
   resources: [approvalrequests]
   verbs: [get, list, watch, patch, update]
+# The incident and the playbook that a request names.
+- apiGroups: [countersign.dev]
+  resources: [incidents, playbooks]
+  verbs: [get, list, watch]
 - apiGroups: [countersign.dev]
   resources: [approvalrequests/medium]
   verbs: [approve]
@@ -55,6 +63,10 @@ rules:
 - apiGroups: [countersign.dev]
   resources: [approvalrequests]
   verbs: [get, list, watch, patch, update]
+# The incident and the playbook that a request names.
+- apiGroups: [countersign.dev]
+  resources: [incidents, playbooks]
+  verbs: [get, list, watch]
 - apiGroups: [countersign.dev]
   resources: [approvalrequests/high]
   verbs: [approve]
@@ -74,6 +86,10 @@ rules:
 - apiGroups: [countersign.dev]
   resources: [approvalrequests]
   verbs: [get, list, watch, patch, update]
+# The incident and the playbook that a request names.
+- apiGroups: [countersign.dev]
+  resources: [incidents, playbooks]
+  verbs: [get, list, watch]
 - apiGroups: [countersign.dev]
   resources: [approvalrequests/critical]
   verbs: [approve]

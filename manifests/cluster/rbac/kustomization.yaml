@@ -12,6 +12,8 @@ resources:
 - playbook-approver.yaml
 - gitops-signer.yaml
 - knowledge-reader.yaml
+# For all users.
+- namespace-reader.yaml
 # For the operator.
 - operator-service-account.yaml
 - operator-cluster-role.yaml

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from countersign.client.errors import UnreachableError
 from countersign.errors import StoreError
+from countersign.schema.resources import DEFAULT_NAMESPACE, NAMESPACE_VARIABLE
 from countersign.stores.archive import Archive
 from countersign.stores.opening import open_archive, open_store
 from countersign.stores.store import Store, StoreOptions
@@ -18,8 +19,7 @@ if TYPE_CHECKING:
     from countersign.client.api import Client  # Slow to import, and not needed for a database.
 
 DATABASE = "COUNTERSIGN_STORE_URL"
-NAMESPACE = "COUNTERSIGN_NAMESPACE"
-DEFAULT_NAMESPACE = "countersign-system"
+NAMESPACE = NAMESPACE_VARIABLE
 
 
 @asynccontextmanager

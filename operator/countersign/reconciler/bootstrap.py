@@ -30,6 +30,7 @@ from countersign.notifications.bots.follower import Follower
 from countersign.notifications.notifier import Notifier, notifier_from
 from countersign.reconciler.controller import RequestController
 from countersign.reconciler.incident_controller import IncidentController
+from countersign.reconciler.namespace_index import NamespaceIndex
 from countersign.reconciler.policy_watch import PolicyWatch
 from countersign.reconciler.protection_watch import ProtectionWatch
 from countersign.settings import Settings
@@ -53,6 +54,7 @@ class Parts:
     protection: ProtectionWatch
     requests: RequestController
     incidents: IncidentController
+    index: NamespaceIndex
     store: Store
     outbox: Outbox
     notifier: Notifier | None
@@ -120,6 +122,7 @@ async def assemble(settings: Settings) -> Parts:
         protection=protection,
         requests=requests,
         incidents=IncidentController(incident_service, retry_after=sweep),
+        index=NamespaceIndex(connection, settings.namespace),
         store=store,
         outbox=outbox,
         notifier=notifier,
@@ -173,7 +176,9 @@ def _decider(
         policies,
         backends.clock,
         TrustProvider(backends),
-        ApproverFinder(connection, policies, settings.approver_groups),
+        ApproverFinder(
+            connection, policies, settings.approver_groups, settings.team_approver_groups
+        ),
         UndoneRequests(backends.repository, connection),
         RelayedEntries(connection),
     )

@@ -12,6 +12,7 @@ import kopf
 from countersign.api.phase import MOVING
 from countersign.reconciler.controller import RequestController
 from countersign.reconciler.incident_controller import IncidentController
+from countersign.reconciler.namespace_index import NamespaceIndex
 from countersign.schema.resources import GROUP, INCIDENT_PLURAL, PLURAL, VERSION
 
 
@@ -26,7 +27,9 @@ def was_approved(status: kopf.Status, memo: kopf.Memo, **_: Any) -> bool:
     return "approved" in memo
 
 
-def handlers(requests: RequestController, incidents: IncidentController) -> kopf.OperatorRegistry:
+def handlers(
+    requests: RequestController, incidents: IncidentController, index: NamespaceIndex
+) -> kopf.OperatorRegistry:
     """Create a registry with all handlers."""
     registry = kopf.OperatorRegistry()
 
@@ -38,9 +41,11 @@ def handlers(requests: RequestController, incidents: IncidentController) -> kopf
     @kopf.on.event(GROUP, VERSION, PLURAL, registry=registry)
     async def request_changed(event: kopf.RawEvent, **_: Any) -> None:
         requests.observe(event["type"], event["object"])
+        index.observe(event["object"])
 
     @kopf.on.event(GROUP, VERSION, INCIDENT_PLURAL, registry=registry)
     async def incident_changed(event: kopf.RawEvent, **_: Any) -> None:
         incidents.observe(event["type"], event["object"])
+        index.observe(event["object"])
 
     return registry

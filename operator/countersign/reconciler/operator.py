@@ -81,6 +81,7 @@ async def _serve(parts: Parts, stop: asyncio.Event, readiness: Readiness) -> Non
         asyncio.create_task(_renew_lease(parts)),
         asyncio.create_task(parts.policies.run()),
         asyncio.create_task(parts.protection.run()),
+        asyncio.create_task(parts.index.run()),
         asyncio.create_task(_drain_then_stop(parts, stop, kopf_stop)),
         asyncio.create_task(
             warn_of_unused_config_maps(settings.store, parts.connection, settings.namespace)
@@ -93,7 +94,7 @@ async def _serve(parts: Parts, stop: asyncio.Event, readiness: Readiness) -> Non
     await asyncio.sleep(0)
     before = asyncio.all_tasks()
     tasks = await start_kopf(
-        handlers(parts.requests, parts.incidents),
+        handlers(parts.requests, parts.incidents, parts.index),
         settings,
         stop=kopf_stop,
         ready=readiness.started,

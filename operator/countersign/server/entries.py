@@ -40,20 +40,25 @@ class Entry:
     dangers: str = ""
 
 
-def entry(request: ApprovalRequest, frozen: datetime | None = None) -> Entry:
-    """A request that waits for the user. ``frozen`` is until when a freeze window holds it up."""
+def entry(
+    request: ApprovalRequest, frozen: datetime | None = None, *, has_incident: bool = False
+) -> Entry:
+    """A request that waits for the user.
+
+    ``frozen`` is until when a freeze window holds it up, and ``has_incident`` whether the incident
+    that it names exists.
+    """
     view = view_of(request, words.current())
     tags = tuple(_tags(request, view, frozen, datetime.now(UTC)))
-    return Entry(
-        request, request.metadata.creation_timestamp, tags, view.consequences, view.dangers
-    )
+    if has_incident and (incident := links_of(request).incident_name):
+        tags = (Tag(incident, "busy"), *tags)
+    created = request.metadata.creation_timestamp
+    return Entry(request, created, tags, view.consequences, view.dangers)
 
 
 def _tags(
     request: ApprovalRequest, view: RequestView, frozen: datetime | None, now: datetime
 ) -> Iterator[Tag]:
-    if incident := links_of(request).incident_name:
-        yield Tag(incident, "busy")
     if warnings := len(view.warnings) + len(view.marks):
         yield Tag(count(warnings, "{count} warning", "{count} warnings"), "warn alert")
     if frozen is not None:

@@ -13,6 +13,7 @@ from urllib.parse import urlencode
 from countersign.api.phase import ENDED, MOVING, Phase
 from countersign.client.api import gather, read_or_none
 from countersign.client.errors import ClientError
+from countersign.client.namespaces import NONE_READABLE, read_permitted
 from countersign.client.records import audit, recent
 from countersign.client.records.text_search import mentions
 from countersign.cluster.interface import JsonObject
@@ -104,21 +105,22 @@ async def history(user: User, chosen: Filter, number: int = 1) -> str:
     """A page of the wanted requests, the newest first; pages are numbered from 1."""
     now, choices = datetime.now(UTC), _Choices()
     number = min(number, _MOST_PAGES)
+    most = number * _PER_PAGE + 1
 
     def wanted(item: JsonObject) -> bool:
         choices.add(item)
         return chosen.wants(item, now)
 
     async def read(namespace: str | None) -> recent.Recent:
-        most = number * _PER_PAGE + 1
         if chosen == Filter() and number == 1:
             return await recent.newest(user.client, namespace, wanted, most)
         items = await user.client.requests(namespace, wanted, phases=chosen.phases, newest=most)
         return recent.Recent(items[::-1], is_cut=False)
 
-    menu, (result, namespace) = await gather(
-        pages.menu(user), pages.where_allowed(user.client, read)
+    menu, permitted = await gather(
+        pages.menu(user), read_permitted(user.client, read, user.permissions)
     )
+    result = recent.merged(user.client, permitted.results.values(), most)
     newest = result.items
     shown = newest[(number - 1) * _PER_PAGE : number * _PER_PAGE]
     found = (read_or_none(each) for each in shown)
@@ -129,7 +131,7 @@ async def history(user: User, chosen: Filter, number: int = 1) -> str:
         here="requests",
         chosen=chosen,
         rows=[outcome(each) for each in found if each is not None],
-        namespace=namespace,
+        readable=permitted.namespaces,
         namespaces=_offered(choices.namespaces, chosen.namespace),
         people={each: actor(each, "").short for each in _offered(choices.people, chosen.person)},
         outcomes=list(OUTCOMES),
@@ -160,7 +162,8 @@ async def spreadsheet(user: User, chosen: Filter) -> str:
             rows.append(audit.row(request, cluster))
         return False
 
-    await pages.listed(user.client, add, phases=[str(each) for each in phases])
+    if not (await pages.listed(user, add, phases=[str(each) for each in phases])).results:
+        raise ClientError(NONE_READABLE)
     rows.sort(key=lambda cells: cells[0], reverse=True)  # When it was proposed.
     file = io.StringIO(newline="")
     file.write("\ufeff")

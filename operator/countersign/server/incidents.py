@@ -4,27 +4,33 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from http import HTTPStatus
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.incident import Incident, IncidentPhase
 from countersign.api.playbook import Playbook
-from countersign.client.api import Client, gather, read, read_or_none
+from countersign.client.api import gather, read, read_or_none
 from countersign.client.errors import ClientError
+from countersign.client.namespaces import read_permitted
 from countersign.client.playbooks import Repair, fits, incident_of, repair_body
 from countersign.client.proposals import propose_once
 from countersign.client.transport import listing
 from countersign.client.transport.decoding import Found, read_as
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
-from countersign.errors import ApiError
-from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL, PLAYBOOK_PLURAL
+from countersign.schema.resources import (
+    API_VERSION,
+    GROUP,
+    INCIDENT_PLURAL,
+    PLAYBOOK_PLURAL,
+    PLURAL,
+)
 from countersign.server import pages
 from countersign.server.entries import Entry, outcome
 from countersign.server.pages import User
 
 _NEWEST = 50
 """The most incidents on the page."""
+_PROPOSE = {"verb": "create", "group": GROUP, "resource": PLURAL}
 
 
 @dataclass(frozen=True)
@@ -38,21 +44,22 @@ class Repairable:
 
 async def incidents(user: User, problem: str = "") -> str:
     """The page of all open incidents. ``problem`` says why nothing was proposed."""
-    client = user.client
     menu, found, playbooks = await gather(
         pages.menu(user),
-        _read(client, INCIDENT_PLURAL, Incident),
-        _read(client, PLAYBOOK_PLURAL, Playbook),
+        _read(user, INCIDENT_PLURAL, Incident),
+        _read(user, PLAYBOOK_PLURAL, Playbook),
     )
     opened = [each for each in found if each.phase is IncidentPhase.OPEN][:_NEWEST]
     names = {(each.metadata.namespace, each.metadata.name) for each in opened}
-    requests = await _requests(client, names) if names else []
+    requests = await _requests(user, names) if names else []
+    namespaces = {namespace for namespace, _ in names}
     return pages.render(
         "incidents.html",
         user,
         menu,
         here="incidents",
         problem=problem,
+        may_propose_in=await user.permissions.allowed_in(user.client, _PROPOSE, namespaces),
         incidents=[_with_repairs(each, requests, playbooks) for each in opened],
     )
 
@@ -69,7 +76,7 @@ def _with_repairs(
     return Repairable(incident, own, fitting)
 
 
-async def _requests(client: Client, names: set[tuple[str, str]]) -> list[ApprovalRequest]:
+async def _requests(user: User, names: set[tuple[str, str]]) -> list[ApprovalRequest]:
     """The requests for some incidents, the newest first."""
 
     def wanted(item: JsonObject) -> bool:
@@ -78,24 +85,19 @@ async def _requests(client: Client, names: set[tuple[str, str]]) -> list[Approva
             return False
         return incident_of(request) in names
 
-    items, _ = await pages.listed(client, wanted)
-    return [read(each) for each in reversed(items)]
+    permitted = await pages.listed(user, wanted)
+    return [read(each) for each in reversed(listing.oldest_first(permitted.results.values()))]
 
 
-async def _read(client: Client, plural: str, model: type[Found]) -> list[Found]:
-    """The newest objects first, of all namespaces or else of the user's."""
-    for namespace in (None, client.namespace):
+async def _read(user: User, plural: str, model: type[Found]) -> list[Found]:
+    """The objects that the user may list, the newest first."""
+
+    async def read_in(namespace: str | None) -> list[JsonObject]:
         call = Call("GET", ObjectPath(API_VERSION, plural, namespace).url)
-        try:
-            items = await listing.newest(
-                listing.pages(client.connection, call), lambda _: True, None
-            )
-        except ApiError as error:
-            if error.code != HTTPStatus.FORBIDDEN:
-                raise
-        else:
-            return list(_readable(items, model))
-    return []
+        return [item async for page in listing.pages(user.client.connection, call) for item in page]
+
+    permitted = await read_permitted(user.client, read_in, user.permissions, plural)
+    return list(_readable(listing.oldest_first(permitted.results.values()), model))
 
 
 def _readable(items: Sequence[JsonObject], model: type[Found]) -> Sequence[Found]:

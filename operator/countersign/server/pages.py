@@ -3,31 +3,29 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Awaitable, Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
-from http import HTTPStatus
-from typing import TypeVar
 
 from jinja2 import Environment, PackageLoader, StrictUndefined
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import Phase
 from countersign.client.api import Client, Person, gather, read_or_none
-from countersign.client.approvers import objection, tier_of
+from countersign.client.approvers import METADATA_ONLY, objection, tier_of
+from countersign.client.namespaces import PermissionCache, Permitted, read_permitted
 from countersign.client.permitted import PermittedReader
-from countersign.client.playbooks import links_of
-from countersign.cluster.interface import JsonObject
-from countersign.errors import ApiError
+from countersign.client.playbooks import incident_of
+from countersign.cluster.interface import JsonObject, ObjectPath
+from countersign.errors import ApiError, is_transient
 from countersign.operations.model.risk import Risk
 from countersign.policy.approval_policy import ParsedPolicy
+from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL
 from countersign.server import words
 from countersign.server.freezes import frozen
 from countersign.text.untrusted import visible
 from countersign.view.approvals import actor
 from countersign.view.title import title
-
-Read = TypeVar("Read")
 
 
 def _shown(value: object) -> object:
@@ -75,6 +73,7 @@ class User:
     person: Person
     can_log_out: bool = False
     context: str = ""
+    permissions: PermissionCache = field(default_factory=PermissionCache)
 
 
 @dataclass(frozen=True)
@@ -82,26 +81,31 @@ class Menu:
     """What every page shows: the requests that wait for the user, and policies that stop all.
 
     ``frozen`` says until when freeze windows hold up some of these requests, by their keys.
-    ``namespace`` is the only one whose requests the user may list; None if they may list all.
+    ``namespaces`` are the only ones whose requests the user may list; None if they may list all.
+    ``with_incident`` has the keys of the requests whose incident is known to exist.
     """
 
     to_sign: Sequence[ApprovalRequest] = ()
     stops: Sequence[ParsedPolicy] = ()
     frozen: Mapping[str, datetime] = field(default_factory=dict)
-    namespace: str | None = None
+    namespaces: Sequence[str] | None = None
+    with_incident: Collection[str] = ()
 
 
 async def menu(user: User) -> Menu:
-    """Read what every page shows. Raises ``ApiError``."""
+    """Read what every page shows, the most urgent request first. Raises ``ApiError``."""
     reader = PermittedReader(user.client)
-    (waiting, namespace), policies = await gather(_to_sign(user), reader.policies())
+    (waiting, namespaces), policies = await gather(_to_sign(user), reader.policies())
     stops = tuple(each for each in policies if each.require.suspend)
-    held_up = await frozen(reader, waiting, policies, datetime.now(UTC))
-    return Menu(waiting, stops, held_up, namespace)
+    held_up, with_incident = await gather(
+        frozen(reader, waiting, policies, datetime.now(UTC)), _with_incident(reader, waiting)
+    )
+    waiting.sort(key=lambda each: _urgency(each, has_incident=each.key in with_incident))
+    return Menu(waiting, stops, held_up, namespaces, with_incident)
 
 
-async def _to_sign(user: User) -> tuple[list[ApprovalRequest], str | None]:
-    """The requests that the user can sign, the most urgent ones first."""
+async def _to_sign(user: User) -> tuple[list[ApprovalRequest], Sequence[str] | None]:
+    """The requests that the user can sign, and the namespaces as in ``Menu``."""
     found: list[ApprovalRequest] = []
 
     def collect(item: JsonObject) -> bool:
@@ -110,48 +114,51 @@ async def _to_sign(user: User) -> tuple[list[ApprovalRequest], str | None]:
             found.append(request)
         return False
 
-    _, namespace = await listed(user.client, collect, phases=(str(Phase.PENDING),))
+    namespaces = (await listed(user, collect, phases=(str(Phase.PENDING),))).namespaces
     allowed = await user.client.may_sign({tier_of(each) for each in found})
-    return sorted((each for each in found if tier_of(each) in allowed), key=_urgency), namespace
+    return [each for each in found if tier_of(each) in allowed], namespaces
 
 
-def _urgency(request: ApprovalRequest) -> tuple[bool, bool, datetime, datetime]:
-    """Critical requests come first, then incidents, then what expires soon, then the oldest."""
-    ends = request.status.expires_at or datetime.max.replace(tzinfo=UTC)
+async def _with_incident(reader: PermittedReader, requests: Sequence[ApprovalRequest]) -> set[str]:
+    """The keys of the requests whose incident the user can read. A requester can name any."""
+    named = {each.key: incident for each in requests if (incident := incident_of(each))}
+    incidents = sorted(set(named.values()))
+    paths = (ObjectPath(API_VERSION, INCIDENT_PLURAL, *each) for each in incidents)
+
+    async def exists(path: ObjectPath) -> bool:
+        try:
+            return bool(await reader.get(path, accept=METADATA_ONLY))
+        except ApiError as error:
+            if is_transient(error):
+                raise
+            return False  # An invalid name must not break the pages of all approvers.
+
+    exist = dict(zip(incidents, await gather(*map(exists, paths)), strict=True))
+    return {key for key, incident in named.items() if exist[incident]}
+
+
+def _urgency(
+    request: ApprovalRequest, *, has_incident: bool
+) -> tuple[bool, bool, int, datetime, datetime]:
+    """Critical requests come first, then incidents, higher risks, early expiry, and the oldest."""
+    risk = request.status.risk_level or Risk.CRITICAL
     return (
-        request.status.risk_level is not Risk.CRITICAL,
-        links_of(request).incident_name is None,
-        ends,
+        risk is not Risk.CRITICAL,
+        not has_incident,
+        -risk.rank,
+        request.status.expires_at or datetime.max.replace(tzinfo=UTC),
         request.metadata.creation_timestamp,
     )
 
 
 async def listed(
-    client: Client,
-    wanted: Callable[[JsonObject], bool],
-    *,
-    phases: Sequence[str] = (),
-    newest: int | None = None,
-) -> tuple[list[JsonObject], str | None]:
-    """The wanted requests of all namespaces, oldest first.
-
-    If the user may not list them, those of their own namespace, which is returned as well.
-    """
-    return await where_allowed(
-        client, lambda namespace: client.requests(namespace, wanted, phases=phases, newest=newest)
+    user: User, wanted: Callable[[JsonObject], bool], *, phases: Sequence[str] = ()
+) -> Permitted[list[JsonObject]]:
+    """The wanted requests that the user may list."""
+    client = user.client
+    return await read_permitted(
+        client, lambda name: client.requests(name, wanted, phases=phases), user.permissions
     )
-
-
-async def where_allowed(
-    client: Client, read: Callable[[str | None], Awaitable[Read]]
-) -> tuple[Read, str | None]:
-    """Read all namespaces (None), or else the user's own. Returns the result and the namespace."""
-    try:
-        return await read(None), None
-    except ApiError as error:
-        if error.code != HTTPStatus.FORBIDDEN:
-            raise
-    return await read(client.namespace), client.namespace
 
 
 def render(

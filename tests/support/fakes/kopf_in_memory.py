@@ -10,6 +10,7 @@ from kopf._core.reactor.processing import process_resource_event
 
 from countersign.reconciler.handlers import handlers
 from countersign.reconciler.kopf_runtime import kopf_settings, without_finalizers
+from countersign.reconciler.namespace_index import NamespaceIndex
 from countersign.schema.resources import GROUP, PLURAL, VERSION
 from countersign.settings import Settings
 
@@ -21,7 +22,7 @@ class KopfInMemory:
         self._shared = {
             "lifecycle": kopf.lifecycles.all_at_once,
             "indexers": OperatorIndexers(),
-            "registry": without_finalizers(handlers(controller, None)),
+            "registry": without_finalizers(handlers(controller, None, NamespaceIndex(None, ""))),
             "settings": kopf_settings(Settings()),
             "memories": ResourceMemories(),
             "memobase": kopf.Memo(),

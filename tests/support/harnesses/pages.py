@@ -6,6 +6,7 @@ from http import HTTPStatus
 from typing import Any
 
 from countersign.client.api import Client, Person
+from countersign.client.approvers import METADATA_ONLY
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError
@@ -26,6 +27,8 @@ class _OneRequest:
             return self._item
         if call.path.endswith("/approvalrequests"):
             return {"items": [self._item]}
+        if call.path.endswith("/incidents/inc-1") and call.accept == METADATA_ONLY:
+            return {"metadata": {"name": "inc-1"}}
         if call.path.endswith("/approvalpolicies"):
             return {"items": []}
         raise ApiError("forbidden", code=HTTPStatus.FORBIDDEN)

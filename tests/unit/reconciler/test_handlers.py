@@ -215,7 +215,11 @@ async def test_events_of_incidents_reach_their_controller():
         def observe(self, kind, body):
             seen.append((kind, body))
 
+    class Index:
+        def observe(self, body):
+            seen.append(body)
+
     seen = []
-    _, handler = handlers(None, Incidents())._watching.get_all_handlers()
+    _, handler = handlers(None, Incidents(), Index())._watching.get_all_handlers()
     await handler.fn(event={"type": "ADDED", "object": {"kind": "Incident"}})
-    assert seen == [("ADDED", {"kind": "Incident"})]
+    assert seen == [("ADDED", {"kind": "Incident"}), {"kind": "Incident"}]

@@ -163,7 +163,9 @@ async def test_a_fitting_playbook_can_be_proposed_for_an_incident(site: Site) ->
         playbook = {"metadata": {**metadata, "name": name}, "spec": spec}
         site.api.put("playbooks", {**playbook, "status": {"trust": trust}})
     site.put("one", phase="Pending", spec={"incident": "inc-1"})
-    page = await incidents(site.alice)
+    assert "Propose" not in await incidents(site.alice), "she may not create requests"
+    site.api.rights.add("create")
+    page = await incidents(User(site.alice.client, site.alice.person))
     assert "&lt;b&gt;Memory&lt;/b&gt; is full" in page
     offered = re.findall('name="playbook" value="(.*?)"', page)
     assert offered == ["add-memory", "restart-web"]  # The most reliable one first.
@@ -274,8 +276,8 @@ async def test_the_first_page_reports_what_its_user_may_sign_in_their_namespace(
         asked = call.body["spec"]["resourceAttributes"] if call.body else None
         return {"items": [], "status": {"allowed": asked in rights}}
 
-    page = await inbox(User(Server(*[answer] * 9).client, Person("alice", ())))
-    assert "You can approve these risk levels: low, medium." in page
+    page = await inbox(User(Server(*[answer] * 13).client, Person("alice", ())))
+    assert "You can approve these risk levels in shop: low, medium." in page
 
 
 async def test_every_page_reports_that_everything_is_stopped(site: Site) -> None:

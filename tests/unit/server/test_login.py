@@ -79,7 +79,7 @@ async def serving(provider: Provider, api: Server, **settings: Any) -> AsyncIter
     await runner.cleanup()
 
 
-NOTHING: list[Any] = [{"items": []}] * 9
+NOTHING: list[Any] = [{"items": []}] * 14
 """What the first page reads, if there is nothing."""
 
 

@@ -18,7 +18,7 @@ from countersign.server.inbox import inbox
 from countersign.server.pages import User, problem
 from tests.support.fakes.api_over_http import GROUP, StoringApi, served
 from tests.support.for_each import for_each
-from tests.support.objects.builders import OTHER, item, signed_by
+from tests.support.objects.builders import OTHER, incident, item, signed_by
 
 
 class Browser:
@@ -140,14 +140,26 @@ async def test_the_most_urgent_request_comes_first_and_each_leads_to_the_next(
         "soon": {"status": {"expiresAt": expires}},
         "urgent": {"spec": {"incident": "inc-1"}},
         "critical": {"status": {"riskLevel": "critical"}},
+        "high": {"status": {"riskLevel": "high"}},
+        "invented": {"spec": {"incident": "inc-9999"}, "status": {"riskLevel": "low"}},
     }
+    browser.api.put("incidents", incident(name="inc-1").to_json())
     for name, parts in requests.items():
         browser.api.put("approvalrequests", item(name=name, **parts))
     shown = await inbox(User(browser.client, Person("alice", ("sre",))))
-    assert re.findall('<a id="shop/(.*?)"', shown) == ["critical", "urgent", "soon", "old", "new"]
+    assert re.findall('<a id="shop/(.*?)"', shown) == [
+        "critical",
+        "urgent",
+        "high",
+        "soon",
+        "old",
+        "new",
+        "invented",
+    ]
+    assert re.findall(r">(inc-\d+)<", shown) == ["inc-1"]
     for name, position, following, tab in (
-        ("urgent", ["2 of 5"], "soon", "/"),
-        ("new", ["5 of 5"], "critical", "/"),
+        ("urgent", ["2 of 7"], "high", "/"),
+        ("invented", ["7 of 7"], "critical", "/"),
         ("own", [], "critical", "/requests"),
     ):
         page = await browser.page(name=name)

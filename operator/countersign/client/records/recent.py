@@ -6,7 +6,7 @@ listed one day at a time, by ``status.completedOn``.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
 
@@ -50,6 +50,14 @@ async def newest(
     if part(old, "metadata").get("continue"):
         return found  # These are the first ones by name, not the newest.
     return Recent(_newest([*found.items, *filter(wanted, listed(old, "items"))], number), False)
+
+
+def merged(client: Client, lists: Collection[Recent], number: int) -> Recent:
+    """The newest ``number`` requests of several namespaces."""
+    items = _newest((item for each in lists for item in each.items), number)
+    # What a list has left out was created before the recent days, so newer requests hide the gap.
+    is_full = len(items) == number and _created(items[-1]) >= _days(client)[-1].isoformat()
+    return Recent(items, is_cut=any(each.is_cut for each in lists) and not is_full)
 
 
 async def _recent(

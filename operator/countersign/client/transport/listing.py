@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator, Callable, Coroutine
+from collections.abc import AsyncIterator, Callable, Coroutine, Iterable
 from dataclasses import replace
 from difflib import get_close_matches
 from typing import Any
@@ -53,6 +53,11 @@ async def newest(
         kept.sort(key=order or _created)
         del kept[: -number if number else 0]
     return kept
+
+
+def oldest_first(lists: Iterable[list[JsonObject]]) -> list[JsonObject]:
+    """The objects of several lists as one."""
+    return sorted((item for items in lists for item in items), key=_created)
 
 
 def _created(item: JsonObject) -> tuple[str, str]:

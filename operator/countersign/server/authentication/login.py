@@ -16,6 +16,7 @@ from aiohttp import web
 from jwt.utils import base64url_decode, base64url_encode
 
 from countersign.client.api import Client, Person
+from countersign.client.namespaces import PermissionCache
 from countersign.cluster.connection import Connection
 from countersign.errors import ApiError
 from countersign.server import pages
@@ -54,6 +55,7 @@ class OidcLogin:
     connection: Connection
     """Without credentials of its own, or with those of the server's account to impersonate."""
     limiter: RateLimiter = field(default_factory=lambda: RateLimiter(_MAX_PER_MINUTE))
+    permissions: dict[Person, PermissionCache] = field(default_factory=dict)
 
     @property
     def address(self) -> str:
@@ -81,7 +83,13 @@ class OidcLogin:
         person = Person(session["name"], tuple(session["groups"]))
         token = session.get("opaque") or _joined(session["token"])
         client = Client(self._acting(person, token), _NAMESPACE)
-        return User(client, person, can_log_out=True)
+        return User(client, person, can_log_out=True, permissions=self._permissions_of(person))
+
+    def _permissions_of(self, person: Person) -> PermissionCache:
+        """The user's own cache. Those that have expired are dropped."""
+        for expired in [each for each, cache in self.permissions.items() if cache.is_expired]:
+            del self.permissions[expired]
+        return self.permissions.setdefault(person, PermissionCache())
 
     async def log_in(self, request: web.Request) -> web.Response:
         """Send the browser to the provider."""

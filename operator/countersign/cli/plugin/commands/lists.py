@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
+from http import HTTPStatus
 from typing import TYPE_CHECKING, Annotated
 
 import typer
@@ -29,6 +30,7 @@ from countersign.cli.plugin.output.tables import (
 )
 from countersign.client.errors import ClientError
 from countersign.cluster.interface import JsonObject
+from countersign.errors import ApiError
 
 if TYPE_CHECKING:
     from countersign.client.api import Client, Person
@@ -70,26 +72,42 @@ async def list_(
       kubectl countersign list -A             # all open requests
       kubectl countersign list --to-sign -A   # waiting for your approval
 
+    Without a cluster-wide role, -A lists the namespaces that you can read. So does --to-sign if you
+    cannot read the namespace of your kubeconfig.
+
     For finished requests, use kubectl countersign history.
     """
-    phases, view = chosen_phases(choice.phase, OPEN), _View(choice, scope, output, watch=watch)
+    phases = chosen_phases(choice.phase, OPEN)
     if choice.to_sign:
         phases &= {"Pending"}
         if not phases:
             raise ClientError("--to-sign lists only Pending requests. Remove --phase.")
     async with where.connect() as client:
-        namespace = None if scope.all_namespaces else client.namespace
         me = await client.who() if choice.mine or choice.to_sign else None
         selection = _Selection(client, choice, phases, me)
+        namespace = None if scope.all_namespaces else client.namespace
+        try:
+            lists = await selection.read(namespace, watch=watch)
+        except ApiError as error:
+            is_default = namespace is not None and client.chosen_namespace is None
+            if not (choice.to_sign and is_default and error.code == HTTPStatus.FORBIDDEN):
+                raise
+            namespace, lists = None, await selection.read(None, watch=watch)
+        view = _View(choice, NamespaceScope(namespace is None), output, watch=watch)
         while True:
-            version = await client.version(namespace) if watch else ""
-            found = await client.requests(namespace, selection.matches, phases=phases)
-            selected = await selection.to_show(found)
-            view.show(selected[::-1])
-            view.hint(*_hints(choice, namespace, found, selected))
+            selected = await _show(view, selection, namespace, lists)
             if not watch:
                 return
-            await _show_changes(view, selection, namespace, version, selected)
+            await _watch(view, selection, lists, selected)
+            lists = await selection.read(namespace, watch=watch)
+
+
+@dataclass(frozen=True)
+class _List:
+    """The matching requests of a namespace, and the version from which to watch it."""
+
+    items: list[JsonObject]
+    version: str
 
 
 @dataclass(frozen=True)
@@ -105,6 +123,23 @@ class _Selection:
         mine = self.me is not None and item["spec"].get("requestedBy") == self.me.name
         return phase_of(item) in self.phases and (mine or not self.choice.mine)
 
+    async def read(self, namespace: str | None, *, watch: bool) -> Mapping[str | None, _List]:
+        """The list of a namespace or of all (None), or else one for each that the user can read."""
+        from countersign.client.namespaces import NONE_READABLE, read_permitted
+
+        async def read_in(name: str | None) -> _List:
+            version = await self.client.version(name) if watch else ""
+            items = await self.client.requests(name, self.matches, phases=self.phases)
+            return _List(items, version)
+
+        if namespace is not None:
+            return {namespace: await read_in(namespace)}
+        if lists := (await read_permitted(self.client, read_in)).results:
+            return lists
+        raise ClientError(
+            f"{NONE_READABLE} Name one with -n, or ask for a role such as countersign-viewer."
+        )
+
     async def to_show(self, items: list[JsonObject]) -> list[JsonObject]:
         """Those of the matching requests that the user can sign, if only these are wanted."""
         if self.me is None or not self.choice.to_sign:
@@ -112,6 +147,44 @@ class _Selection:
         from countersign.client.approvers import to_sign
 
         return await to_sign(self.client, items, self.me)
+
+
+async def _show(
+    view: _View, selection: _Selection, namespace: str | None, lists: Mapping[str | None, _List]
+) -> list[JsonObject]:
+    """Show the selected requests, and return them."""
+    from countersign.client.transport.listing import oldest_first
+
+    matching = oldest_first(each.items for each in lists.values())
+    selected = await selection.to_show(matching)
+    view.show(selected[::-1])
+    view.hint(*_hints(selection.choice, namespace, matching, selected))
+    if namespace not in lists:  # Also for programs, whose users would expect all namespaces.
+        names = ", ".join(sorted(filter(None, lists)))
+        Screen().info(f"Showing only the namespaces that you can read: {names}.")
+    return selected
+
+
+async def _watch(
+    view: _View,
+    selection: _Selection,
+    lists: Mapping[str | None, _List],
+    selected: Sequence[JsonObject],
+) -> None:
+    """Show what changes in each of the lists, until the version of one is too old."""
+    import asyncio
+
+    watches = [
+        asyncio.create_task(_show_changes(view, selection, name, each.version, selected))
+        for name, each in lists.items()
+    ]
+    try:
+        ended, _ = await asyncio.wait(watches, return_when=asyncio.FIRST_COMPLETED)
+        ended.pop().result()
+    finally:
+        for task in watches:
+            task.cancel()
+        await asyncio.gather(*watches, return_exceptions=True)
 
 
 async def _show_changes(

@@ -1,0 +1,30 @@
+# Read the names of the namespaces that have requests or incidents. With them, the web UI and the plugin find the
+# namespaces of users who have no cluster-wide role (docs/concepts/decisions/0025-namespace-index.md).
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: countersign-namespace-reader
+  namespace: countersign-system
+  labels:
+    app.kubernetes.io/component: rbac
+rules:
+- apiGroups: [""]
+  resources: [configmaps]
+  resourceNames: [countersign-namespaces]
+  verbs: [get]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: countersign-namespace-reader
+  namespace: countersign-system
+  labels:
+    app.kubernetes.io/component: rbac
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: countersign-namespace-reader
+subjects:
+- apiGroup: rbac.authorization.k8s.io
+  kind: Group
+  name: system:authenticated

@@ -1,0 +1,124 @@
+"""Reads from all namespaces, or else from those in which the user has permission.
+
+docs/concepts/decisions/0025-namespace-index.md explains how they are found.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import os
+import time
+from collections.abc import Awaitable, Callable, Collection, Mapping
+from dataclasses import dataclass
+from http import HTTPStatus
+from typing import Generic, TypeVar
+
+from countersign.client.api import Client, gather
+from countersign.cluster.access import is_allowed
+from countersign.cluster.connection import Call
+from countersign.cluster.interface import ObjectPath
+from countersign.cluster.objects import part
+from countersign.errors import ApiError
+from countersign.schema.resources import (
+    DEFAULT_NAMESPACE,
+    GROUP,
+    INDEX_KEY,
+    INDEX_NAME,
+    NAMESPACE_VARIABLE,
+    PLURAL,
+)
+
+Read = TypeVar("Read")
+NONE_READABLE = "No namespace was found that has requests and that you can read."
+_CACHE_SECONDS = 60.0
+_PARALLEL_REVIEWS = 16
+
+
+class PermissionCache:
+    """The answers to one user's access reviews, for a minute.
+
+    They only select what to read and to show. The API server still checks each call.
+    """
+
+    def __init__(self) -> None:
+        self._answers: dict[tuple[tuple[str, str], ...], bool] = {}
+        self._expires = time.monotonic() + _CACHE_SECONDS
+
+    @property
+    def is_expired(self) -> bool:
+        return time.monotonic() >= self._expires
+
+    async def allowed_in(
+        self, client: Client, permission: Mapping[str, str], namespaces: Collection[str]
+    ) -> list[str]:
+        """Those of the namespaces in which the user has a permission, sorted.
+
+        An empty name stands for the whole cluster. Raises ``ApiError``.
+        """
+        if self.is_expired:
+            self._answers, self._expires = {}, time.monotonic() + _CACHE_SECONDS
+        answers, limit = self._answers, asyncio.Semaphore(_PARALLEL_REVIEWS)
+
+        async def ask(namespace: str) -> bool:
+            attributes = {**permission, "namespace": namespace}
+            if (key := tuple(attributes.items())) not in answers:
+                async with limit:
+                    answers[key] = await is_allowed(client.connection, attributes)
+            return answers[key]
+
+        names = sorted(namespaces)
+        allowed = await gather(*map(ask, names))
+        return [name for name, answer in zip(names, allowed, strict=True) if answer]
+
+
+@dataclass(frozen=True)
+class Permitted(Generic[Read]):
+    """The result for each namespace that the user could read, or for all of them (None)."""
+
+    results: Mapping[str | None, Read]
+
+    @property
+    def namespaces(self) -> tuple[str, ...] | None:
+        """The only namespaces that were read; None if all were."""
+        return None if None in self.results else tuple(sorted(filter(None, self.results)))
+
+
+async def read_permitted(
+    client: Client,
+    read: Callable[[str | None], Awaitable[Read]],
+    cache: PermissionCache | None = None,
+    plural: str = PLURAL,
+) -> Permitted[Read]:
+    """Read all namespaces (None), or else each one in which the user may list ``plural``.
+
+    Raises ``ApiError``, but not for a missing permission.
+    """
+
+    async def attempt(namespace: str | None) -> dict[str | None, Read]:
+        try:
+            return {namespace: await read(namespace)}
+        except ApiError as error:
+            if error.code != HTTPStatus.FORBIDDEN:
+                raise
+            return {}
+
+    if everywhere := await attempt(None):
+        return Permitted(everywhere)
+    permission = {"verb": "list", "group": GROUP, "resource": plural}
+    others = await indexed_namespaces(client) - {client.namespace}
+    allowed = await (cache or PermissionCache()).allowed_in(client, permission, others)
+    results = await gather(*map(attempt, (client.namespace, *allowed)))
+    return Permitted({name: value for result in results for name, value in result.items()})
+
+
+async def indexed_namespaces(client: Client) -> set[str]:
+    """The namespaces that have had requests or incidents; none if the user cannot find out."""
+    operator = os.environ.get(NAMESPACE_VARIABLE) or DEFAULT_NAMESPACE
+    path = ObjectPath("v1", "configmaps", operator, INDEX_NAME)
+    try:
+        index = await client.connection.request(Call("GET", path.url))
+    except ApiError as error:
+        if error.code not in (HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND):
+            raise
+        return set()
+    return set(part(index, "data").get(INDEX_KEY, "").split())
