@@ -48,6 +48,14 @@ rules:
   verbs:
   - impersonate-on:user-info:get
 - apiGroups:
+  - ""
+  resourceNames:
+  - countersign-namespaces
+  resources:
+  - configmaps
+  verbs:
+  - impersonate-on:user-info:get
+- apiGroups:
   - authorization.k8s.io
   resources:
   - selfsubjectaccessreviews

@@ -42,6 +42,25 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   labels:
+    app.kubernetes.io/component: rbac
+    app.kubernetes.io/name: countersign
+    app.kubernetes.io/part-of: countersign
+  name: countersign-namespace-reader
+  namespace: countersign-system
+rules:
+- apiGroups:
+  - ""
+  resourceNames:
+  - countersign-namespaces
+  resources:
+  - configmaps
+  verbs:
+  - get
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
     app.kubernetes.io/component: operator
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
@@ -98,6 +117,15 @@ rules:
 - apiGroups:
   - countersign.dev
   resources:
+  - incidents
+  - playbooks
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - countersign.dev
+  resources:
   - approvalrequests/critical
   verbs:
   - approve
@@ -129,6 +157,15 @@ rules:
   - watch
   - patch
   - update
+- apiGroups:
+  - countersign.dev
+  resources:
+  - incidents
+  - playbooks
+  verbs:
+  - get
+  - list
+  - watch
 - apiGroups:
   - countersign.dev
   resources:
@@ -166,6 +203,15 @@ rules:
 - apiGroups:
   - countersign.dev
   resources:
+  - incidents
+  - playbooks
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - countersign.dev
+  resources:
   - approvalrequests/low
   verbs:
   - approve
@@ -197,6 +243,15 @@ rules:
   - watch
   - patch
   - update
+- apiGroups:
+  - countersign.dev
+  resources:
+  - incidents
+  - playbooks
+  verbs:
+  - get
+  - list
+  - watch
 - apiGroups:
   - countersign.dev
   resources:
@@ -1182,6 +1237,24 @@ rules:
   - get
   - list
   - watch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: rbac
+    app.kubernetes.io/name: countersign
+    app.kubernetes.io/part-of: countersign
+  name: countersign-namespace-reader
+  namespace: countersign-system
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: countersign-namespace-reader
+subjects:
+- apiGroup: rbac.authorization.k8s.io
+  kind: Group
+  name: system:authenticated
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
