@@ -15,6 +15,7 @@ from hypothesis import HealthCheck, settings
 from devcluster import Cluster, OperatorProcess, Options, start
 from devcluster.system.tools import find_tool
 from tests.support.cluster.audit_trail import AuditTrail
+from tests.support.cluster.roles import set_cluster_wide_roles
 from tests.support.cluster.team import Team
 
 # A busy machine is no defect. ``max_examples``: percent of what a property asks for. Only "random"
@@ -67,9 +68,29 @@ def plain_http(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.fixture(scope="session")
 def cluster() -> Iterator[Cluster]:
-    """A real API server with everything of ``manifests/cluster`` installed; no operator."""
+    """A real API server with everything of ``manifests/cluster`` installed; no operator.
+
+    The users have roles only in the namespaces of teams.
+    """
     with start(Options(audit=True, commands=True)) as running:
+        set_cluster_wide_roles(running, granted=False)
         yield running
+
+
+def _with_cluster_wide_roles(cluster: Cluster) -> Iterator[None]:
+    """The users also have the roles of ``devcluster/users.yaml``, which `setup` does not bind.
+
+    They can then read workloads, policies and the knowledge base, and rate incidents and playbooks.
+    """
+    set_cluster_wide_roles(cluster, granted=True)
+    yield
+    set_cluster_wide_roles(cluster, granted=False)
+
+
+cluster_wide_roles = pytest.fixture(_with_cluster_wide_roles, name="cluster_wide_roles")
+cluster_wide_roles_in_module = pytest.fixture(
+    _with_cluster_wide_roles, scope="module", name="cluster_wide_roles_in_module"
+)
 
 
 @pytest.fixture(scope="session")

@@ -14,6 +14,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect, sync_playwright
 
 from devcluster import Cluster, OperatorProcess, Options, start
+from tests.support.cluster.roles import set_cluster_wide_roles
 from tests.support.cluster.team import Team
 from tests.support.services.oidc_provider import OidcProvider
 
@@ -33,6 +34,7 @@ def cluster(provider: OidcProvider) -> Iterator[Cluster]:
     """As in other tests, but the API server also accepts the provider's ID tokens."""
     flags = provider.apiserver_flags
     with start(Options(audit=True, commands=True, apiserver_flags=flags)) as running:
+        set_cluster_wide_roles(running, granted=False)
         yield running
 
 

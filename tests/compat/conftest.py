@@ -7,6 +7,7 @@ import pytest
 from devcluster import Cluster
 from tests.conftest import OPERATOR_ENV
 from tests.support.cluster.caller import Caller
+from tests.support.cluster.roles import set_cluster_wide_roles
 from tests.support.cluster.team import JsonObject
 from tests.support.eventually import eventually
 from tests.support.releases.stored import key_of, restore, stored
@@ -22,6 +23,7 @@ def restored(cluster: Cluster) -> dict[str, JsonObject]:
     for name in {each["metadata"].get("namespace") for each in objects} - {None}:
         body = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}
         admin.create(body).accepted()
+    set_cluster_wide_roles(cluster, granted=True)  # As when the objects were recorded.
     restore(cluster, objects)
     ours = {key_of(each) for each in objects if each["apiVersion"].startswith("countersign.dev/")}
 

@@ -16,6 +16,8 @@ from tests.support.eventually import eventually
 from tests.support.objects.linked_incidents import report
 from tests.support.objects.manifests import MANIFESTS, documents
 
+pytestmark = pytest.mark.usefixtures("cluster_wide_roles_in_module")
+
 BASTION = MANIFESTS / "samples" / "bastion.yaml"
 COMMAND = "kubectl exec -n bastion bastion-0 -- ssh root@gitea-1 docker restart gitea"
 

@@ -25,6 +25,7 @@ UNKNOWN_HERE = {
     "bots": "the same",
     "_metadata": "the manifest of a Slack app",
     "image": "values of the Helm chart",
+    "extraObjects": "values of the Helm chart",
     "teams": "values of the Helm chart",
     "operator": "values of the Helm chart",
     "dependencies": "a part of a parent chart",

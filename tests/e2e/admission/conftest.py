@@ -15,12 +15,14 @@ from devcluster import Cluster
 from tests.support.cluster.admission import ACTION, Request, accepted, create
 from tests.support.cluster.caller import Caller
 from tests.support.cluster.own_operators import without_operator
+from tests.support.cluster.roles import bind_team_roles
 
 
 def new_namespace(cluster: Cluster) -> str:
     """A namespace; it goes with the cluster."""
     name, admin = f"admission-{uuid.uuid4().hex[:8]}", Caller(cluster)
     admin.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}).accepted()
+    bind_team_roles(cluster, name)
     return name
 
 

@@ -21,6 +21,7 @@ from countersign.server.pages import User
 from devcluster import Cluster
 from tests.support.cluster.agents import Agent
 from tests.support.cluster.caller import Caller
+from tests.support.cluster.roles import bind_team_roles
 from tests.support.objects.builders import item
 
 NEWER = 510
@@ -34,6 +35,7 @@ def namespace(cluster: Cluster) -> str:
     name = f"long-{uuid.uuid4().hex[:8]}"
     admin, agent = Caller(cluster), Caller(cluster, "agent")
     admin.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}).accepted()
+    bind_team_roles(cluster, name)
     for number in range(NEWER + 1):
         body = item(name=f"r-{number:03}")
         body["metadata"] = {"name": body["metadata"]["name"]}

@@ -21,6 +21,8 @@ from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
 from tests.support.objects.builders import LABELS, incident, playbook
 
+pytestmark = pytest.mark.usefixtures("cluster_wide_roles_in_module")
+
 JsonObject = dict[str, Any]
 OPERATOR = "system:serviceaccount:countersign-system:countersign-operator"
 JUDGED: dict[str, object] = {

@@ -12,6 +12,8 @@ from tests.support.cluster.policies import apply_policy
 from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import eventually
 
+pytestmark = pytest.mark.usefixtures("cluster_wide_roles_in_module")
+
 RESTART = "kubectl rollout restart deployment/web"
 UNWATCHED = {"verify": {"enabled": False}}
 ENOUGH = 0.4

@@ -13,6 +13,8 @@ from tests.support.cluster.caller import Caller
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import workload
 
+pytestmark = pytest.mark.usefixtures("cluster_wide_roles_in_module")
+
 SAMPLES = Path(__file__).parents[3] / "manifests" / "samples"
 OPERATOR = "system:serviceaccount:countersign-system:countersign-operator"
 RISKS = ("low", "medium", "high", "critical")

@@ -114,6 +114,7 @@ def test_a_dry_run_shows_its_plan_and_asks_no_one_to_sign(people: People) -> Non
     assert not re.search(r"signature|to sign", said.out + said.err, re.IGNORECASE), said
 
 
+@pytest.mark.usefixtures("cluster_wide_roles")
 def test_no_one_is_asked_to_approve_a_change_of_what_was_deleted(people: People) -> None:
     people.team.propose("r", action=RESTART)
     people.team.planned("r")
@@ -428,6 +429,7 @@ def test_setup_leaves_a_namespace_that_was_prepared_by_hand(people: People) -> N
     assert after["subjects"] == before["subjects"]
 
 
+@pytest.mark.usefixtures("cluster_wide_roles")
 def test_the_commands_cost_few_requests(people: People, audit: AuditTrail) -> None:
     people.team.propose("r", action=RESTART, requiredSignatures=2)
     people.team.planned("r")
@@ -499,6 +501,7 @@ def test_a_script_gets_the_request_however_its_wait_ends(people: People) -> None
     assert reason == "TargetNotFound"
 
 
+@pytest.mark.usefixtures("cluster_wide_roles")
 def test_an_unknown_request_name_is_rejected_with_similar_names(people: People) -> None:
     place = people.team.namespace
     people.team.propose(f"only-in-{place}", action=RESTART)
@@ -514,6 +517,7 @@ def test_an_unknown_request_name_is_rejected_with_similar_names(people: People) 
     assert elsewhere.err.endswith(f"in namespace default. Did you mean {place}/only-in-{place}?\n")
 
 
+@pytest.mark.usefixtures("cluster_wide_roles")
 def test_one_person_can_break_the_glass_and_is_shown_the_command(people: People) -> None:
     team = people.team
     name = apply_policy(team, signatures=3, comment=True, breakGlass={"groups": ["sre"]})
@@ -568,7 +572,7 @@ def test_the_plugin_fills_in_what_an_api_server_without_defaults_leaves_out(peop
         assert team.request("for-erin")["spec"]["submittedBy"] == "gitops"
         assert entry["plan"] == request["status"]["plan"]["digest"]
     finally:
-        team.cluster.install_project()
+        team.cluster.install(team.cluster.project_manifests / "cluster")
 
 
 def _proposed_by_hand(team: Team) -> str:

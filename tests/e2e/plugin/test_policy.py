@@ -16,6 +16,8 @@ from tests.support.cluster.policies import apply_policy, delete_policies, name_o
 from tests.support.cluster.team import JsonObject, Team
 from tests.support.for_each import for_each
 
+pytestmark = pytest.mark.usefixtures("cluster_wide_roles_in_module")
+
 RESTART = "kubectl rollout restart deployment/web"
 LABEL = "kubectl label deployment/web team=a"
 AUTOMATIC = {"riskAtMost": "medium"}

@@ -6,6 +6,8 @@ import csv
 import io
 from datetime import UTC, datetime
 
+import pytest
+
 from countersign.cli.plugin.exits import Exit
 from tests.support.cluster.plugin import People, without_colours
 from tests.support.cluster.users import grant
@@ -21,6 +23,7 @@ def test_history_tells_what_was_only_planned(people: People) -> None:
     assert "Succeeded" not in row
 
 
+@pytest.mark.usefixtures("cluster_wide_roles")
 def test_an_auditor_gets_a_table_of_who_signed_what_and_when(people: People) -> None:
     team, today = people.team, f"{datetime.now(UTC):%Y-%m-%d}"
     done = team.executed("restart", user="alice", action=RESTART)
@@ -95,6 +98,7 @@ def test_a_table_reports_that_the_knowledge_base_could_not_be_read(people: Peopl
     assert "knowledge" not in people.kubectl(*as_fred).err
 
 
+@pytest.mark.usefixtures("cluster_wide_roles")
 def test_a_narrow_terminal_shows_who_asked_and_who_signed(people: People) -> None:
     name = "restart-web-after-the-connections-piled-up"
     people.team.executed(name, user="alice", action=RESTART)

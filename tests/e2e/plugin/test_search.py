@@ -15,6 +15,8 @@ from tests.support.cluster.caller import OWN
 from tests.support.cluster.plugin import People, without_colours
 from tests.support.eventually import eventually
 
+pytestmark = pytest.mark.usefixtures("cluster_wide_roles_in_module")
+
 SYSTEM = "countersign-system"
 READER = "countersign-knowledge-reader"
 

@@ -20,6 +20,8 @@ from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
 
+pytestmark = pytest.mark.usefixtures("cluster_wide_roles_in_module")
+
 RESTART = "kubectl rollout restart deployment/web"
 SYSTEM = ("-n", "countersign-system")
 VERSION = version("countersign-operator")

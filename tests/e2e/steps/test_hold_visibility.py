@@ -110,7 +110,7 @@ def test_a_release_that_the_operator_cannot_carry_out_reports_why(team: Team):
     people = People(team)
     sync(team)
     held(team, "fix", scale(2))
-    [binding] = team.every("RoleBinding")
+    [binding] = team.every("RoleBinding", "app.kubernetes.io/component=executor")
     team.delete("RoleBinding", binding["metadata"]["name"])
     eventually(lambda: not team.has_rights(), what="the permissions to be gone")
     team.patch("ApprovalRequest", "fix", {"spec": {"holdEnded": True}})

@@ -16,6 +16,7 @@ import yaml
 from countersign.operations.model.permissions import all_roles, manifest
 from devcluster import Cluster
 from tests.support.cluster.caller import FORMS, Caller, place, request_object
+from tests.support.cluster.roles import bind_team_roles
 from tests.support.cluster.users import RBAC, wait_for
 from tests.support.eventually import eventually, settled
 from tests.support.objects.workloads import ROLLOUTS, is_ready, workload
@@ -49,12 +50,13 @@ class Team:
 
     @classmethod
     def new(cls, cluster: Cluster, account: Rights | None = "sample", **fields: str) -> Team:
-        """Create the namespace and its executing account.
+        """Create the namespace, the users' role bindings, and its executing account.
 
         It has the rights of the sample, or all that ready-made roles give in a namespace, or none.
         """
         team = cls(cluster, **fields)
         team.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": team.namespace}})
+        bind_team_roles(cluster, team.namespace)
         if account == "sample":
             team.create(*yaml.safe_load_all(_SAMPLE.read_text("utf-8")))
         elif account is not None:
