@@ -10,6 +10,7 @@ import pytest
 
 from devcluster import Cluster, OperatorProcess
 from devcluster.argocd import ArgoCD
+from tests.support.cluster.roles import set_cluster_wide_roles
 from tests.support.cluster.team import Team
 from tests.support.services.gitops import Application, Repository
 
@@ -30,7 +31,8 @@ CONFIG_MAPS = {
 
 @pytest.fixture(scope="session")
 def argocd(cluster: Cluster) -> Iterator[ArgoCD]:
-    """Argo CD, deploying as the user `gitops`."""
+    """Argo CD, deploying as the user `gitops`. Its cache reads all namespaces."""
+    set_cluster_wide_roles(cluster, granted=True)
     with ArgoCD(cluster) as running:
         yield running
 

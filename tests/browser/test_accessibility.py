@@ -73,6 +73,7 @@ def incident(name: str, summary: str) -> dict[str, Any]:
     [("light", "light", DESK), ("dark", "dark", DESK), ("phone", "light", PHONE)],
     ids=["light", "dark", "phone"],
 )
+@pytest.mark.usefixtures("cluster_wide_roles")
 def test_no_page_has_a_serious_problem(
     busy: Team, opened: Open, name: str, scheme: str, size: dict[str, int]
 ) -> None:

@@ -148,6 +148,7 @@ def test_an_update_opens_nothing_that_was_not_open(web: Team, opened: Open) -> N
     expect(here.locator(".timeline")).to_have_attribute("open", "")
 
 
+@pytest.mark.usefixtures("cluster_wide_roles")
 def test_a_plan_that_changes_while_it_is_read_is_shown_and_asked_about_again(
     web: Team, opened: Open
 ) -> None:

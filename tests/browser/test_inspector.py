@@ -63,6 +63,7 @@ def server(web: Team, request: pytest.FixtureRequest) -> Iterator[JsonObject]:
     process.terminate(grace=5.0)
 
 
+@pytest.mark.usefixtures("cluster_wide_roles")
 def test_the_inspector_lists_and_calls_every_tool(
     web: Team, server: JsonObject, tmp_path: Path
 ) -> None:

@@ -9,6 +9,7 @@ from collections.abc import Callable
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
+import pytest
 from playwright.sync_api import Browser, expect
 
 from devcluster import Cluster, OperatorProcess
@@ -21,6 +22,7 @@ from tests.support.cluster.team import Team
 STUCK = "kubectl set resources deployment/web --requests=memory=70000Gi"
 
 
+@pytest.mark.usefixtures("cluster_wide_roles")
 def test_a_rollout_that_is_stuck_reports_why_and_can_be_stopped_and_undone(
     cluster: Cluster, operator: OperatorProcess, opened: Open
 ) -> None:
@@ -99,6 +101,7 @@ def test_the_page_speaks_the_language_of_the_browser(
     context.close()
 
 
+@pytest.mark.usefixtures("cluster_wide_roles")
 def test_every_page_reports_that_everything_is_stopped(web: Team, opened: Open) -> None:
     apply_policy(web, suspend=True, suspendMessage="Wait for Ann.")
     page = opened("alice")

@@ -24,6 +24,8 @@ from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import eventually
 from tests.support.services.http_receivers import KEY, Hook
 
+pytestmark = pytest.mark.usefixtures("cluster_wide_roles_in_module")
+
 RADIUS = {
     "affectedPods": 7,
     "estimatedDowntime": "30s",

@@ -16,6 +16,8 @@ from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.team import JsonObject, Team
 from tests.support.eventually import eventually
 
+pytestmark = pytest.mark.usefixtures("cluster_wide_roles_in_module")
+
 RESPONDER = "countersign-responder"
 SAMPLE = Path("manifests/samples/responder.yaml")
 ALERT = {"alertname": "KubePodCrashLooping", "container": "web"}

@@ -147,6 +147,7 @@ def test_a_writer_that_the_users_of_the_namespace_can_impersonate_is_rejected(te
 
 
 @pytest.mark.oldest
+@pytest.mark.usefixtures("cluster_wide_roles")
 def test_direct_changes_are_listed_and_approved_ones_are_not(team: Team) -> None:
     team.deploy("web", replicas=1)
     team.settled()
