@@ -522,6 +522,7 @@ def test_no_policy_can_be_called_as_the_built_in_one(cluster: Cluster) -> None:
 
 
 @pytest.mark.parametrize("user", ["alice", "carol", "dave", "agent", "gitops"])
+@pytest.mark.usefixtures("cluster_wide_roles")
 def test_anyone_who_proposes_or_signs_cannot_change_policies(cluster: Cluster, user: str) -> None:
     for verb, may in (("get", True), ("update", False), ("create", False), ("delete", False)):
         assert Caller(cluster, user).may(verb, "approvalpolicies") == may, verb

@@ -11,7 +11,7 @@ from contextlib import suppress
 import structlog
 
 from countersign.cluster.connection import Call, Connection
-from countersign.cluster.interface import JsonObject, ObjectPath
+from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import part
 from countersign.cluster.reflector import Reflector
 from countersign.errors import ApiError
@@ -75,7 +75,9 @@ class NamespaceIndex:
 
     async def _write(self, live: JsonObject | None, data: JsonObject) -> None:
         if live is not None:
-            await self._connection.request(Call("PUT", self._path.url, {**live, "data": data}))
+            version = {"resourceVersion": live["metadata"]["resourceVersion"]}
+            patch = {"metadata": version, "data": data}
+            await self._connection.request(Call("PATCH", self._path.url, patch, PatchType.MERGE))
             return
         metadata = {"name": INDEX_NAME, "labels": {"app.kubernetes.io/name": "countersign"}}
         body = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data}

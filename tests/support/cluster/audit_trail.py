@@ -9,6 +9,8 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from urllib.parse import urlsplit
 
+from countersign.schema.resources import INDEX_NAME
+
 SYSTEM = "countersign-system"
 OPERATOR = f"system:serviceaccount:{SYSTEM}:countersign-operator"
 OWN = ("/approvalrequests", "/approvalpolicies", "/incidents", "/namespaces")
@@ -62,7 +64,7 @@ class AuditTrail:
         self._path = path
 
     def by_operator(self, about: str = "", *, since: str = "") -> list[Asked]:
-        """What the operator asked for, its Lease and discovery aside, in order; once each.
+        """What the operator asked for, its Lease, its index and discovery aside, in order; once each.
 
         Its own watches (requests, policies, incidents, namespaces) are there for all requests together.
         A watch is logged when it begins and when it ends: it counts once.
@@ -70,6 +72,7 @@ class AuditTrail:
         seen: dict[str, Asked] = {}
         for audit_id, asked in self._by(OPERATOR):
             routine = "/leases/" in asked.uri or asked.uri.rstrip("/").count("/") <= 3
+            routine |= asked.uri.endswith(f"/configmaps/{INDEX_NAME}")  # Once for a namespace.
             own_watch = asked.verb == "watch" and asked.uri.partition("?")[0].endswith(OWN)
             if asked.at >= since and not routine and not own_watch and about in asked.uri:
                 seen.setdefault(audit_id, asked)
