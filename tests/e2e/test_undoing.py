@@ -26,6 +26,7 @@ def replicas(team: Team) -> int:
     return count
 
 
+@pytest.mark.usefixtures("cluster_wide_roles")
 def test_alone_on_call_alice_takes_back_what_she_approved(web: Team) -> None:
     apply_policy(web, signatures=1, undoAlone={"within": "1h"})
     assert web.executed("more", user="alice", action=SCALE)["phase"] == "Succeeded"

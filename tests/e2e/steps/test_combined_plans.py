@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import json
 
+import pytest
+
 from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.steps import env_of, planned_steps, steps
@@ -126,6 +128,7 @@ def test_the_pods_that_use_a_config_map_are_observed(team):
     assert "Rolled back: step 1." in team.ended("repair")["message"]
 
 
+@pytest.mark.usefixtures("cluster_wide_roles")
 def test_two_objects_are_not_approved_automatically_under_a_limit_of_one(team):
     team.add(workload("Deployment"), workload("Deployment", "api"))
     apply_policy(team, autoApprove={"riskAtMost": "high", "limitPerHour": 1})
