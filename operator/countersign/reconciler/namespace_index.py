@@ -6,7 +6,9 @@ docs/concepts/decisions/0025-namespace-index.md explains who can read the names.
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Mapping
 from contextlib import suppress
+from typing import Any
 
 import structlog
 
@@ -32,7 +34,7 @@ class NamespaceIndex:
         self._new: set[str] = set()
         self._has_new = asyncio.Event()
 
-    def observe(self, item: JsonObject) -> None:
+    def observe(self, item: Mapping[str, Any]) -> None:
         """Add the namespace of a request or an incident."""
         if (namespace := item["metadata"]["namespace"]) not in self._published:
             self._new.add(namespace)

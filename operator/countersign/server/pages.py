@@ -17,6 +17,7 @@ from countersign.client.namespaces import PermissionCache, Permitted, read_permi
 from countersign.client.permitted import PermittedReader
 from countersign.client.playbooks import incident_of
 from countersign.cluster.interface import JsonObject, ObjectPath
+from countersign.cluster.objects import part
 from countersign.errors import ApiError, is_transient
 from countersign.operations.model.risk import Risk
 from countersign.policy.approval_policy import ParsedPolicy
@@ -127,11 +128,12 @@ async def _with_incident(reader: PermittedReader, requests: Sequence[ApprovalReq
 
     async def exists(path: ObjectPath) -> bool:
         try:
-            return bool(await reader.get(path, accept=METADATA_ONLY))
+            incident = await reader.get(path, accept=METADATA_ONLY)
         except ApiError as error:
             if is_transient(error):
                 raise
             return False  # An invalid name must not break the pages of all approvers.
+        return part(incident, "metadata").get("name") == path.name
 
     exist = dict(zip(incidents, await gather(*map(exists, paths)), strict=True))
     return {key for key, incident in named.items() if exist[incident]}
