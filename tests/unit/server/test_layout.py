@@ -164,6 +164,8 @@ async def test_why_an_approval_was_rejected_is_translated(form: dict[str, str]) 
 async def test_undo_is_offered_only_to_users_who_can_propose(may_propose: bool) -> None:
     result = {"durationMilliseconds": 1, "message": "Done.", "changed": True}
     plan = item()["status"]["plan"] | {"steps": [plan_step(undo=scaled_back())]}
-    done = item(phase="Succeeded", status={"plan": plan, "result": result})
+    done = item(
+        phase="Succeeded", status={"plan": plan, "result": result, "missingSignatures": None}
+    )
     user = user_who_sees(done, forbidden=() if may_propose else ("create",))
     assert ('id="ask-undo"' in await request_page.request(user, "scale-web")) is may_propose
