@@ -10,7 +10,7 @@ from countersign.cluster.access import is_allowed
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.objects import part
 from countersign.errors import ApiError
-from countersign.schema.resources import GROUP, PLURAL, permission_to_approve
+from countersign.schema.resources import permission_to_approve
 
 _ALL_USERS = "system:authenticated"
 _MAX_GROUPS, _MAX_GROUP = 64, 256
@@ -74,11 +74,6 @@ async def may_break_glass(connection: Connection, tier: Tier) -> bool:
     return await is_allowed(
         connection, permission_to_approve(tier.risk, tier.namespace, "break-glass")
     )
-
-
-async def may_propose(connection: Connection, namespace: str) -> bool:
-    permission = {"verb": "create", "group": GROUP, "resource": PLURAL, "namespace": namespace}
-    return await is_allowed(connection, permission)
 
 
 async def _allowed(connection: Connection, tiers: set[Tier]) -> set[Tier]:

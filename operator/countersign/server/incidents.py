@@ -19,10 +19,8 @@ from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.schema.resources import (
     API_VERSION,
-    GROUP,
     INCIDENT_PLURAL,
     PLAYBOOK_PLURAL,
-    PLURAL,
 )
 from countersign.server import pages
 from countersign.server.entries import Entry, outcome
@@ -30,7 +28,6 @@ from countersign.server.pages import User
 
 _NEWEST = 50
 """The most incidents on the page."""
-_PROPOSE = {"verb": "create", "group": GROUP, "resource": PLURAL}
 
 
 @dataclass(frozen=True)
@@ -59,7 +56,7 @@ async def incidents(user: User, problem: str = "") -> str:
         menu,
         here="incidents",
         problem=problem,
-        may_propose_in=await user.permissions.allowed_in(user.client, _PROPOSE, namespaces),
+        may_propose_in=await user.may_propose_in(namespaces),
         incidents=[_with_repairs(each, requests, playbooks) for each in opened],
     )
 

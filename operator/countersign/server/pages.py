@@ -21,7 +21,7 @@ from countersign.cluster.objects import part
 from countersign.errors import ApiError, is_transient
 from countersign.operations.model.risk import Risk
 from countersign.policy.approval_policy import ParsedPolicy
-from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL
+from countersign.schema.resources import API_VERSION, GROUP, INCIDENT_PLURAL, PLURAL
 from countersign.server import words
 from countersign.server.freezes import frozen
 from countersign.text.untrusted import visible
@@ -75,6 +75,11 @@ class User:
     can_log_out: bool = False
     context: str = ""
     permissions: PermissionCache = field(default_factory=PermissionCache)
+
+    async def may_propose_in(self, namespaces: Collection[str]) -> list[str]:
+        """Those of the namespaces in which the user can create requests."""
+        permission = {"verb": "create", "group": GROUP, "resource": PLURAL}
+        return await self.permissions.allowed_in(self.client, permission, namespaces)
 
 
 @dataclass(frozen=True)

@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import ENDED, MOVING, Phase
-from countersign.client import person, playbooks, policies
+from countersign.client import playbooks, policies
 from countersign.client.api import Client, gather, read_or_none
 from countersign.client.approvers import OwnSignature, own_signature, signature_of
 from countersign.client.playbooks import Links
@@ -68,8 +68,7 @@ async def request(
     explanation = explained.explanation
     own = await own_signature(client, found, explanation.break_glass_groups, me)
     view = view_of(found, words.current(), old, await origins.read(client, found))
-    namespace = found.metadata.namespace
-    may_undo = offers_undo(found) and await person.may_propose(client.connection, namespace)
+    may_undo = offers_undo(found) and bool(await user.may_propose_in({found.metadata.namespace}))
     return pages.render(
         "request.html",
         user,

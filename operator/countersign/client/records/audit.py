@@ -15,7 +15,6 @@ from typing import TYPE_CHECKING
 from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode, TimelineEvent
-from countersign.client.knowledge import DEFAULT_NAMESPACE, NAMESPACE
 from countersign.client.permitted import PermittedReader
 from countersign.cluster.interface import ObjectPath
 from countersign.cluster.leader_election import LEASE
@@ -25,6 +24,7 @@ from countersign.incidents.status import incident_name
 from countersign.operations.objects.secrets import without_secrets
 from countersign.parsing.render import action_text, render
 from countersign.schema.models import format_seconds
+from countersign.schema.resources import DEFAULT_NAMESPACE, NAMESPACE_VARIABLE
 from countersign.text.untrusted import escape
 from countersign.view.sections import sections_of
 from countersign.view.steps import reported_steps, step_line
@@ -80,7 +80,7 @@ async def cluster_name(client: Client) -> str:
     """
     if name := os.environ.get(_CLUSTER_NAME, "").strip():
         return name
-    namespace = os.environ.get(NAMESPACE) or DEFAULT_NAMESPACE
+    namespace = os.environ.get(NAMESPACE_VARIABLE) or DEFAULT_NAMESPACE
     path = ObjectPath("apps/v1", "deployments", namespace, LEASE)
     pod = part(await PermittedReader(client).get(path), "spec", "template", "spec")
     variables = (each for one in listed(pod, "containers") for each in listed(one, "env"))

@@ -302,8 +302,8 @@ def history_table(
             undone = "undone" if request.status.undone_by else "partly undone"
             table.append(indented("  ", f"{undone} by {', '.join(request.undone_by)}"))
         if not request.status.undone_by and (evidence := no_help(request)):
-            lines = (evidence, undo_offer(request, ENGLISH))
-            table += (indented("  ", text) for text in lines if text)
+            texts = (evidence, undo_offer(request, ENGLISH))
+            table += (indented("  ", text) for text in texts if text)
         if request.phase != "Succeeded" and request.status.message:
             table.append(indented("  ", request.status.message))
     return [*table, *note]
