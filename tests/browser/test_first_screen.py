@@ -110,7 +110,7 @@ def propose(team: Team) -> None:
     reason = "Orders have failed since 02:10, and the runbook for this alert recommends it."
     for name, spec in proposals.items():
         team.propose(name, description=reason, **spec)
-    undo = People(team).run("agent", "undo", "pool", "--name", "undo", "-m", "Mail is delayed.")
+    undo = People(team).kubectl("agent", "undo", "pool", "--name", "undo", "-m", "Mail is delayed.")
     assert undo.status == 0, undo.err
     for name in (*proposals, "undo"):
         team.planned(name)

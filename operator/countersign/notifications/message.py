@@ -117,6 +117,7 @@ class Notification(Model):
     def summary(self, language: Language) -> RequestSummary:
         view = view_of(self.approval_request, language)
         if self.action == HIDDEN:
+            view = replace(view, effect=view.consequences)  # Its dangers can quote a command.
             view = replace(view, title=HIDDEN, steps=(), reported_steps=(), sections=(), checks=())
         return RequestSummary.of(view)
 

@@ -49,7 +49,7 @@ _STATUSES = ("containerStatuses", "initContainerStatuses", "ephemeralContainerSt
 _VERBS = ("get", "create")
 """The WebSocket is opened with GET. Since Kubernetes 1.35, this also requires the create verb."""
 _LINE_LIMIT, _TAIL_LIMIT = 200, 700
-_NAMES_SHOWN, _TITLE_LIMIT = 300, 80
+_NAMES_SHOWN, _TITLE_LIMIT = 300, 60
 _DONE = Progress("done", "the command has finished")
 
 
@@ -168,10 +168,10 @@ class Exec(Operation):
         return _DONE
 
     def title(self, planned: PlannedChange) -> Phrase:
-        words = self.parameters.command
-        if contains_secret(list(words)):  # Only earlier releases have planned such commands.
+        """The whole command or none of it, because its beginning can look harmless."""
+        command = one_line(shlex.join(self.parameters.command))
+        if len(command) > _TITLE_LIMIT or contains_secret(list(self.parameters.command)):
             return self.headline
-        command = clip(one_line(shlex.join(words)), _TITLE_LIMIT)
         return Phrase("Run {command} in {name}").of(command=command)
 
     def effect(self, steps: Sequence[PlannedChange], pods: int) -> tuple[Phrase, ...]:

@@ -53,6 +53,7 @@ _QUOTE_PATCH = (
     "{} is not quoted, or the shell has removed the quotes. Write it in single quotes, without "
     "double ones: -p '{spec: {paused: true}}'."
 )
+_JSON_PATH = "JSONPath is not supported. In kubectl wait, use --for=condition=NAME or --for=delete."
 _ERRORS = (
     (r"\Z", "MALFORMED", "The command has an unclosed quote. Close it."),
     (r"`|\$\(", "COMPOUND", f"The action contains a command substitution. {_SUBSTITUTE}"),
@@ -61,6 +62,7 @@ _ERRORS = (
         "MALFORMED",
         "{} is a variable, whose value is not known. Write the value.",
     ),
+    (r"\{\.[\w.]{1,60}\}", "MALFORMED", _JSON_PATH),
     (r"""\{["']?[\w./-]{1,60}["']?:""", "MALFORMED", _QUOTE_PATCH),
     (
         r"<(?:no value|none)>",

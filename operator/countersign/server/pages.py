@@ -60,6 +60,7 @@ _templates.filters |= {
     "translated": words.translate,
     "breakable": words.breakable,
     "beginning": words.beginning,
+    "without_release": words.without_release,
 }
 
 

@@ -120,7 +120,8 @@ def _needs_reading(view: RequestView) -> bool:
     is_risky = view.risk in (Risk.HIGH, Risk.CRITICAL)
     is_wide = len(view.impact) > 1 or any(each.is_severe for each in view.impact)
     has_steps = len(view.reported_steps) > 1
-    return is_risky or is_wide or has_steps or bool(view.marks) or _length(view) > _MANY
+    is_marked = bool(view.dangers or view.marks)
+    return is_risky or is_wide or has_steps or is_marked or _length(view) > _MANY
 
 
 def _length(view: RequestView) -> int:

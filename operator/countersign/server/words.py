@@ -19,7 +19,7 @@ from markupsafe import Markup, escape
 from countersign.i18n.catalogue import read_texts
 from countersign.i18n.language import Language, Locale
 from countersign.schema.models import format_seconds
-from countersign.text.commands import without_commands
+from countersign.text.commands import RELEASE, without_commands
 from countersign.text.untrusted import visible
 
 _LANGUAGES = {each: Language(each) for each in Locale}
@@ -94,6 +94,12 @@ def mark_times(text: str) -> Markup:
     """Escape a translated text, and mark its times for the browser."""
     said = str(escape(visible(text)))
     return Markup(_TIME.sub(r'<time datetime="\g<0>">\g<0></time>', said))  # noqa: S704 - is escaped
+
+
+def without_release(text: str) -> str:
+    """A translated warning without the command at its end, for which the page has a button."""
+    start, command, _ = text.partition(RELEASE)
+    return re.sub("：$", "。", re.sub(": $", ".", start)) if command else text
 
 
 def beginning(text: str, width: int) -> tuple[str, str]:

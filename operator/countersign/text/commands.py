@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import re
 
+RELEASE = "kubectl countersign release "
+"""The beginning of the command that ends a hold."""
 _COMMAND = re.compile(r"(?:(?<=[:.!] )|(?<= \())kubectl (?:(?![.,;)](?:\s|$)).)+")
 """A command after a colon, a sentence or a parenthesis, without the punctuation after it."""
 

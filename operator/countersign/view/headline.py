@@ -30,19 +30,28 @@ def headline(
     def stored(text: str) -> str:
         return language.translate(text if commands else without_commands(text))
 
-    progress, message = request.progress, stored(request.status.message or "")
+    message = stored(request.status.message or "")
     if is_only_planned(request):
-        undo, caution = (view.undo, "") if view.can_undo else ("", view.undo)
-        return Headline(view.dangers, language.sentences((view.consequences, undo)), caution)
+        return _planned(request, view, language)
     if request.phase is Phase.FAILED and request.status.plan is None:
         unchanged = language.word(Phrase("Nothing was changed."))
         return Headline("", language.sentences((unchanged, message)))
     if request.phase.terminal:
         return _later_news(request, language, stored) or _result(request, language, stored)
-    if progress is None or progress.failure is None or not progress.failure.roll_back:
-        return Headline("", message)
-    cause = stored(progress.failure.message.removesuffix(".") + ".")
-    return Headline(language.word(Phrase("Rolling back. Cause: {cause}").of(cause=cause)), message)
+    failure = request.progress.failure if request.progress else None
+    alarms = [Phrase("{name} is scaled to 0 replicas.").of(name=n) for n in _without_pods(request)]
+    if failure is not None and failure.roll_back:
+        cause = stored(failure.message.removesuffix(".") + ".")
+        alarms.append(Phrase("Rolling back. Cause: {cause}").of(cause=cause))
+    return Headline(language.sentences(map(language.word, alarms)), message)
+
+
+def _planned(request: ApprovalRequest, view: RequestView, language: Language) -> Headline:
+    if request.spec.dry_run and view.effect:
+        dry_run = Phrase("A dry run changes nothing. What the plan would do: {effect}")
+        return Headline("", language.word(dry_run.of(effect=view.effect)))
+    undo, caution = (view.undo, "") if view.can_undo else ("", view.undo)
+    return Headline(view.dangers, language.sentences((view.consequences, undo)), caution)
 
 
 def is_only_planned(request: ApprovalRequest) -> bool:
@@ -73,17 +82,33 @@ def _later_news(request: ApprovalRequest, language: Language, stored: _Text) -> 
 
 def _result(request: ApprovalRequest, language: Language, stored: _Text) -> Headline:
     status, message = request.status, request.status.message or ""
-    if request.phase is Phase.FAILED:
-        stopped = map(language.word, _left_without_pods(request))
-        return Headline(language.sentences((*stopped, stored(message))), "")
     if status.plan is not None and len(status.plan.steps) == 1:  # The step shows its summary.
         message = message.removeprefix(f"{status.plan.steps[0].summary}: ")
     result = stored(message)
+    if message != status.message:
+        result = result[:1].upper() + result[1:]
+    if request.phase is Phase.FAILED:
+        left = Phrase("{name} was left with 0 replicas.")
+        stopped = (language.word(left.of(name=name)) for name in _without_pods(request))
+        return Headline(language.sentences((*stopped, result)), "")
     hold = stored(status.hold.message) if status.hold and request.successful else ""
-    return Headline("", language.sentences((result[:1].upper() + result[1:], hold)))
+    unchecked = language.sentences(map(language.word, _unchecked(request)))
+    return Headline("", language.sentences((hold, result)), unchecked)
 
 
-def _left_without_pods(request: ApprovalRequest) -> Iterator[Phrase]:
+def _unchecked(request: ApprovalRequest) -> Iterator[Phrase]:
+    """What a success does not prove."""
+    plan = request.status.plan
+    if plan is None or not request.successful or request.status.helped is not None:
+        return
+    has_drained = any(step.planned.operation.type == "DrainNode" for step in request.changed_steps)
+    if has_drained and not plan.safeguards.observe_seconds:
+        yield Phrase("Check that the evicted pods run on other nodes.")
+    if request.awaits_check:
+        yield Phrase("Whether it helped is not known yet.")
+
+
+def _without_pods(request: ApprovalRequest) -> list[str]:
     """The workloads that a step has scaled to zero, and that no later step has scaled up."""
     last = {
         step.planned.described: (change.after, step.applied)
@@ -92,5 +117,4 @@ def _left_without_pods(request: ApprovalRequest) -> Iterator[Phrase]:
         for change in step.planned.in_full
         if change.field == "spec.replicas"
     }
-    stopped = Phrase("{name} was left with 0 replicas.")
-    yield from (stopped.of(name=name) for name, state in last.items() if state == ("0", True))
+    return [name for name, state in last.items() if state == ("0", True)]

@@ -22,7 +22,7 @@ Tone = Literal["good", "bad", "warn", "busy", ""]
 class Headline:
     """The first line about a request. ``alarm`` is the bad news, which comes first and is red.
 
-    ``caution`` comes last: that the request cannot be undone.
+    ``caution`` comes last: that the request cannot be undone, or what its success leaves open.
     """
 
     alarm: str

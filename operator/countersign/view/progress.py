@@ -23,12 +23,17 @@ _LABELS: dict[StepState, Phrase] = {
 _BOTH = Phrase("{state}, {note}")
 
 
-def step_status(step: Step, language: Language, *, has_failed: bool) -> StepStatus | None:
-    """None until the execution has started. ``has_failed`` is whether the request has."""
+def step_status(
+    step: Step, language: Language, *, has_failed: bool, has_own_verdict: bool
+) -> StepStatus | None:
+    """None until the execution has started. ``has_failed`` is whether the request has.
+
+    An action on several objects has one verdict for all of them.
+    """
     if step.state is None:
         return None
     label = _LABELS[step.state]
-    if note := _note(step, has_failed=has_failed):
+    if note := _note(step, has_failed=has_failed, has_own_verdict=has_own_verdict):
         label = _BOTH.of(state=label, note=note)
     if step.state == "Verifying" and step.forward is not None and step.forward.waiting_since:
         label = Phrase("Applied, waiting")
@@ -38,7 +43,7 @@ def step_status(step: Step, language: Language, *, has_failed: bool) -> StepStat
     return StepStatus(step.state, language.word(label), step.applied, errors)
 
 
-def _note(step: Step, *, has_failed: bool) -> Phrase | None:
+def _note(step: Step, *, has_failed: bool, has_own_verdict: bool) -> Phrase | None:
     """What the state does not already imply about the target."""
     entry = step.forward
     if entry is None or step.state not in ("Succeeded", "Failed", "RollbackFailed"):
@@ -51,6 +56,5 @@ def _note(step: Step, *, has_failed: bool) -> Phrase | None:
     if has_failed:
         return Phrase("still applied")
     # A command has its exit status instead of a verification.
-    return (
-        Phrase("not verified") if step.planned.operation.repeatable and not entry.verified else None
-    )
+    is_unverified = has_own_verdict and step.planned.operation.repeatable and not entry.verified
+    return Phrase("not verified") if is_unverified else None

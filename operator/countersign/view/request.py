@@ -9,9 +9,11 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.plan import MeasuredRadius, Plan
+from countersign.text.commands import RELEASE
 from countersign.view import approvals
 from countersign.view.checks import check_reports
-from countersign.view.effect import consequences, dangers
+from countersign.view.dangers import dangers
+from countersign.view.effect import consequences
 from countersign.view.helped import no_help, undo_offer
 from countersign.view.model import ImpactRow, RequestView
 from countersign.view.origin import Origin, origin_sections
@@ -50,7 +52,7 @@ def view_of(
     worst, others = dangers(plan, language), consequences(plan, language)
     warnings = (
         *map(language.word, _warnings(plan, radius, language)),
-        *map(language.translate, plan.all_warnings),
+        *(language.translate(text) for text in plan.all_warnings if _applies(text, request)),
     )
     evidence = no_help(request, language)
     bad_news = filter(None, (evidence, undo_offer(request, language))) if evidence else ()
@@ -72,6 +74,11 @@ def view_of(
         checks=check_reports(request),
         sections=(*sections_of(request, language), *origin_sections(origins, language)),
     )
+
+
+def _applies(warning: str, request: ApprovalRequest) -> bool:
+    """The advice to end a hold no longer applies once it has ended."""
+    return not (request.status.hold and not request.may_hold and RELEASE in warning)
 
 
 def _warnings(plan: Plan, radius: MeasuredRadius, language: Language) -> Iterator[Phrase]:
@@ -131,6 +138,8 @@ def _undo(request: ApprovalRequest, plan: Plan) -> tuple[bool | None, Phrase | N
         again or (s.undo and not s.deletes) for s, again in zip(steps, repeated, strict=True)
     ):
         return False, Phrase("Countersign can undo only part of it.")
+    if any(each.target.uid is None and each.target.kind in ("Job", "Pod") for each in steps):
+        return False, Phrase("An undo deletes the Job or pod, but does not reverse what it did.")
     limits = (each.operation.undo_limit(each.planned) for each in steps)
     if limit := next(filter(None, limits), None):
         return False, limit

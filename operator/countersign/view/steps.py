@@ -29,6 +29,7 @@ def step_views(
     steps, progress, described = request.steps, request.progress, set()
     has_failed = progress is not None and progress.failure is not None
     rollbacks = step_rollbacks(request)
+    own_verdicts = len(steps) == 1 or not request.is_single_action
     for step in steps:
         values = known.get(step.planned.target.uid or "", {})
         view = step_view(step.planned, language, values)
@@ -39,7 +40,7 @@ def step_views(
             label=language.word(_LABEL.of(number=step.number)) if len(steps) > 1 else "",
             title=step_title(step.planned, language),
             has_rollback=bool(step.planned.rollback),
-            status=step_status(step, language, has_failed=has_failed),
+            status=step_status(step, language, has_failed=has_failed, has_own_verdict=own_verdicts),
             rollback=language.word(rollbacks[step.index]) if step.index in rollbacks else "",
             waits=step_waits(step.planned, language),
         )

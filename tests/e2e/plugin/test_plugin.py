@@ -492,7 +492,7 @@ def test_a_script_gets_the_request_however_its_wait_ends(people: People) -> None
     for wait in ((), ("--wait",)):
         refused = people.run("agent", "propose", missing, *wait)
         assert refused.status == Exit.UNSUCCESSFUL
-        assert "is Failed: Deployment" in refused.err
+        assert "could not be planned: Deployment" in refused.err
     refused = people.run("agent", "propose", missing, "--wait", "-o", "json")
     assert refused.status == Exit.UNSUCCESSFUL
     [reason] = [

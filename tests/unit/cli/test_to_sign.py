@@ -176,4 +176,6 @@ def test_undo_shows_the_plan_of_the_new_request(
     assert invoke(["undo", "scale-web", "--name", "back"]) == Exit.UNSUCCESSFUL
     refused = capsys.readouterr().err
     assert "proposes the same. If one is enough: kubectl countersign cancel back" in refused
-    assert refused.endswith("error: shop/back is Failed: Deployment shop/web was not found.\n")
+    assert refused.endswith(
+        "error: shop/back could not be planned: Deployment shop/web was not found.\n"
+    )

@@ -90,6 +90,7 @@ def test_a_wait_is_sent_as_written(line, wait):
         (f"{SCALE}\nkubectl rollout status job/a", "only on a Deployment"),
         (f"{SCALE}\nargocd app wait shop", "each step is verified"),
         (f"{SCALE}\nkubectl auth reconcile -f roles.yaml", "not supported"),
+        (f"{SCALE}\nkubectl wait --for=jsonpath={{.status.a}}=9 deploy/web", "--for=condition"),
         (f"{SCALE}\nkubectl get pods | grep web", "If the line only reads, remove it"),
         (f"{SCALE}\necho done > /tmp/state", "shell operator"),
         (f"for d in a b; do\n  {RESTART}\ndone", "Action 1: .* select them with -l or --all"),

@@ -133,11 +133,11 @@ def changing(count: int, **change: str) -> dict[str, Any]:
     ("status", "first"),
     [
         (changing(12), []),
-        (changing(13), ["Read 13 changes first"]),
+        (changing(13), ["Read the plan first"]),
         (changing(1, before="a\nb", after="a\n" + "c\n" * 11), []),
-        (changing(1, before="a\nb", after="a\n" + "c\n" * 12), ["Read 13 changes first"]),
-        (changing(1, field="spec.replicas", after="0"), ["Read the change first"]),
-        ({"riskLevel": "high"}, ["Read the change first"]),
+        (changing(1, before="a\nb", after="a\n" + "c\n" * 12), ["Read the plan first"]),
+        (changing(1, field="spec.replicas", after="0"), ["Read the plan first"]),
+        ({"riskLevel": "high"}, ["Read the plan first"]),
     ],
 )
 async def test_users_pass_what_is_risky_or_long_before_they_decide(

@@ -3,14 +3,16 @@
 import json
 
 from countersign.operations.objects.differences import differences
+from countersign.server.words import without_release
 from countersign.view.headline import headline
 from countersign.view.request import view_of
 from countersign.view.state import state_of
 from tests.support.for_each import for_each
-from tests.support.objects.builders import item, pending, plan_step
+from tests.support.objects.builders import item, pending, plan_step, scaled_back
 from tests.support.objects.plans import step, with_steps
 from tests.unit.view.test_steps import REPAIR, entry, failed, scale, sequence, setting
 
+SCRIPT = "echo checking the cache directory before the cleanup starts; rm -rf /data"
 TIME = "2026-11-27T12:00:00Z"
 DONE = "Done; 5 of 5 replicas are available."
 
@@ -38,10 +40,10 @@ PRIVILEGED = {"containers": [{"name": "main", "securityContext": {"privileged": 
         ({"containers": [{"name": "main"}]}, ""),
         (PRIVILEGED, "Runs a privileged container in proxy."),
         (
-            {"serviceAccountName": "admin", "hostNetwork": True, **PRIVILEGED},
+            {"serviceAccountName": "admin", "hostNetwork": True, "hostPID": True, **PRIVILEGED},
             (
                 "Runs a privileged container in proxy. Puts proxy on the node's network. "
-                "1 more change needs attention."
+                "Gives proxy access to the node's processes. 1 more change needs attention."
             ),
         ),
     ],
@@ -74,6 +76,7 @@ def test_a_new_object_is_yaml_unless_the_plan_hides_a_value():
         (["redis-cli", "FLUSHALL"], "Run redis-cli FLUSHALL in db"),
         (["sh", "-c", "a\nb"], "Run sh -c 'a b' in db"),
         (["mysql", "--password=hunter2-hunter2"], "Run a command in db"),
+        (["sh", "-c", SCRIPT], "Run a command in db"),
     ],
 )
 def test_the_title_has_the_command_but_no_password(command, title):
@@ -81,10 +84,76 @@ def test_the_title_has_the_command_but_no_password(command, title):
     assert view_of(request).title == title
 
 
-def test_a_dry_run_keeps_the_headline_of_its_plan():
+def test_a_dry_run_is_no_alarm():
     plan = with_steps(creation("proxy", pod=PRIVILEGED)).status.plan.to_json()
-    request = pending(phase="Succeeded", spec={"dryRun": True}, status={"plan": plan})
-    assert first_line(request)[0] == "Runs a privileged container in proxy."
+    alarm, text = first_line(
+        pending(phase="Succeeded", spec={"dryRun": True}, status={"plan": plan})
+    )
+    assert alarm == ""
+    assert text.startswith("A dry run changes nothing. What the plan would do: Runs a privileged")
+
+
+def running(*words):
+    return {"containers": [{"name": "main", "command": list(words[:1]), "args": list(words[1:])}]}
+
+
+def patched(kind, field, after):
+    changes = [{"field": field, "before": "a", "after": after}]
+    return step("Patch", kind=kind, with_={"patch": "{}"}, changes=changes)
+
+
+def executing(*words):
+    return step("Exec", "db", kind="Pod", with_={"command": words})
+
+
+UNSHOWN = "Runs a command in db that is not shown here: read it."
+
+
+@for_each(
+    ("planned", "alarm"),
+    [
+        (creation("fix", "Job", running("psql", "DROP it")), "Runs in fix: `psql 'DROP it'`."),
+        (creation("web", pod=running("nginx", "-g")), ""),
+        (
+            patched("Deployment", "spec.template.spec.containers[web].command", '["rm","-r","/"]'),
+            "Runs in web: `rm -r /`.",
+        ),
+        (executing("date"), ""),  # The title has it.
+        (executing("sh", "-c", SCRIPT), f"Runs in db: `sh -c '{SCRIPT}'`."),
+        (executing("sh", "-c", SCRIPT * 3), UNSHOWN),
+        (executing("mysql", "--password=hunter2-hunter2"), UNSHOWN),
+        (
+            patched("Service", "spec.selector.app", "b"),
+            "Changes which pods get the traffic of Service web.",
+        ),
+        (
+            creation("deny", "NetworkPolicy", podSelector={}),
+            "Can block traffic with NetworkPolicy deny.",
+        ),
+    ],
+)
+def test_commands_and_lost_traffic_are_dangers(planned, alarm):
+    assert first_line(with_steps(planned))[0] == alarm
+
+
+def test_the_undo_of_a_job_is_no_promise():
+    view = view_of(with_steps(creation("fix", "Job", running("true")) | {"undo": scaled_back()}))
+    assert view.can_undo is False
+
+
+def test_the_advice_to_end_a_hold_ends_with_it():
+    advice = "After the merge, end the hold: kubectl countersign release shop/scale-web"
+    plan = item()["status"]["plan"] | {"warnings": [advice]}
+    for state, warnings in (("Held", (advice,)), ("Ended", ())):
+        request = pending(phase="Succeeded", status={"plan": plan, **hold(state)})
+        assert view_of(request).warnings == warnings
+    assert without_release(advice) == "After the merge, end the hold."
+
+
+def test_a_running_repair_names_the_workload_that_it_has_stopped():
+    progress = {"writer": "w", "steps": [entry(0)]}
+    request = sequence(*REPAIR, phase="Executing", progress=progress, message="Step 2.")
+    assert first_line(request) == ("Deployment shop/web is scaled to 0 replicas.", "Step 2.")
 
 
 def test_a_hold_is_named_before_the_approval():
@@ -124,7 +193,7 @@ def reverted():
         ),
         (reverted(), ("Reverted.", ""), "bad"),
         ({"undoneBy": "undo-it"}, ("", "Undone by undo-it."), ""),
-        (hold("Held"), ("", f"{DONE} Held."), "good"),
+        (hold("Held"), ("", f"Held. {DONE}"), "good"),
         (hold("Expired"), ("Expired.", ""), "bad"),
     ],
 )
@@ -135,7 +204,8 @@ def test_after_a_success_it_has_the_latest_news(status, expected, tone):
 
 
 def test_during_a_rollback_it_has_the_cause_and_not_the_plan():
-    request = failed([entry(0), entry(1, "Failed")], phase="Executing", message="Step 2.")
+    ran = [entry(0, "Failed")]
+    request = failed(ran, steps=(setting(),), phase="Executing", message="Step 2.")
     assert first_line(request) == ("Rolling back. Cause: It broke.", "Step 2.")
     assert state_of(request) == ("Executing, rolling back", "bad")
 

@@ -80,7 +80,11 @@ def lost(count):
         ([scale("web", 3, 5)], {"pods": 0}, "Adds 2 pods."),
         ([scale("web", 3, 4), scale("db", 5, 4)], {}, "Removes 1 pod. Adds 1 pod."),
         ([scale("web", 3, 3) | {"changes": []}], {}, "Changes nothing."),
-        ([scale("db", 3, 1) | {"deletes": ["x"]}], {}, "Can destroy data. Removes 2 pods."),
+        (
+            [scale("db", 3, 1) | {"deletes": ["x"]}],
+            {},
+            "Can destroy the data of x. Removes 2 pods.",
+        ),
         ([RESTART], {}, "Replaces 3 pods."),
         ([RESTART], {"pods": 0}, "Restarts no pods."),
         ([RESTART], {"pods": 0, "unknown": "x"}, "Impact unknown."),

@@ -304,7 +304,7 @@ def history_table(
         if not request.status.undone_by and (evidence := no_help(request)):
             texts = (evidence, undo_offer(request, ENGLISH))
             table += (indented("  ", text) for text in texts if text)
-        if request.phase != "Succeeded" and request.status.message:
+        if request.phase != "Succeeded" and request.status.message and not request.undone_by:
             table.append(indented("  ", request.status.message))
     return [*table, *note]
 

@@ -125,5 +125,7 @@ async def wait_for(
             await write_latest(client, item, screen, output)
     if not waiting.has_reached(request, goal):
         reason = request.status.message or "no reason was reported."
-        raise UnsuccessfulError(f"{request.key} is {request.phase}: {reason}")
+        is_unplanned = request.phase == "Failed" and request.status.plan is None
+        state = "could not be planned" if is_unplanned else f"is {request.phase}"
+        raise UnsuccessfulError(f"{request.key} {state}: {reason}")
     return request

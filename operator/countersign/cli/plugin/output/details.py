@@ -335,7 +335,8 @@ def _offers(
     if needs := [ENGLISH.word(each) for each in missing(request, ENGLISH)]:
         yield sentences(" ".join(needs))
         if is_requester:
-            yield offer("Approvers can view it with", "show")
+            command = f"kubectl countersign show {request.key}"  # Approvers have their own context.
+            yield sentences("Approvers can view it with: ", (command, "cyan"))
             return
         if objection is None:  # Policies can require a comment.
             yield offer("To approve it", "approve", " -m COMMENT")

@@ -55,7 +55,11 @@ def described(request: ApprovalRequest) -> str:
     from countersign.parsing.render import action_text
 
     plan = request.status.plan
-    return plan.summary if plan is not None else action_text(request)
+    return _with_undo(plan.summary, request.spec.undoes) if plan else action_text(request)
+
+
+def _with_undo(text: str, undone: str | None) -> str:
+    return f"Undo {undone}: {text}" if undone else text
 
 
 def summary(text: str) -> Line:
@@ -133,6 +137,8 @@ def _about(item: JsonObject) -> Iterator[Line]:
             yield indented("  ", ("(written by another version; see kubectl get -o yaml)", "dim"))
             return
         text, message = described(request), message_of(request)
+    else:
+        text = _with_undo(text, item["spec"].get("undoes"))
     yield summary(text)
     if approved.get("reason") != SIGNATURES_MISSING or not is_counted:
         yield indented("  ", message)

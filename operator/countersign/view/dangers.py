@@ -1,0 +1,134 @@
+"""The worst that a plan does, in a few short sentences."""
+
+from __future__ import annotations
+
+import json
+import re
+import shlex
+from collections.abc import Iterator, Sequence
+
+from countersign.i18n.language import Language
+from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.delete_operation import DeleteOperation
+from countersign.operations.exec import Exec
+from countersign.operations.model.phrases import unless_zero
+from countersign.operations.model.plan import MAX_NAMES, MeasuredRadius, Plan, PlanStep
+from countersign.operations.objects.secrets import contains_secret
+from countersign.text.untrusted import one_line
+from countersign.view.marks import MARKS, dangerous_marks
+from countersign.view.title import joined, step_title, titled_steps
+
+_MOST_SENTENCES, _MOST_NAMES, _LONGEST_COMMAND = 3, 2, 200
+"""More would push the requester's reason off the first screen of a phone."""
+_COMMAND = re.compile(r"(.*[cC]ontainers\[[^\]]*\])\.(command|args)")
+_TASKS = ("Pod", "Job", "CronJob")
+"""New objects of these kinds exist for their command."""
+
+
+def dangers(plan: Plan, language: Language) -> str:
+    """Empty if the plan does nothing that is known to be dangerous."""
+    return language.sentences(map(language.word, _dangers(plan, language)))
+
+
+def _dangers(plan: Plan, language: Language) -> Iterator[Phrase]:
+    if not plan.changes_anything:
+        return
+    if deleted := [language.translate(name) for step in plan.steps for name in step.deletes]:
+        yield Phrase("Can destroy the data of {names}.").of(names=_some(deleted, language))
+    steps = [step for step in plan.steps if step.changes]
+    risky = [
+        *_marked(plan, language),
+        *(phrase for step in steps for phrase in (*_commands(step), *_traffic(step))),
+        *_untitled(plan, language),
+    ]
+    yield from risky[:_MOST_SENTENCES]
+    more = Phrase("{count} more change needs attention.", "{count} more changes need attention.")
+    yield from unless_zero(more, len(risky[_MOST_SENTENCES:]))
+    if plan.blast_radius is not None and plan.blast_radius.all_replicas:
+        yield _without_pods(plan.blast_radius, language)
+
+
+def _commands(step: PlanStep) -> Iterator[Phrase]:
+    """The commands that a step runs or sets, unless its title has them."""
+    operation, name = step.operation, step.target.name
+    if isinstance(operation, Exec) and operation.title(step.planned) == operation.headline:
+        yield _command(operation.parameters.command, name)
+    if step.target.uid is None and step.target.kind not in _TASKS:
+        return
+    containers: dict[str, dict[str, str]] = {}
+    for change in step.in_full:
+        if change.after and (field := _COMMAND.fullmatch(change.field)):
+            containers.setdefault(field[1], {})[field[2]] = change.after
+    for values in containers.values():
+        parts = (values[part] for part in ("command", "args") if part in values)
+        yield _command([word for part in parts for word in _words(part)], name)
+
+
+def _words(value: str) -> list[str]:
+    """The words of a list in a plan. A value that the plan hides or shortens is one word."""
+    try:
+        words = json.loads(value)
+    except ValueError:
+        return [value]
+    return list(map(str, words)) if isinstance(words, list) else [value]
+
+
+def _command(words: Sequence[str], name: str) -> Phrase:
+    """The whole command or none of it, because its beginning can look harmless."""
+    command = one_line(shlex.join(words))
+    if len(command) > _LONGEST_COMMAND or contains_secret(list(words)):
+        return Phrase("Runs a command in {name} that is not shown here: read it.").of(name=name)
+    return Phrase("Runs in {name}: `{command}`.").of(name=name, command=command)
+
+
+def _traffic(step: PlanStep) -> Iterator[Phrase]:
+    """Changes that can cut off traffic without touching a pod."""
+    target, fields = step.target, [change.field for change in step.in_full]
+    if target.kind == "NetworkPolicy" and any(field.startswith("spec") for field in fields):
+        yield Phrase("Can block traffic with NetworkPolicy {name}.").of(name=target.name)
+    is_service = target.kind == "Service" and target.uid is not None
+    if is_service and any(field.startswith("spec.selector") for field in fields):
+        yield Phrase("Changes which pods get the traffic of Service {name}.").of(name=target.name)
+
+
+def _marked(plan: Plan, language: Language) -> Iterator[Phrase]:
+    """One sentence for each danger, with the objects that have it."""
+    marked = [(mark, step.target.name) for step in plan.steps for mark in dangerous_marks(step)]
+    names: dict[str, tuple[Phrase, list[str]]] = {}
+    for mark, name in sorted(marked, key=lambda pair: MARKS.index(pair[0])):
+        if mark.danger is not None:
+            names.setdefault(mark.danger.text, (mark.danger, []))[1].append(name)
+    for danger, objects in names.values():
+        yield danger.of(name=_some(objects, language))
+
+
+def _untitled(plan: Plan, language: Language) -> Iterator[Phrase]:
+    """Commands and deletions that the title has no room for."""
+    titled = titled_steps(plan)
+    for number, step in enumerate(plan.steps, 1):
+        is_risky = not step.operation.is_predictable or isinstance(step.operation, DeleteOperation)
+        is_named = step in titled or step.deletes or any(_commands(step))
+        if plan.is_ordered and step.changes and is_risky and not is_named:
+            text = step_title(step, language)
+            yield Phrase("Step {number}: {title}.").of(number=number, title=text)
+
+
+def _some(names: list[str], language: Language) -> str:
+    names = list(dict.fromkeys(names))
+    if len(names) <= _MOST_NAMES:
+        return joined(names, language)
+    more = Phrase("{names} and {count} more")
+    return language.word(more.of(names=names[0], count=len(names) - 1))
+
+
+def _without_pods(radius: MeasuredRadius, language: Language) -> Phrase:
+    names = [workload.name for workload in radius.affected if workload.all_replicas]
+    if 0 < len(names) <= _MOST_NAMES:
+        named = Phrase("{names} loses all its ready pods.", "{names} lose all their ready pods.")
+        return named.of(count=len(names), names=joined(names, language))
+    if 0 < len(names) < MAX_NAMES:
+        return Phrase("{count} workloads lose all their ready pods.").of(count=len(names))
+    return Phrase(  # The plan is from an older release, or its list is full.
+        "At least {count} workload loses all its ready pods.",
+        "At least {count} workloads lose all their ready pods.",
+    ).of(count=len(names) or 1)
