@@ -54,6 +54,7 @@ def test_a_user_name_cannot_stand_in_for_the_host(people: People) -> None:
         people.team.propose("disguised", action=SCALE, links=[disguised])
 
 
+@pytest.mark.usefixtures("cluster_wide_roles")
 def test_a_new_policy_denies_only_the_pending_requests_that_lack_something(people: People) -> None:
     team = people.team
     team.propose("bare", action=SCALE)
@@ -78,6 +79,7 @@ def test_an_undo_has_the_ticket_of_its_request_or_another(people: People) -> Non
     assert team.ended("same")["phase"] == "Succeeded"
 
 
+@pytest.mark.usefixtures("cluster_wide_roles")
 def test_a_policy_test_lists_past_requests_without_a_ticket(people: People, tmp_path: Path) -> None:
     team = people.team
     team.executed("good", user="alice", action=SCALE, description="Load.", links=[TICKET])

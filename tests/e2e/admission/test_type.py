@@ -143,7 +143,7 @@ class TestType:
             *("fix", "Pending", "RestartRollout", "Deployment/web", "low", "0/1", "agent")
         ]
         wide = planned.cluster.kubectl(*get, "--output=wide").stdout
-        assert wide.split("\n", 1)[0].split()[-2:] == ["EXPIRES", "MESSAGE"]
+        assert wide.split("\n", 1)[0].split()[-4:] == ["EXPIRES", "HELPED", "HOLD", "MESSAGE"]
 
     def test_explain_is_the_reference_manual(self, cluster: Cluster) -> None:
         said = cluster.kubectl("explain", "approvalrequests.spec.action").stdout

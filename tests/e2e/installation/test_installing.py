@@ -13,6 +13,7 @@ import yaml
 from countersign.manifests.bundle import packaged
 from devcluster import Cluster, Options, start
 from tests.support.cluster.kubernetes import needs_defaults
+from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
 
 MANIFESTS = Path(__file__).parents[3] / "manifests"
@@ -152,8 +153,8 @@ def test_the_api_server_finds_nothing_to_warn_about_in_a_policy(
     "kind", [pytest.param("approvalrequest", marks=needs_defaults), "incident", "playbook"]
 )
 def test_the_sample_is_accepted_from_a_proposer(cluster: Cluster, kind: str) -> None:
-    sample = MANIFESTS / "samples" / f"{kind}.yaml"
-    create = ("create", "--dry-run=server", "--filename", sample, "--namespace", "default")
+    sample, namespace = MANIFESTS / "samples" / f"{kind}.yaml", Team.new(cluster, None).namespace
+    create = ("create", "--dry-run=server", "--filename", sample, "--namespace", namespace)
     assert "created (server dry run)" in cluster.kubectl(*create, user="agent").stdout
 
 

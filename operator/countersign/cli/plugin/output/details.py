@@ -326,7 +326,8 @@ def _offers(
         yield offer("To stop it", "cancel")
         if request.can_roll_back:
             yield sentences("To also roll it back, add ", ("--roll-back", "cyan"), ".")
-    if offers_undo(request) and "kubectl countersign undo" not in (request.status.message or ""):
+    is_in_message = "kubectl countersign undo" in (request.status.message or "")
+    if offers_undo(request) and (request.undone_by or not is_in_message):
         yield offer("To undo it", "undo")
     if can_end_hold(request):
         yield offer("To end the hold now", "release")
