@@ -66,6 +66,7 @@ def alertmanager(cluster: Cluster, team: Team, tmp_path: Path) -> Iterator[str]:
     server.terminate(grace=5.0)
 
 
+@pytest.mark.usefixtures("cluster_wide_roles")
 def test_from_the_alert_to_the_approved_repair_and_its_trust(
     alertmanager: str, team: Team, tmp_path: Path
 ) -> None:

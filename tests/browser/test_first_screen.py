@@ -130,7 +130,7 @@ def is_on_first_screen(page: Page, selector: str) -> bool:
 
 @pytest.mark.parametrize(("scheme", "locale"), list(product(("light", "dark"), ("en", "zh-TW"))))
 def test_the_first_screen_has_the_point(shop: Team, opened: Open, scheme: str, locale: str) -> None:
-    page = opened("alice", size=PHONE, scheme=scheme, locale=locale)
+    page = opened("carol", size=PHONE, scheme=scheme, locale=locale)
     for name, (title, alarm, text) in EXPECTED.items():
         page.set_viewport_size(PHONE)
         show(page, shop, name)

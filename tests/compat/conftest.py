@@ -14,6 +14,13 @@ from tests.support.releases.stored import key_of, restore, stored
 
 
 @pytest.fixture(scope="session")
+def cluster(cluster: Cluster) -> Cluster:
+    """The users have cluster-wide roles, as when the stored objects were recorded."""
+    set_cluster_wide_roles(cluster, granted=True)
+    return cluster
+
+
+@pytest.fixture(scope="session")
 def restored(cluster: Cluster) -> dict[str, JsonObject]:
     """Restore all objects. Returns our own as the API server serves them before an operator runs."""
     admin = Caller(cluster)
@@ -23,7 +30,6 @@ def restored(cluster: Cluster) -> dict[str, JsonObject]:
     for name in {each["metadata"].get("namespace") for each in objects} - {None}:
         body = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}
         admin.create(body).accepted()
-    set_cluster_wide_roles(cluster, granted=True)  # As when the objects were recorded.
     restore(cluster, objects)
     ours = {key_of(each) for each in objects if each["apiVersion"].startswith("countersign.dev/")}
 

@@ -16,8 +16,6 @@ from tests.support.cluster.team import TERMINAL, Team
 from tests.support.eventually import eventually
 from tests.support.releases import released
 
-pytestmark = pytest.mark.usefixtures("cluster_wide_roles_in_module")
-
 SCALE = "kubectl scale deployment/web --replicas=2"
 
 
