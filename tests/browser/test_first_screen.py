@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 import json
-from itertools import product
 
 import pytest
 from playwright.sync_api import Page, expect
 
 from devcluster import Cluster, OperatorProcess
-from tests.browser.test_accessibility import check, incident
+from tests.browser.test_accessibility import SCREENSHOTS, check, incident
 from tests.browser.test_approving import Open, show
 from tests.support.cluster.holds import in_git, sync
 from tests.support.cluster.plugin import People
@@ -128,7 +127,12 @@ def is_on_first_screen(page: Page, selector: str) -> bool:
     )
 
 
-@pytest.mark.parametrize(("scheme", "locale"), list(product(("light", "dark"), ("en", "zh-TW"))))
+LOOKS = [("light", "en"), ("dark", "zh-TW")]
+if SCREENSHOTS:
+    LOOKS += [("dark", "en"), ("light", "zh-TW")]
+
+
+@pytest.mark.parametrize(("scheme", "locale"), LOOKS)
 def test_the_first_screen_has_the_point(shop: Team, opened: Open, scheme: str, locale: str) -> None:
     page = opened("carol", size=PHONE, scheme=scheme, locale=locale)
     for name, (title, alarm, text) in EXPECTED.items():
@@ -143,9 +147,9 @@ def test_the_first_screen_has_the_point(shop: Team, opened: Open, scheme: str, l
         is_pending = shop.request(name)["status"]["phase"] == "Pending"
         if is_pending:
             expect(page.locator(".first a, #ask-approve").first).to_be_in_viewport(ratio=1)
-        check(page, f"{name}-phone-{scheme}-{locale}", with_axe=locale == "en")
+        check(page, f"{name}-phone-{scheme}-{locale}")
         page.set_viewport_size(DESK)
-        check(page, f"{name}-desk-{scheme}-{locale}", with_axe=False)
+        check(page, f"{name}-desk-{scheme}-{locale}", with_axe=name == "runbook")
         for _ in range(2 * is_pending):
             expect(page.locator("#ask-approve")).to_be_in_viewport(ratio=1)
             page.evaluate("scrollTo(0, document.documentElement.scrollHeight)")
