@@ -98,8 +98,7 @@ def mark_times(text: str) -> Markup:
 
 def without_release(text: str) -> str:
     """A translated warning without the command at its end, for which the page has a button."""
-    start, command, _ = text.partition(RELEASE)
-    return re.sub("：$", "。", re.sub(": $", ".", start)) if command else text
+    return re.sub(rf"(: |：){RELEASE}\S+$", lambda end: "." if end[1] == ": " else "。", text)
 
 
 def beginning(text: str, width: int) -> tuple[str, str]:

@@ -61,7 +61,9 @@ def _commands(step: PlanStep) -> Iterator[Phrase]:
             containers.setdefault(field[1], {})[field[2]] = change.after
     for values in containers.values():
         parts = (values[part] for part in ("command", "args") if part in values)
-        yield _command([word for part in parts for word in _words(part)], name)
+        # The rest of a command can be in an unchanged field, or in the image.
+        is_whole = step.target.uid is None and "command" in values
+        yield _command([word for part in parts for word in _words(part)], name, is_whole=is_whole)
 
 
 def _words(value: str) -> list[str]:
@@ -73,12 +75,14 @@ def _words(value: str) -> list[str]:
     return list(map(str, words)) if isinstance(words, list) else [value]
 
 
-def _command(words: Sequence[str], name: str) -> Phrase:
+def _command(words: Sequence[str], name: str, *, is_whole: bool = True) -> Phrase:
     """The whole command or none of it, because its beginning can look harmless."""
     command = one_line(shlex.join(words))
     if len(command) > _LONGEST_COMMAND or contains_secret(list(words)):
         return Phrase("Runs a command in {name} that is not shown here: read it.").of(name=name)
-    return Phrase("Runs in {name}: `{command}`.").of(name=name, command=command)
+    runs = Phrase("Runs in {name}: `{command}`.")
+    sets = Phrase("Sets a command or its arguments in {name}: `{command}`.")
+    return (runs if is_whole else sets).of(name=name, command=command)
 
 
 def _traffic(step: PlanStep) -> Iterator[Phrase]:

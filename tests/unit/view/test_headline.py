@@ -1,8 +1,12 @@
 """The first line about a request is the most important statement that is true."""
 
 import json
+from datetime import UTC, datetime
 
+from countersign.api.tasks import REVERT_CHECK
+from countersign.notifications.message import message_of
 from countersign.operations.objects.differences import differences
+from countersign.operations.objects.secrets import HIDDEN
 from countersign.server.words import without_release
 from countersign.view.headline import headline
 from countersign.view.request import view_of
@@ -116,7 +120,7 @@ UNSHOWN = "Runs a command in db that is not shown here: read it."
         (creation("web", pod=running("nginx", "-g")), ""),
         (
             patched("Deployment", "spec.template.spec.containers[web].command", '["rm","-r","/"]'),
-            "Runs in web: `rm -r /`.",
+            "Sets a command or its arguments in web: `rm -r /`.",
         ),
         (executing("date"), ""),  # The title has it.
         (executing("sh", "-c", SCRIPT), f"Runs in db: `sh -c '{SCRIPT}'`."),
@@ -148,6 +152,7 @@ def test_the_advice_to_end_a_hold_ends_with_it():
         request = pending(phase="Succeeded", status={"plan": plan, **hold(state)})
         assert view_of(request).warnings == warnings
     assert without_release(advice) == "After the merge, end the hold."
+    assert without_release(f"{advice} and more") == f"{advice} and more"
 
 
 def test_a_running_repair_names_the_workload_that_it_has_stopped():
@@ -228,3 +233,23 @@ def test_commands_can_be_left_out():
     request = pending(phase="Failed", status={"message": message})
     assert first_line(request) == (message, "")
     assert first_line(request, commands=False) == ("It failed.", "")
+
+
+def test_a_success_reports_that_its_check_is_pending():
+    status = {"message": "Done.", "tasks": {REVERT_CHECK: {"state": "Pending", "since": TIME}}}
+    request = pending(phase="Succeeded", status=status)
+    assert first_line(request) == ("", "Done. Whether it helped is not known yet.")
+
+
+def test_the_objects_of_one_action_have_no_verdicts_of_their_own():
+    plan = item()["status"]["plan"] | {"steps": [plan_step(), plan_step("cart")]}
+    result = {"durationMilliseconds": 1, "message": "Done.", "changed": True}
+    view = view_of(pending(phase="Succeeded", status={"plan": plan, "result": result}))
+    assert [each.status.label for each in view.steps] == ["Succeeded", "Succeeded"]
+
+
+def test_the_message_about_a_hidden_action_quotes_no_command():
+    request = with_steps(executing("sh", "-c", SCRIPT))
+    message = message_of(request, "signature-wanted-1", HIDDEN, datetime.now(UTC))
+    assert SCRIPT in view_of(request).effect
+    assert SCRIPT not in message.view.effect
