@@ -36,7 +36,9 @@ def test_a_plan_names_the_holds_that_it_ends(team: Team):
     ends = f"This ends the hold of request {team.namespace}/first on Deployment"
     assert ends in warnings(team, "plain", scale(3))
     assert ends in warnings(team, "and-back", scale(0), scale(2))
-    assert "This takes over spec.replicas of" in warnings(team, "held", scale(3), hold="1h")
+    takeover = warnings(team, "held", scale(3), hold="1h")
+    assert "This takes over spec.replicas of" in takeover
+    assert "may not be the one in Git" not in takeover
     assert "hold of" not in warnings(team, "other", "kubectl set env deployment/web A=1")
     assert ends in warnings(team, "delete", "kubectl delete deployment/web")
 
@@ -123,3 +125,10 @@ def test_a_release_that_the_operator_cannot_carry_out_reports_why(team: Team):
         assert "countersign release" not in text
     team.create(team.binding("RoleBinding", "edit"))
     assert outcome(team, "fix") == "Ended"
+
+
+def test_a_hold_that_takes_over_a_doubtful_field_repeats_the_doubt(team: Team):
+    sync(team)
+    team.executed("unheld", action=scale(2), verify={"enabled": False})
+    held(team, "first", scale(3))  # It takes 2 for the value in Git.
+    assert "may not be the one in Git" in warnings(team, "second", scale(4), hold="1h")

@@ -121,11 +121,26 @@ def _doubts(request: ApprovalRequest, held: Sequence[ChangedObject]) -> Iterator
             known = {line.path for line in marks.fields}
             doubts += (values.keys_of(path) for path in own if path not in known)
         if doubts:
-            yield (
-                f"An earlier request has changed {changed.target.described}, so the present value "
-                f"of {clip('.'.join(doubts[0]), _FIELD_LIMIT)} may not be the one in Git. If it "
-                "is not, the next sync ends the hold and reverts the change."
-            )
+            yield doubt_about(changed.target, doubts[0])
+
+
+def doubt_about(target: ObjectReference, keys: values.Keys) -> str:
+    return (
+        f"{_changed_earlier(target)} so the present value of {clip('.'.join(keys), _FIELD_LIMIT)} "
+        "may not be the one in Git. If it is not, the next sync ends the hold and reverts the "
+        "change."
+    )
+
+
+def is_sure_of_git(holding: ApprovalRequest | None, target: ObjectReference) -> bool:
+    """Whether a request is known to hold an object against the values that Git had."""
+    plan = holding.status.plan if holding else None
+    doubt = _changed_earlier(target)
+    return plan is not None and not any(text.startswith(doubt) for text in plan.warnings)
+
+
+def _changed_earlier(target: ObjectReference) -> str:
+    return f"An earlier request has changed {target.described},"
 
 
 def _unseen_merge(request: ApprovalRequest, held: Sequence[ChangedObject]) -> Iterator[str]:

@@ -13,7 +13,12 @@ from countersign.cluster.objects import listed, part
 from countersign.errors import ApiError, RejectedError
 from countersign.incidents.repository import IncidentRepository
 from countersign.lifecycle.planning.dependencies import Drafted
-from countersign.lifecycle.planning.holds import ChangedObject, field_of
+from countersign.lifecycle.planning.holds import (
+    ChangedObject,
+    doubt_about,
+    field_of,
+    is_sure_of_git,
+)
 from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.flux import ReconcileFlux, ResumeFlux
@@ -47,13 +52,20 @@ class OtherHolds:
         requests = await self._holding(
             {request.metadata.namespace, *namespaces} if affected else ()
         )
-        names = {other.metadata.uid: other.key for other in requests}
+        by_uid = {other.metadata.uid: other for other in requests}
+        names = {uid: other.key for uid, other in by_uid.items()}
         undone = f"{request.metadata.namespace}/{request.spec.undoes}"
         warnings = [
             _describe(names.get(uid, uid), target, path)
             for uid, target, path in affected
             if names.get(uid) != undone
         ]
+        # A field is taken over with the value that the earlier hold took for the one in Git.
+        warnings += (
+            doubt_about(target, keys_of(path))
+            for uid, target, path in affected
+            if path is not None and not is_sure_of_git(by_uid.get(uid), target)
+        )
         synced = [(operation, draft.live) for operation, draft in drafts]
         return warnings + await self.defeating(request, synced, now)
 
