@@ -186,8 +186,9 @@ class Sequence:
         warnings = status["plan"].get("warnings", [])
         self.log += (f"  {warning}" for warning in warnings)
         assert status["phase"] == "Succeeded", status["message"]
-        for ended in self._follow(before, follow):
-            if not re.search(rf"/{ended}\b", str(warnings)):
+        for ended, is_certain in self._follow(before, follow).items():
+            has_ended = is_certain or ended not in self.pair.listed()
+            if has_ended and not re.search(rf"/{ended}\b", str(warnings)):
                 raise BrokenRuleError("4: a plan does not name the hold that it ends", ended)
         if hold is None:
             return None
@@ -209,7 +210,7 @@ class Sequence:
             for keys in self.chance.sample(self.focus, self.chance.randint(1, 2))
         }
 
-    def _follow(self, before, write) -> set[str]:
+    def _follow(self, before, write) -> dict[str, bool]:
         """Make a write to the twin that was made to the held object."""
         twin_before = self.pair.values(TWIN)
         if write():

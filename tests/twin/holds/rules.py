@@ -28,6 +28,8 @@ class Hold:
     fields: dict[str, tuple[list[Any], Any]]
     is_promised: bool
     is_rollback: bool
+    merged: set[str] = field(default_factory=set)
+    """Fields that Git has caught up with. A writer that sends only differences may not show it."""
 
     def is_related(self, path: str) -> bool:
         """Whether a change of this path ends the hold, as the guide says."""
@@ -60,16 +62,21 @@ class Holds:
     synced: Values = field(default_factory=dict)
     git: Values = field(default_factory=dict)
 
-    def written(self, before: Values, after: Values, twin_before: Values, twin: Values) -> set[str]:
-        """Record the write of a user or a request. Returns the promised holds that it ends."""
+    def written(
+        self, before: Values, after: Values, twin_before: Values, twin: Values
+    ) -> dict[str, bool]:
+        """Record the write of a user or a request.
+
+        Returns the promised holds that it can end, each with whether that is certain.
+        """
         changed = differing(before, after)
         self.diverged |= changed ^ differing(twin_before, twin)
         self.diverged |= changed & (before.keys() ^ twin_before.keys())
-        ended = set()
+        ended = {}
         for name, hold in self.by_name.items():
             # A sync does not restore a default, so a hold does not keep one.
-            if hold.is_promised and changed & hold.fields.keys() & self.git.keys():
-                ended.add(name)
+            if hold.is_promised and (held := changed & hold.fields.keys() & self.git.keys()):
+                ended[name] = bool(held - hold.merged)
             if any(map(hold.is_related, changed)):
                 hold.is_promised = False
         return ended
@@ -105,6 +112,7 @@ class Holds:
         moved, self.synced, self.git = differing(self.synced, twin), twin, git
         for hold in self.by_name.values():
             merged = {path for path, (_, new) in hold.fields.items() if twin.get(path) == new}
+            hold.merged |= merged
             is_partly_removed = any(
                 hold.fields[path][1] is None and _is_inside(other, path)
                 for path in merged
