@@ -111,11 +111,15 @@ relay:
   namespaces: {}
   # Groups whose members can link their chat accounts.
   groups: []
-  # Environment variables, in the format of operator.env.
+  # Environment variables, in the format of operator.env. The operator's proxy, language and time zone are inherited.
   env: {}
   resources:
     requests: {cpu: 20m, memory: 96Mi}
     limits: {memory: 256Mi}
+  volumes: []
+  volumeMounts: []
+  # The `from` list of a NetworkPolicy, for example your Prometheus. If it is empty, no NetworkPolicy is created.
+  allowFrom: []
 
 # A ServiceMonitor and a PrometheusRule for the Prometheus Operator.
 prometheus:

@@ -13,3 +13,4 @@ resources:
 - links.yaml
 - roles.yaml
 - deployment.yaml
+- service.yaml

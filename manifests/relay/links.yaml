@@ -59,3 +59,4 @@ spec:
             type: object
             properties:
               account: {description: ID of the chat account that sent the code., type: string, minLength: 1, maxLength: 64}
+              accountName: {description: The name that its user had chosen at that time., type: string, maxLength: 100}

@@ -16,6 +16,7 @@ import pytest
 from countersign.i18n.language import ENGLISH
 from countersign.notifications.bots.bot import Card
 from countersign.notifications.bots.cards import card_of
+from countersign.notifications.bots.confirmation import ChatLimits
 from countersign.notifications.bots.telegram import TelegramBot
 from countersign.notifications.config import BotConfig
 from devcluster.system.ports import free_port
@@ -65,7 +66,7 @@ async def _conversation(url: str) -> None:
             ]
             return dict(first["message"])
 
-        message = await bot.post(card_of(wanted(), bot))
+        message = await bot.post(card_of(wanted(), bot, ChatLimits()))
         data = buttons(await shown())["Approve"]
         await bot.edit(message, Card.saying("Done"))
         assert ((await shown())["text"], buttons(await shown())) == ("Done", {})

@@ -79,3 +79,42 @@ tests:
       exp_annotations:
         summary: Messages to sre were given up. The operator's log says why.
   - {eval_time: 2h, alertname: CountersignMessageLost}
+
+- name: A bot's token is revoked, and another channel fails briefly.
+  interval: 1m
+  input_series:
+  - {series: 'countersign_notification_channel_failing{channel="sre", pod="a"}', values: '0x9 1x20 0x10'}
+  - {series: 'countersign_notification_channel_failing{channel="owners", pod="a"}', values: '0x9 1x2 0x30'}
+  alert_rule_test:
+  - {eval_time: 12m, alertname: CountersignChannelFails}
+  - eval_time: 16m
+    alertname: CountersignChannelFails
+    exp_alerts:
+    - exp_labels: {severity: warning, channel: sre}
+      exp_annotations:
+        summary: 'Messages to sre fail, so requests can go unnoticed: kubectl countersign status'
+  - {eval_time: 35m, alertname: CountersignChannelFails}
+
+- name: The relay loses the connection of one bot, and is then scaled to zero.
+  interval: 1m
+  input_series:
+  - {series: 'countersign_chat_approvals{bot="sre", pod="a"}', values: '1x60'}
+  - {series: 'countersign_chat_approvals{bot="shop", pod="a"}', values: '1x60'}
+  - {series: 'countersign_relay_connected{bot="sre", pod="r"}', values: '1x9 0x19 stale'}
+  - {series: 'countersign_relay_connected{bot="shop", pod="r"}', values: '1x29 stale'}
+  alert_rule_test:
+  - {eval_time: 9m, alertname: CountersignRelayDown}
+  - eval_time: 20m
+    alertname: CountersignRelayDown
+    exp_alerts:
+    - &sre
+      exp_labels: {severity: warning, bot: sre}
+      exp_annotations:
+        summary: 'No relay answers the buttons of sre: kubectl countersign status'
+  - eval_time: 40m
+    alertname: CountersignRelayDown
+    exp_alerts:
+    - *sre
+    - exp_labels: {severity: warning, bot: shop}
+      exp_annotations:
+        summary: 'No relay answers the buttons of shop: kubectl countersign status'

@@ -67,7 +67,7 @@ def test_the_queries_name_only_metrics_and_labels_that_the_operator_has() -> Non
         for end in ("", "_total", "_count", "_bucket")
     }
     used = re.findall(r"countersign_\w+", " ".join([*ALERTS.values(), *PANELS.values()]))
-    assert set(used) <= names
+    assert set(used) - names == {"countersign_relay_connected"}  # tests/e2e/chat reads that one.
 
 
 @pytest.fixture
@@ -121,6 +121,8 @@ def test_every_query_has_an_answer_from_the_metrics_of_a_running_operator(promet
         else:
             eventually(lambda query=query: ask(query), what=f"data for {title}: {query}")
     eventually(lambda: ask("ALERTS{alertname='CountersignMessageLost'}"), what="the alert")
+    eventually(lambda: ask("ALERTS{alertname='CountersignChannelFails'}"), what="the other alert")
+    assert ask("ALERTS{alertname='CountersignRelayDown'}") == []
     assert ask("ALERTS{alertname='CountersignDown'}") == []
     answer = httpx.get(f"{prometheus}/api/v1/rules", trust_env=False).json()
     [group] = answer["data"]["groups"]

@@ -1,8 +1,8 @@
 # For the Prometheus Operator: kubectl apply -f manifests/samples/prometheus.yaml
 # Add the labels by which your Prometheus selects its monitors and rules.
 #
-# Without the Prometheus Operator, read /metrics of both pods (port 8080 of the headless Service
-# countersign-operator), and use `spec` of the PrometheusRule as a file of rules.
+# Without the Prometheus Operator, read /metrics of all pods (port 8080 of the headless Services
+# countersign-operator and countersign-relay), and use `spec` of the PrometheusRule as a file of rules.
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
@@ -12,7 +12,8 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: countersign
-      app.kubernetes.io/component: operator
+    matchExpressions:
+    - {key: app.kubernetes.io/component, operator: In, values: [operator, relay]}
   endpoints:
   - port: metrics
 ---
@@ -57,3 +58,16 @@ spec:
       labels: {severity: warning}
       annotations:
         summary: "Messages to {{ $labels.channel }} were given up. The operator's log says why."
+    - alert: CountersignChannelFails
+      expr: max by (channel) (countersign_notification_channel_failing) == 1
+      for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: "Messages to {{ $labels.channel }} fail, so requests can go unnoticed: kubectl countersign status"
+    # The operator names the bots, so that this also fires if there is no relay.
+    - alert: CountersignRelayDown
+      expr: max by (bot) (countersign_chat_approvals) unless on (bot) countersign_relay_connected == 1
+      for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: "No relay answers the buttons of {{ $labels.bot }}: kubectl countersign status"

@@ -82,6 +82,10 @@ spec:
                 maxLength: 64
                 minLength: 1
                 type: string
+              accountName:
+                description: The name that its user had chosen at that time.
+                maxLength: 100
+                type: string
             type: object
         required:
         - spec
@@ -254,3 +258,23 @@ subjects:
 - kind: ServiceAccount
   name: countersign-relay
   namespace: countersign-system
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/component: relay
+    app.kubernetes.io/name: countersign
+    app.kubernetes.io/part-of: countersign
+  name: countersign-relay
+  namespace: countersign-system
+spec:
+  clusterIP: None
+  ports:
+  - name: metrics
+    port: 8080
+    targetPort: probes
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: relay
+    app.kubernetes.io/name: countersign

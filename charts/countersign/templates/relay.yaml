@@ -1,11 +1,35 @@
+{{- $notifications := .Values.operator.notifications | default dict }}
+{{- $listens := false }}
+{{- range $name, $bot := $notifications.bots }}
+{{- if $bot.approvals }}
+{{- $listens = true }}
+{{- if and (not $.Values.relay.enabled) (dig "enabled" true $notifications) }}
+{{- fail (printf "The bot %s has approvals: true, but no relay would answer its buttons. Set relay.enabled, or remove approvals." $name) }}
+{{- end }}
+{{- end }}
+{{- end }}
 {{- with .Values.relay }}
 {{- if .enabled }}
-{{- $notifications := $.Values.operator.notifications | default dict }}
-{{- $listens := false }}
-{{- range $notifications.bots }}{{ if .approvals }}{{ $listens = true }}{{ end }}{{ end }}
 {{- if not $listens }}{{ fail "relay.enabled requires a bot with approvals: true in operator.notifications.bots" }}{{ end }}
-{{- $env := pick ($.Values.operator.env | default dict) "COUNTERSIGN_LOCALE" "COUNTERSIGN_TIME_ZONE" "COUNTERSIGN_CLUSTER_NAME" }}
-{{- $env = merge (dict) (.env | default dict) $env (dict "COUNTERSIGN_NOTIFICATIONS" "/etc/countersign/notifications/notifications.yaml") }}
+{{- $operatorEnv := $.Values.operator.env | default dict }}
+{{- $env := pick $operatorEnv "COUNTERSIGN_LOCALE" "COUNTERSIGN_TIME_ZONE" "COUNTERSIGN_CLUSTER_NAME" "HTTPS_PROXY" "HTTP_PROXY" "NO_PROXY" "https_proxy" "http_proxy" "no_proxy" }}
+{{- $_ := set $env "COUNTERSIGN_NOTIFICATIONS" "/etc/countersign/notifications/notifications.yaml" }}
+{{- $volumes := .volumes | default list }}
+{{- $mounts := .volumeMounts | default list }}
+{{- /* The relay gets the operator's certificate authorities only from a ConfigMap, because a Secret can have other keys. */}}
+{{- $ca := $operatorEnv.SSL_CERT_FILE }}
+{{- if and (kindIs "string" $ca) (not (hasKey (.env | default dict) "SSL_CERT_FILE")) }}
+{{- range $mount := $.Values.operator.volumeMounts }}
+{{- range $volume := $.Values.operator.volumes }}
+{{- if and $volume.configMap (eq $volume.name $mount.name) (hasPrefix (print (clean $mount.mountPath) "/") (print $ca "/")) }}
+{{- $_ := set $env "SSL_CERT_FILE" $ca }}
+{{- $volumes = append $volumes $volume }}
+{{- $mounts = append $mounts $mount }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- range $name, $value := .env }}{{ $_ := set $env $name $value }}{{ end }}
 {{- with $.Values.clusterName }}{{ $env = merge $env (dict "COUNTERSIGN_CLUSTER_NAME" .) }}{{ end }}
 apiVersion: apps/v1
 kind: Deployment
@@ -64,6 +88,9 @@ spec:
         - name: tokens
           mountPath: /etc/countersign/secrets
           readOnly: true
+        {{- with $mounts }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
         resources:
           {{- toYaml .resources | nindent 10 }}
       volumes:
@@ -74,7 +101,14 @@ spec:
       - name: tokens
         secret:
           secretName: countersign-relay
+      {{- with $volumes }}
+      {{- toYaml . | nindent 6 }}
+      {{- end }}
 {{ include "countersign.file" (list $ "relay.yaml" dict) }}
+{{- if .allowFrom }}
+---
+{{ include "countersign.network-policy" (list "relay" "probes" .allowFrom $) }}
+{{- end }}
 {{- range $group := uniq (.groups | default list) }}
   {{- $subject := dict "apiGroup" "rbac.authorization.k8s.io" "kind" "Group" "name" $group }}
   {{- $name := printf "countersign-chat-user:%s" (sha256sum $group | trunc 8) }}

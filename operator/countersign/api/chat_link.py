@@ -32,6 +32,12 @@ class ChatLinkStatus(Model):
     """The chat account that has sent the code to the bot."""
 
     account: str | None = None
+    account_name: str | None = None
+
+    @property
+    def described(self) -> str:
+        """The ID comes first, because anyone can choose a name."""
+        return f"{self.account}" + (f", named {self.account_name}" if self.account_name else "")
 
 
 class ChatLink(Model):

@@ -93,10 +93,11 @@ async def try_chat(
 ) -> None:
     """Send a test message with each Slack and Telegram bot.
 
-    Run it in the pod of the operator or the relay. It explains what is misconfigured, and then
-    exits with status 1.
+    Run it in the pod of the operator or the relay. Each bot posts a message with the buttons and
+    the link of a real one, edits it, and replies to it. The command explains what is misconfigured,
+    and exits with status 1 if a bot does not work.
     """
-    from countersign.relay.process import try_bots
+    from countersign.relay.trial import try_bots
 
     settings, failed = read_settings(Settings, "docs/reference/settings.md"), False
     with _exits_with_2(ConfigError):

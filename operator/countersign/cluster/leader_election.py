@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import asyncio
 import time
+from collections.abc import Callable
 from dataclasses import replace
 from importlib.metadata import version
 
@@ -26,8 +27,11 @@ from countersign.timing.clock import Clock
 
 log = structlog.get_logger()
 LEASE = "countersign-operator"
-_LEADER = f"{GROUP}/leader"
-"""Annotation of the Lease: its holder with their version. Older operators do not change it."""
+_LEADER, _REPORT = f"{GROUP}/leader", f"{GROUP}/report"
+"""Annotations of the Lease: the version of its holder, and what that reports about itself.
+
+Each begins with the holder, because an operator that does not write one leaves it as it is.
+"""
 _MAX_POLL_INTERVAL = 2.0
 """Seconds between two attempts to acquire a Lease."""
 
@@ -63,7 +67,9 @@ class LeaderElector:
         self._name = name
         self._holder = holder
         self._seconds = seconds
-        self._annotation = {_LEADER: f"{holder} {version('countersign-operator')}"}
+        self._version = version("countersign-operator")
+        self.report: Callable[[], str] | None = None
+        """Returns a short text that each renewal publishes."""
         self._lease: JsonObject = {}
 
     async def acquire(self) -> None:
@@ -152,7 +158,9 @@ class LeaderElector:
         """Return the Lease as held by this process and renewed now."""
         now, spec = format_time(self._clock.now()), part(lease, "spec")
         renewal = _holder(lease) == self._holder
-        annotations = strings(lease, "metadata", "annotations") | self._annotation
+        own = {_LEADER: self._version} | ({_REPORT: self.report()} if self.report else {})
+        annotations = strings(lease, "metadata", "annotations")
+        annotations |= {key: f"{self._holder} {text}" for key, text in own.items()}
         return {
             **lease,
             "metadata": {**part(lease, "metadata"), "annotations": annotations},
@@ -168,10 +176,17 @@ class LeaderElector:
 
 def leading_version(lease: JsonObject) -> str | None:
     """The version of the operator that holds the Lease; None if it has not written it."""
-    holder, _, its_version = (
-        strings(lease, "metadata", "annotations").get(_LEADER, "").partition(" ")
-    )
-    return its_version if holder and holder == _holder(lease) else None
+    return _written_by_holder(lease, _LEADER)
+
+
+def leader_report(lease: JsonObject) -> str | None:
+    """What the operator that holds the Lease reports; None if it has written nothing."""
+    return _written_by_holder(lease, _REPORT)
+
+
+def _written_by_holder(lease: JsonObject, key: str) -> str | None:
+    holder, _, text = strings(lease, "metadata", "annotations").get(key, "").partition(" ")
+    return text if holder and holder == _holder(lease) else None
 
 
 def _holder(lease: JsonObject) -> str:

@@ -13,7 +13,7 @@ from countersign.errors import RejectedError
 from countersign.operations.bases.dry_run_operation import DryRunOperation
 from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.model.change import APPROVAL_TIME, Change, compact, is_path, keys_of
-from countersign.operations.model.first_format import NEW_OBJECT
+from countersign.operations.model.first_format import NEW_OBJECT, is_shortened
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.differences import ABSENT, EMPTIED, differences
 from countersign.operations.objects.revisions import TEMPLATE_GENERATION
@@ -21,8 +21,6 @@ from countersign.operations.objects.secrets import HIDDEN
 
 UID = "metadata.uid"
 _CONTAINER = re.compile(r"spec\.[\w.]*[cC]ontainers\[[^\]]+\]")
-_SHORTENED = re.compile(r" \(sha256:[0-9a-f]+\)$")
-"""Version 0.1.0 and very large plans end a shortened text with a digest."""
 _ALLOCATED = re.compile(r"spec\.(?:clusterIPs?|healthCheckNodePort|ports\[[^\]]+\]\.nodePort)")
 _TIME = re.compile(r'"?(?:[0-9]{4}-[0-9]{2}-[0-9]{2}[T ][0-9]{2}:|1[0-9]{9}(?:[0-9]{3}){0,3}"?$)')
 
@@ -113,7 +111,7 @@ def _is_comparable(change: Change) -> bool:
         or field.partition(".")[0] == "status"
         or field.endswith(("[order]", f"[{TEMPLATE_GENERATION}]"))
         or change.before == EMPTIED
-        or _SHORTENED.search(change.after or "")
+        or is_shortened(change.after)
     )
 
 

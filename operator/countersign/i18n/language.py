@@ -49,10 +49,18 @@ class Locale(StrEnum):
 class Language:
     """Writes texts and times for a team."""
 
-    def __init__(self, locale: Locale = Locale.EN, time_zone: str = "UTC") -> None:
+    def __init__(
+        self, locale: Locale = Locale.EN, time_zone: str = "UTC", *, short_times: bool = False
+    ) -> None:
         self._locale = locale
         self._zone = ZoneInfo(time_zone)
-        self._is_default = locale is Locale.EN and time_zone == "UTC"
+        self._short_times = short_times
+        self._is_default = locale is Locale.EN and time_zone == "UTC" and not short_times
+
+    @cached_property
+    def for_chat(self) -> Language:
+        """The same language with times such as ``2026-03-01 22:00 CET``."""
+        return Language(self._locale, self._zone.key, short_times=True)
 
     @cached_property
     def _catalogue(self) -> Catalogue:
@@ -85,10 +93,15 @@ class Language:
         return (" " if self._locale is Locale.EN else "").join(filter(None, texts))
 
     def time(self, moment: datetime) -> str:
-        """Format a time, to the second."""
-        if self._zone.key == "UTC" or moment.year == MAXYEAR:  # The year 10000 is none.
+        """Format a time, to the second unless it is for chat."""
+        if moment.year == MAXYEAR:  # The year 10000 is none.
             return format_seconds(moment)
-        return moment.astimezone(self._zone).isoformat(" ", "seconds")
+        local = moment.astimezone(self._zone)
+        if self._short_times:
+            return f"{local:%Y-%m-%d %H:%M %Z}"
+        return (
+            format_seconds(moment) if self._zone.key == "UTC" else local.isoformat(" ", "seconds")
+        )
 
     def listed(self, names: Iterable[str]) -> str:
         """Join names."""

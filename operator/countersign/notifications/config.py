@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from datetime import timedelta
+from collections.abc import Iterator
 from enum import StrEnum
 from fnmatch import fnmatchcase
 from pathlib import Path
@@ -17,8 +17,10 @@ from countersign.api.phase import Phase
 from countersign.errors import ConfigError
 from countersign.network.http import address
 from countersign.notifications.message import Notification, NotificationStep
+from countersign.notifications.news import DEFAULT_LEAD
 from countersign.notifications.protection import Message, ProtectionNotification
 from countersign.operations.model.risk import Risk
+from countersign.schema.resources import DEFAULT_NAMESPACE
 from countersign.text.files import read_text, read_yaml
 
 ChannelName = Annotated[str, Field(pattern=r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$", max_length=63)]
@@ -101,6 +103,8 @@ class BotConfig(_ConfigModel):
     service: Literal["slack", "telegram"]
     chat: str = Field(pattern=r"^(-?[0-9]{1,20}|[CG][A-Z0-9]{2,20})$")
     """The ID of the channel or group. Slack cannot edit a message by the name of its channel."""
+    topic: int | None = Field(default=None, ge=1)
+    """The ID of a topic, if the Telegram group is a forum."""
     token: SecretReference
     app_token: SecretReference | None = None
     approvals: bool = False
@@ -112,7 +116,12 @@ class BotConfig(_ConfigModel):
             raise ValueError("approvals in Slack require appToken")
         if self.service == "telegram" and not self.chat.startswith("-"):
             raise ValueError("chat must be the ID of a group, which is a negative number")
+        if self.service == "slack" and self.topic is not None:
+            raise ValueError("topic is only for Telegram")
         return self
+
+    def can_mention(self, mention: str) -> bool:
+        return mention.startswith("@") == (self.service == "telegram")
 
 
 class Route(_ConfigModel):
@@ -128,12 +137,7 @@ class Route(_ConfigModel):
     remind_after: Duration | None = None
     """How long after its creation the route's bots remind of a request that needs approval."""
     mention: tuple[Mention, ...] = Field(default=(), max_length=10)
-
-    @model_validator(mode="after")
-    def _mentions_in_reminders(self) -> Self:
-        if self.mention and self.remind_after is None:
-            raise ValueError("mention requires remindAfter")
-        return self
+    """Mentioned in the reminder or, without one, in the bots' messages and replies that match."""
 
     def matches(self, message: Notification) -> bool:
         """Whether all fields match a message. An unknown risk matches every route."""
@@ -165,11 +169,15 @@ class NotificationConfig(_ConfigModel):
     """The content of the configuration file."""
 
     enabled: bool = True
-    expiring_soon: Duration = timedelta(hours=1)
+    expiring_soon: Duration = DEFAULT_LEAD
     web_page: Annotated[str, AfterValidator(address)] | None = None
     channels: dict[ChannelName, ChannelConfig] = Field(default={}, min_length=1, max_length=64)
-    bots: dict[ChannelName, BotConfig] = Field(default={}, max_length=16)
+    bots: dict[ChannelName, BotConfig] = Field(default={}, max_length=64)
     routes: tuple[Route, ...] = Field(min_length=1, max_length=256)
+    relay_user: str = Field(
+        default=f"system:serviceaccount:{DEFAULT_NAMESPACE}:countersign-relay", min_length=1
+    )
+    """The relay's user name. Its permissions decide which messages have buttons."""
 
     @model_validator(mode="after")
     def _channels_and_routes_match(self) -> Self:
@@ -184,10 +192,22 @@ class NotificationConfig(_ConfigModel):
         for route in self.routes:
             if route.remind_after is not None and self.bots.keys().isdisjoint(route.channels):
                 raise ValueError("a route with remindAfter must send to a bot")
-        listening = [each.token for each in self.bots.values() if each.approvals]
-        if len(set(listening)) < len(listening):
-            raise ValueError("bots with approvals cannot share a token")
         return self
+
+    @property
+    def bots_with_approvals(self) -> dict[str, BotConfig]:
+        return {name: bot for name, bot in self.bots.items() if bot.approvals}
+
+    def warnings(self) -> Iterator[str]:
+        """Settings that have no effect. Earlier releases accept them, so they are not errors."""
+        for index, route in enumerate(self.routes):
+            bots = [self.bots[name] for name in route.channels if name in self.bots]
+            for mention in route.mention:
+                if not any(bot.can_mention(mention) for bot in bots):
+                    yield (
+                        f"routes.{index}: no bot of this route can mention {mention}. Slack needs "
+                        "the ID of a group or user, and Telegram a name such as @alice."
+                    )
 
     def channels_for(self, message: Message) -> tuple[str, ...]:
         """Return the names of the channels that receive a message."""

@@ -10,7 +10,7 @@ from typing import Any, Literal, Protocol
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import ConditionType
 from countersign.api.metadata import Metadata
-from countersign.notifications.message import is_withdrawn
+from countersign.notifications.news import is_withdrawn
 from countersign.notifications.protection import ProtectionNotification, ProtectionState
 from countersign.schema.models import format_time
 from countersign.schema.resources import API_VERSION, KIND

@@ -1,8 +1,4 @@
-"""Creates messages about requests.
-
-``message_due`` returns the name of the message that a change of status requires, for example
-``signature-wanted-1``. It is stored in the status. ``message_of`` creates the message from its name
-and the request, so that any process can send it.
+"""Creates the message for an item of news, from the request alone, so that any process can send it.
 
 Texts are untrusted. They are reduced to one line here, and each channel escapes them.
 """
@@ -21,18 +17,17 @@ from countersign.api.approval_request_spec import BlastRadius, Link
 from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode
-from countersign.api.tasks import WITHDRAWAL
 from countersign.i18n.language import ENGLISH, Language
 from countersign.incidents.status import incident_name, is_automatic
+from countersign.notifications.news import News, NewsKind, named_news
 from countersign.notifications.summary import RequestSummary
 from countersign.operations.model.plan import MeasuredRadius
 from countersign.operations.objects.secrets import HIDDEN, without_secrets
 from countersign.schema.models import Model, Time
 from countersign.text.untrusted import clip, one_line
+from countersign.view.model import RequestView
 from countersign.view.request import view_of
 
-_NO_HELP = "did-not-help"
-_HOLD_EXPIRING, _HOLD_LOST = "hold-expiring", "hold-lost"
 _TITLE_LIMIT = 100
 _DESCRIPTION_LIMIT = 200
 _BLOCKED = ("DryRunBlocked", "TargetNotFound")
@@ -49,6 +44,20 @@ class NotificationStep(StrEnum):
     EXECUTED = "executed"
     STALE = "stale"
     EXPIRING_SOON = "expiring-soon"
+
+
+_STEPS = {
+    NewsKind.SIGNATURE_WANTED: NotificationStep.SIGNATURE_WANTED,
+    NewsKind.EXPIRING: NotificationStep.EXPIRING_SOON,
+    NewsKind.STALE: NotificationStep.STALE,
+    NewsKind.HELD_BACK: NotificationStep.DECIDED,
+    NewsKind.APPROVED: NotificationStep.DECIDED,
+    NewsKind.DECIDED: NotificationStep.DECIDED,
+    NewsKind.EXECUTED: NotificationStep.EXECUTED,
+    NewsKind.HOLD_EXPIRING: NotificationStep.EXPIRING_SOON,
+    NewsKind.HOLD_LOST: NotificationStep.EXPIRING_SOON,
+    NewsKind.DID_NOT_HELP: NotificationStep.EXECUTED,
+}
 
 
 class NotificationStatus(StrEnum):
@@ -112,14 +121,20 @@ class Notification(Model):
     @property
     def view(self) -> RequestSummary:
         """What approvers are shown, in English."""
-        return self.summary(ENGLISH)
+        return RequestSummary.of(self.view_in(ENGLISH))
 
-    def summary(self, language: Language) -> RequestSummary:
+    def view_in(self, language: Language) -> RequestView:
+        """The view of the request, without anything that could quote a secret."""
         view = view_of(self.approval_request, language)
         if self.action == HIDDEN:
-            view = replace(view, effect=view.consequences)  # Its dangers can quote a command.
+            view = replace(view, effect=view.consequences, dangers="")  # They can quote a command.
             view = replace(view, title=HIDDEN, steps=(), reported_steps=(), sections=(), checks=())
-        return RequestSummary.of(view)
+        return view
+
+    def addressed(self, cluster: str, web_page: str | None) -> Notification:
+        """The message with the name of its cluster, and the link to the web UI."""
+        url = f"{web_page}/requests/{self.key}" if web_page else self.url
+        return self.model_copy(update={"cluster": one_line(cluster) or None, "url": url})
 
     @property
     def withdraws_success(self) -> bool:
@@ -132,99 +147,26 @@ class Notification(Model):
         return f"{self.request_namespace}/{self.request}"
 
 
-def message_due(before: ApprovalRequest, after: ApprovalRequest) -> str | None:
-    """Return the name of the message that a change of status requires, or None."""
-    if before.phase.terminal:
-        return _due_after_end(before, after)
-    if before.phase is not Phase.PENDING:
-        return _due_after_approval(before, after)
-    match after.phase:
-        case Phase.PENDING:
-            asked_before = _waits_for_approvers(before) and _digest(before) == _digest(after)
-            if asked_before or not _waits_for_approvers(after):
-                return None
-            return f"signature-wanted-{_revision(after)}"
-        case Phase.APPROVED | Phase.EXECUTING:
-            return f"approved-{_approval(after)}"
-        case _:
-            return "decided"
-
-
-def _due_after_end(before: ApprovalRequest, after: ApprovalRequest) -> str | None:
-    if is_withdrawn(after) and not is_withdrawn(before):
-        return _NO_HELP
-    if after.has_lost_hold and not before.has_lost_hold:
-        return _HOLD_LOST
-    return _HOLD_EXPIRING if _hold_expires_soon(after) and not _hold_expires_soon(before) else None
-
-
-def _hold_expires_soon(request: ApprovalRequest) -> bool:
-    return request.status.hold is not None and bool(request.status.hold.expires_soon)
-
-
-def is_withdrawn(request: ApprovalRequest) -> bool:
-    """Whether the task that withdraws a success has run at least once. Each run has a message."""
-    task = request.status.tasks.get(WITHDRAWAL)
-    return task is not None and task.message is not None
-
-
-def _due_after_approval(before: ApprovalRequest, after: ApprovalRequest) -> str | None:
-    if after.phase.terminal:
-        return "executed"
-    if after.phase is not Phase.PENDING:
-        return None
-    if _failed_plan_reason(after) == "Stale":
-        return f"stale-{_revision(after)}"
-    return f"held-{_approval(before)}"
-
-
-def reminder(request: ApprovalRequest) -> str:
-    """Return the name of the message that a request expires soon."""
-    return f"expiring-{_revision(request)}"
-
-
 def message_of(
     request: ApprovalRequest, name: str, action: str, now: datetime
 ) -> Notification | None:
-    """Create a message by its name. Returns None if it is outdated.
+    """Create a message by its name. Returns None if it is outdated."""
+    item = named_news(request, name)
+    return message_about(item, request, action, now) if item else None
 
-    A request for signatures, for example, is outdated after the decision. An approval is reported
-    even after the execution, with the status that the request had when it was approved.
-    """
-    step = _step(request, name)
-    if step is None:
-        return None
-    if name.startswith("approved-"):
+
+def message_about(item: News, request: ApprovalRequest, action: str, now: datetime) -> Notification:
+    """An approval is reported even after the execution, with the status that it had then."""
+    if item.kind is NewsKind.APPROVED:
         request = _as_approved(request)
-    message = _notification(step, name, request, action, now)
-    if name in (_HOLD_EXPIRING, _HOLD_LOST) and (hold := request.status.hold) is not None:
+    message = _notification(_STEPS[item.kind], item.name, request, action, now)
+    hold = request.status.hold
+    if item.kind in (NewsKind.HOLD_EXPIRING, NewsKind.HOLD_LOST) and hold is not None:
         return message.model_copy(update={"message": hold.message, "expires_at": hold.until})
-    if name != _NO_HELP:
-        return message
-    error = one_line(request.why_no_help or "")
-    return message.model_copy(update={"status": NotificationStatus.FAILED, "error": error})
-
-
-def _step(request: ApprovalRequest, name: str) -> NotificationStep | None:
-    """Return the step of a message, or None if the message is outdated."""
-    waits, ended = request.phase is Phase.PENDING, request.phase.terminal
-    revision, approved = _revision(request), _approval(request)
-    stale = _failed_plan_reason(request) is not None
-    steps = {
-        f"signature-wanted-{revision}": (NotificationStep.SIGNATURE_WANTED, waits and not stale),
-        f"expiring-{revision}": (NotificationStep.EXPIRING_SOON, waits),
-        f"stale-{revision}": (NotificationStep.STALE, waits and stale),
-        f"approved-{approved}": (NotificationStep.DECIDED, True),
-        "decided": (NotificationStep.DECIDED, ended),
-        "executed": (NotificationStep.EXECUTED, ended),
-        _HOLD_EXPIRING: (NotificationStep.EXPIRING_SOON, _hold_expires_soon(request)),
-        _HOLD_LOST: (NotificationStep.EXPIRING_SOON, request.has_lost_hold),
-        _NO_HELP: (NotificationStep.EXECUTED, request.why_no_help is not None),
-    }
-    if name.startswith("held-"):
-        return NotificationStep.DECIDED if waits else None
-    step, current = steps.get(name, (None, False))
-    return step if current else None
+    if item.kind is NewsKind.DID_NOT_HELP:
+        error = one_line(request.why_no_help or "")
+        return message.model_copy(update={"status": NotificationStatus.FAILED, "error": error})
+    return message
 
 
 def _as_approved(request: ApprovalRequest) -> ApprovalRequest:
@@ -333,22 +275,5 @@ def _failed_plan_reason(request: ApprovalRequest) -> str | None:
     return planned.reason if planned is not None and planned.status == "False" else None
 
 
-def _waits_for_approvers(request: ApprovalRequest) -> bool:
-    """Whether there is a plan that needs manual approval."""
-    planned = request.status.condition(ConditionType.PLANNED)
-    has_plan = planned is not None and planned.status == "True"
-    return has_plan and bool(request.status.missing_signatures) and not request.spec.dry_run
-
-
 def _digest(request: ApprovalRequest) -> str | None:
     return request.status.plan.digest if request.status.plan else None
-
-
-def _revision(request: ApprovalRequest) -> int:
-    return request.status.plan.revision if request.status.plan else 1
-
-
-def _approval(request: ApprovalRequest) -> int:
-    """Return the time of the approval, because the same plan can be approved more than once."""
-    at = request.status.approved_at
-    return int(at.timestamp()) if at else 0

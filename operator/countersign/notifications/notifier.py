@@ -9,7 +9,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
-from datetime import datetime, timedelta
+from datetime import datetime
 from functools import partial
 from pathlib import Path
 
@@ -24,6 +24,7 @@ from countersign.notifications.channels.queue import Channel, ChannelQueue, Resu
 from countersign.notifications.channels.slack import SlackChannel
 from countersign.notifications.channels.webhook import WebhookChannel
 from countersign.notifications.config import ChannelType, NotificationConfig, read_config
+from countersign.notifications.health import DeliveryHealth
 from countersign.notifications.message import Notification
 from countersign.notifications.protection import Message
 from countersign.telemetry.metrics import PrometheusMeter
@@ -76,8 +77,9 @@ class Notifier:
 
         ``cluster`` is the name of the cluster, which is added to every message.
         """
-        self.config = config
-        self._cluster = one_line(cluster) or None
+        self.config, self.lead = config, config.expiring_soon
+        self.health = DeliveryHealth(meter, clock, config.bots_with_approvals)
+        self._cluster = one_line(cluster)
         self._meter = meter
         self._clock = clock
         self._queues = {
@@ -106,19 +108,19 @@ class Notifier:
             delivery.settled += callbacks
             return
         channels = self.config.channels_for(message)
-        message = message.model_copy(update={"cluster": self._cluster})
-        if self.config.web_page is not None and isinstance(message, Notification):
-            url = f"{self.config.web_page}/requests/{message.key}"
-            message = message.model_copy(update={"url": url})
+        if isinstance(message, Notification):
+            message = message.addressed(self._cluster, self.config.web_page)
+        else:
+            message = message.model_copy(update={"cluster": self._cluster or None})
         self._deliveries[message.id] = _Delivery(set(channels), callbacks)
         self._finish(message.id)
         for name in channels:
             self._queues[name].put(message)
 
-    def remind(self, message: Notification) -> None:
+    def remind(self, message: Notification, due: datetime) -> None:
         """Schedule a reminder that a request expires soon. Replaces an earlier one."""
-        uid, due = message.approval_id, reminder_time(message, self.config.expiring_soon)
-        if due is None or self._reminders.get(uid) == (message.id, None):
+        uid = message.approval_id
+        if self._reminders.get(uid) == (message.id, None):
             return
         self.forget(uid)
         if len(self._reminders) >= _MAX_REMINDERS:
@@ -157,6 +159,7 @@ class Notifier:
 
     def _report(self, channel: str, message: Message, result: Result) -> None:
         self._meter.notified(channel, result)
+        self.health.record(channel, self._queues[channel].last_error)
         if result in ("delivered", "dead", "overflow"):
             delivery = self._deliveries[message.id]
             delivery.channels.discard(channel)
@@ -197,14 +200,3 @@ def notifier_from(
     except ConfigError as error:
         raise ConfigError(f"notifications ({path}): {place}{error}.") from None
     return Notifier(config, channels, meter, clock, cluster=cluster, close=client.close)
-
-
-def reminder_time(message: Notification, lead: timedelta) -> datetime | None:
-    """Return when to send a reminder: ``lead`` before the request expires.
-
-    If that is sooner, a quarter of the request's lifetime before it. None if it never expires.
-    """
-    if message.expires_at is None:
-        return None
-    lifetime = message.expires_at - message.created_at
-    return message.expires_at - min(lead, lifetime / 4)

@@ -17,7 +17,8 @@ import structlog
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import Phase
 from countersign.api.tasks import MESSAGE, TaskResult, TaskState, pending
-from countersign.notifications.message import message_due, message_of, reminder
+from countersign.notifications.message import message_about, message_of
+from countersign.notifications.news import news, news_since
 from countersign.notifications.notifier import Notifier
 from countersign.parsing.request_secrets import public_action
 from countersign.telemetry.metrics import PrometheusMeter
@@ -57,16 +58,16 @@ class OutgoingMessages:
         self._meter = meter
         self._sending: dict[str, _Sending] = {}
 
-    def due(self, before: ApprovalRequest, after: ApprovalRequest) -> str | None:
-        """Return the name of the message that a new status requires, if any channel receives it."""
-        if self._notifier is None:
-            return None
-        with self._errors_logged():
-            name, now = message_due(before, after), self._clock.now()
-            message = message_of(after, name, public_action(after), now) if name else None
-            if message is not None and self._notifier.wants(message):
-                return f"{MESSAGE}{name}"
-        return None
+    def due(self, before: ApprovalRequest, after: ApprovalRequest) -> list[str]:
+        """Return the names of the messages that a new status requires, and a channel receives."""
+        names: list[str] = []
+        if self._notifier is not None:
+            with self._errors_logged():
+                for item in news_since(before, after):
+                    message = message_about(item, after, public_action(after), self._clock.now())
+                    if self._notifier.wants(message):
+                        names.append(f"{MESSAGE}{item.name}")
+        return names
 
     def send(self, request: ApprovalRequest) -> None:
         """Send the pending messages of a request, unless they are already being sent."""
@@ -104,9 +105,10 @@ class OutgoingMessages:
         if self._notifier is None or request.status.expires_at is None:
             return
         with self._errors_logged():
-            name, now = reminder(request), self._clock.now()
-            if message := message_of(request, name, public_action(request), now):
-                self._notifier.remind(message)
+            for item in news(request, self._notifier.lead):
+                if item.due is not None:
+                    action, now = public_action(request), self._clock.now()
+                    self._notifier.remind(message_about(item, request, action, now), item.due)
 
     def forget(self, uid: str) -> None:
         """Remove a request that was deleted or is finished."""

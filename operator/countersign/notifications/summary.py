@@ -86,14 +86,14 @@ class RequestSummary(Model):
 
     @classmethod
     def of(cls, view: RequestView) -> RequestSummary:
-        lines = _diff(view)
-        diff = tuple(map(_diff_line, islice(lines, _DIFF_LINES)))
+        lines = diff_lines(view)
+        diff = first_lines(lines)
         return cls(
             title=one_line(view.title),
             effect=one_line(view.effect),
             states=_lines(view.states),
             warnings=_lines(view.warnings),
-            marks=tuple(_marks(view)),
+            marks=tuple(marks_of(view)),
             unknown=_lines(view.unknown),
             risk_reasons=_lines(view.risk_reasons),
             impact=tuple(
@@ -119,7 +119,7 @@ def _lines(texts: Iterable[str]) -> tuple[str, ...]:
     return tuple(map(one_line, texts))
 
 
-def _marks(view: RequestView) -> Iterator[SummaryMark]:
+def marks_of(view: RequestView) -> Iterator[SummaryMark]:
     for step in view.steps:
         named = f"{step.heading} " if len(view.steps) > 1 else ""
         for row in step.rows:
@@ -127,7 +127,7 @@ def _marks(view: RequestView) -> Iterator[SummaryMark]:
                 yield SummaryMark(field=one_line(named + row.label), message=row.mark)
 
 
-def _diff(view: RequestView) -> Iterator[str]:
+def diff_lines(view: RequestView) -> Iterator[str]:
     """Yield the lines of all changes. Only lines of values begin with ``+`` or ``-``."""
     for step in view.steps:
         if step.rows:
@@ -135,6 +135,11 @@ def _diff(view: RequestView) -> Iterator[str]:
         for row in step.rows:
             yield f"  {row.label}:"
             yield from (f"{each.signed[:2]}  {each.text}" for each in row.diff)
+
+
+def first_lines(diff: Iterable[str]) -> tuple[str, ...]:
+    """The beginning of a diff, with long lines shortened."""
+    return tuple(map(_diff_line, islice(diff, _DIFF_LINES)))
 
 
 def _diff_line(line: str) -> str:

@@ -170,7 +170,7 @@ class SetImage(TemplateOperation):
         [change] = planned.changes
         (old, _), (new, version) = split_image(change.before or ""), split_image(change.after or "")
         if old == new and version:
-            return Phrase("Update {name} to {version}").of(version=version)
+            return Phrase("Update the image of {name} to {version}").of(version=version)
         return Phrase("Replace the image of {name} with {image}").of(image=change.after)
 
 

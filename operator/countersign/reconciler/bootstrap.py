@@ -27,6 +27,7 @@ from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.reconciler import Reconciler
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.notifications.bots.follower import Follower
+from countersign.notifications.bots.source import RequestSource
 from countersign.notifications.notifier import Notifier, notifier_from
 from countersign.reconciler.controller import RequestController
 from countersign.reconciler.incident_controller import IncidentController
@@ -104,12 +105,19 @@ async def assemble(settings: Settings) -> Parts:
         reconciler, status_writer, outbox, policy_cache, clock, sweep=sweep
     )
     incident_service = IncidentService(backends, policy_cache.approvals)
+    leadership, follower = _leader_elector(settings, lease_connection, clock), None
+    if notifier is not None:
+        leadership.report = lambda: notifier.health.report().model_dump_json(by_alias=True)
+    if notifier is not None and notifier.config.bots:
+        cluster, policies = settings.cluster_name, policy_cache.context
+        source = RequestSource(notifier.config, cluster, connection, clock, policies)
+        follower = Follower(source, settings, notifier.health, meter)
     return Parts(
         settings=settings,
         connection=connection,
         lease_connection=lease_connection,
         meter=meter,
-        leadership=_leader_elector(settings, lease_connection, clock),
+        leadership=leadership,
         policy_cache=policy_cache,
         policies=PolicyWatch(
             policy_cache,
@@ -126,7 +134,7 @@ async def assemble(settings: Settings) -> Parts:
         store=store,
         outbox=outbox,
         notifier=notifier,
-        follower=_follower(settings, notifier, connection, clock, meter),
+        follower=follower,
     )
 
 
@@ -138,18 +146,6 @@ def _notifier(
     return notifier_from(
         settings.notifications, clock, meter, language, cluster=settings.cluster_name
     )
-
-
-def _follower(
-    settings: Settings,
-    notifier: Notifier | None,
-    connection: Connection,
-    clock: Clock,
-    meter: PrometheusMeter,
-) -> Follower | None:
-    if notifier is None or not notifier.config.bots:
-        return None
-    return Follower(notifier.config, settings, connection, clock, meter)
 
 
 def _outbox(

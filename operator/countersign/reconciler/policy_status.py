@@ -12,6 +12,7 @@ from pydantic import ValidationError
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import selector_query
 from countersign.errors import ApiError
+from countersign.operations.model.operation import OPERATIONS
 from countersign.policy.approval_policy import (
     ApprovalPolicyStatus,
     ParsedPolicy,
@@ -106,6 +107,8 @@ def new_status(
         message = clip(f"Matches no namespace: none has {labels}")
     elif name := _name_with_comma(policy):
         message = clip(f'"{name}" is read as one user name. List each user separately.')
+    elif unknown := _unknown_chat_operation(policy):
+        message = clip(unknown)
     new = PolicyCondition(
         type="Accepted",
         status="False" if policy.problem else "True",
@@ -132,3 +135,13 @@ def _name_with_comma(policy: ParsedPolicy) -> str | None:
     names = [name for each in policy.require.thresholds for name in each.users]
     names += requesters.users if requesters else ()
     return next((name for name in names if "," in name and "=" not in name), None)
+
+
+def _unknown_chat_operation(policy: ParsedPolicy) -> str | None:
+    """A warning about the first name that is not an operation, and so allows nothing."""
+    known = {name.lower(): name for name in OPERATIONS}
+    for name in policy.require.chat_operations or ():
+        if name not in OPERATIONS:
+            hint = f" Did you mean {known[name.lower()]}?" if name.lower() in known else ""
+            return f'chatOperations: "{name}" is not an operation, and has no effect.{hint}'
+    return None

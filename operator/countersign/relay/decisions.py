@@ -12,7 +12,6 @@ from dataclasses import replace
 
 import structlog
 
-from countersign.api.approval_request import ApprovalRequest
 from countersign.api.chat_link import ChatLink, hash_of
 from countersign.api.phase import Phase
 from countersign.client.api import Client, read_or_none
@@ -21,40 +20,52 @@ from countersign.client.errors import ClientError
 from countersign.client.person import Person
 from countersign.client.policies import assessment_of
 from countersign.client.signing import Decision, field_manager, signature_body
-from countersign.cluster.access import is_allowed
 from countersign.cluster.interface import PatchType
 from countersign.errors import ApiError, CountersignError
 from countersign.i18n.phrase import Phrase
-from countersign.notifications.bots.bot import Bot, Card
-from countersign.notifications.bots.cards import card_of, present
+from countersign.notifications.bots.bot import NOT_RECORDED, Bot, Card
+from countersign.notifications.bots.cards import present, with_other_way
+from countersign.notifications.bots.confirmation import (
+    CLOSED,
+    NEEDS_COMMENT,
+    TOO_LONG,
+    ChatLimits,
+    may,
+    whole_plan,
+)
 from countersign.notifications.bots.ticket import Ticket
 from countersign.notifications.config import NotificationConfig
-from countersign.schema.resources import permission_to_approve
+from countersign.notifications.message import Notification
+from countersign.notifications.text.content import requester_line
+from countersign.notifications.text.layout import ChatMessage, heading
 from countersign.text.untrusted import clip
 
 log = structlog.get_logger()
 _CODE = re.compile(r"\b[0-9a-f]{32}\b")
+_NAME_LIMIT = 100
+_REVOKE = "kubectl countersign unlink"
 _DECIDED = Phrase("This request is no longer waiting for approval.")
+_CHANGED = Phrase("The plan has changed. Review the new one.")
 
 
 class _RejectedError(CountersignError):
     """The user cannot do this in chat. With ``elsewhere``, the answer shows another way."""
 
-    def __init__(self, why: Phrase, elsewhere: ApprovalRequest | None = None) -> None:
+    def __init__(self, why: Phrase, elsewhere: Notification | None = None) -> None:
         self.why, self.elsewhere = why, elsewhere
 
 
 class DecisionRelay:
-    """The ``ClickHandler`` of one bot. It keeps nothing in memory between two calls."""
+    """The ``ClickHandler`` of all bots with one token. It keeps nothing between two calls."""
 
     def __init__(self, client: Client, bot: Bot, config: NotificationConfig, cluster: str) -> None:
         self._client, self._bot, self._config, self._cluster = client, bot, config, cluster
         self._word, self._service = bot.language.word, bot.config.service
         self._linking = asyncio.Lock()
 
-    async def link(self, account: str, code: str) -> Card:
+    async def link(self, account: str, name: str, code: str) -> Card:
         async with self._linking:
-            return await self._answer(self._link(account, code))
+            return await self._answer(self._link(account, clip(name, _NAME_LIMIT), code))
 
     async def review(self, account: str, ticket: Ticket) -> Card:
         return await self._answer(self._review(account, ticket), ticket)
@@ -68,22 +79,20 @@ class DecisionRelay:
         except _RejectedError as error:
             if error.why is _DECIDED:  # Perhaps by this user's earlier click.
                 return Card.saying(self._word(_DECIDED))
-            card = Card.saying(self._word(Phrase("Nothing was recorded.")), self._word(error.why))
             if error.elsewhere is None or ticket is None:
-                return card
-            about, page = error.elsewhere.metadata, self._config.web_page
-            text = replace(
-                card.text,
-                command=f"kubectl countersign {ticket.decision.lower()} {about.name} "
-                f"-n {about.namespace}",
-                url=f"{page}/requests/{error.elsewhere.key}" if page else "",
-                link_text=self._word(Phrase("Open the request")),
-            )
-            return Card(text)
+                return Card.saying(self._word(NOT_RECORDED), self._word(error.why))
+            chat = self._heading(error.elsewhere, NOT_RECORDED)
+            language = self._bot.language
+            return Card(with_other_way(chat, ticket.decision, error.why, error.elsewhere, language))
         except (ApiError, ClientError) as error:
             log.warning("the API server did not confirm a call", error=str(error))
             unknown = Phrase("The cluster did not confirm this. It is safe to try again.")
             return Card.saying(self._word(unknown), clip(str(error), 300))
+
+    def _heading(self, message: Notification, headline: Phrase) -> ChatMessage:
+        language = self._bot.language
+        chat = heading(message, message.view_in(language), language, self._bot.form)
+        return replace(chat, headline=self._word(headline), outcome="")
 
     # --- Links --------------------------------------------------------------------------------
 
@@ -92,24 +101,44 @@ class DecisionRelay:
         now = self._client.now()
         return [e for e in links if e.spec.service == self._service and not e.has_ended(now)]
 
-    async def _link(self, account: str, text: str) -> Card:
+    async def _link(self, account: str, name: str, text: str) -> Card:
         if (code := _CODE.search(text)) is None:
             how = Phrase("To link your account, send the code from: {command}")
             return Card.saying("Countersign", self._word(how.of(command=self._link_command)))
         links = await self._links()
-        found = [each for each in links if each.spec.code_hash == hash_of(code[0], each.spec.user)]
-        if len(found) != 1 or found[0].status.account not in (None, account):
-            invalid = Phrase("This code is not valid, or is used or expired. Run: {command}")
+        link = self._with_code(links, code[0], account)
+        link = await claim_link(self._client, link, account, name)
+        user, until = link.spec.user, self._bot.language.time(link.expires_at)
+        log.info("chat account linked", user=user, link=link.metadata.name)
+        linked = Phrase("Your account, with the ID {account}, is linked to {user} until {time}.")
+        lines = [linked.of(account=account, user=user, time=until)]
+        if any(e.spec.user == user and e.status.account not in (None, account) for e in links):
+            other = Phrase(
+                "Another account can also approve as {user}, until you confirm this one in your "
+                "terminal. If you are not asked there, revoke all links and link again: {command}"
+            )
+            lines.append(other.of(user=user, command=_REVOKE))
+        return Card.saying("Countersign", *map(self._word, lines))
+
+    def _with_code(self, links: list[ChatLink], code: str, account: str) -> ChatLink:
+        """The link that an account can claim with a code. Raises ``_RejectedError``."""
+        matching = [link for link in links if link.spec.code_hash == hash_of(code, link.spec.user)]
+        if len(matching) != 1:
+            invalid = Phrase("This code is not valid, or has expired. Run: {command}")
             raise _RejectedError(invalid.of(command=self._link_command))
-        for each in links:
-            if each.status.account == account and each.spec.user != found[0].spec.user:
+        [link] = matching
+        if link.status.account not in (None, account):
+            log.warning("a second chat account has sent a link's code", link=link.metadata.name)
+            stolen = Phrase(
+                "Another account has already used this code, and can approve in your name. Answer "
+                "no in your terminal, or revoke your links: {command}"
+            )
+            raise _RejectedError(stolen.of(command=_REVOKE))
+        for other in links:
+            if other.status.account == account and other.spec.user != link.spec.user:
                 taken = Phrase("This account is linked to another user by the ChatLink {name}.")
-                raise _RejectedError(taken.of(name=each.metadata.name))
-        link = await claim_link(self._client, found[0], account)
-        log.info("chat account linked", user=link.spec.user, link=link.metadata.name)
-        until = self._bot.language.time(link.expires_at)
-        linked = Phrase("Your account is linked to {user} until {time}.")
-        return Card.saying("Countersign", self._word(linked.of(user=link.spec.user, time=until)))
+                raise _RejectedError(taken.of(name=other.metadata.name))
+        return link
 
     @property
     def _link_command(self) -> str:
@@ -125,22 +154,28 @@ class DecisionRelay:
     # --- Decisions ----------------------------------------------------------------------------
 
     async def _review(self, account: str, ticket: Ticket) -> Card:
-        link = await self._link_of(account)
-        request = await self._request(ticket)
-        await self._check(request, link, ticket, has_comment=self._bot.takes_comments)
-        if (message := present(request, self._config, self._cluster, self._client.now())) is None:
-            raise _RejectedError(_DECIDED)
-        card = card_of(message, self._bot)
-        question = Phrase("Approve plan {digest} as {user}?")
+        link, message = await self._link_of(account), await self._message(ticket)
+        limits = await self._check(message, link, ticket)
+        user = clip(link.spec.user, _NAME_LIMIT)
         if ticket.decision == "Deny":
-            question = Phrase("Deny plan {digest} as {user}?")
-        asked = self._word(question.of(digest=ticket.plan[:12], user=clip(link.spec.user, 100)))
-        return Card(replace(card.text, outcome=asked), (ticket,))
+            chat = self._heading(message, Phrase("Confirm your denial"))
+            question = self._word(Phrase("Deny this request as {user}?").of(user=user))
+            lines = (requester_line(message, self._bot.language).text,)
+            return Card(replace(chat, lines=lines, prompt=question), (ticket,))
+        if (plan := whole_plan(message, self._bot)) is None:
+            raise _RejectedError(TOO_LONG, message)
+        risk = self._bot.language.translate(f"risk {message.risk_level}")
+        title = f"{self._word(Phrase('Confirm your approval'))} · {risk}"
+        question = self._word(Phrase("Approve this plan as {user}?").of(user=user))
+        chat = replace(plan, headline=title, prompt=question)
+        return Card(chat, (ticket,), needs_comment=limits.needs_comment)
 
     async def _decide(self, account: str, ticket: Ticket, comment: str) -> Card:
-        link = await self._link_of(account)
-        request = await self._request(ticket)
-        digest = await self._check(request, link, ticket, has_comment=bool(comment))
+        link, message = await self._link_of(account), await self._message(ticket)
+        limits = await self._check(message, link, ticket)
+        if ticket.decision == "Approve" and limits.needs_comment and not comment:
+            raise _RejectedError(NEEDS_COMMENT, message)
+        request, digest = message.approval_request, str(message.plan)
         person, relay = Person(link.spec.user, link.spec.groups), await self._client.who()
         decision = Decision.DENY if ticket.decision == "Deny" else Decision.APPROVE
         body = signature_body(request, person, decision, digest, comment or None)
@@ -151,44 +186,43 @@ class DecisionRelay:
         done = Phrase("Your approval is recorded.")
         if ticket.decision == "Deny":
             done = Phrase("Your denial is recorded.")
-        return Card.saying(self._word(done), request.key)
+        return Card(self._heading(message, done))
 
-    async def _request(self, ticket: Ticket) -> ApprovalRequest:
-        found = await self._client.requests(
-            None, lambda each: each["metadata"]["uid"] == ticket.uid, phases=[Phase.PENDING]
+    async def _message(self, ticket: Ticket) -> Notification:
+        """The pending request of a ticket, as it is now."""
+        items = await self._client.requests(
+            None, lambda item: item["metadata"]["uid"] == ticket.uid, phases=[Phase.PENDING]
         )
-        if not found or (request := read_or_none(found[0])) is None:
+        if not items or (request := read_or_none(items[0])) is None:
             raise _RejectedError(_DECIDED)
-        return request
+        if (message := present(request, self._config, self._cluster, self._client.now())) is None:
+            raise _RejectedError(_CHANGED)
+        return message
 
-    async def _check(
-        self, request: ApprovalRequest, link: ChatLink, ticket: Ticket, *, has_comment: bool
-    ) -> str:
-        """Return the digest to record. Raises ``_RejectedError``."""
-        plan, user, risk = request.current_plan, link.spec.user, request.status.risk_level
-        if plan is None or risk is None or Ticket.of(ticket.decision, request) != ticket:
-            raise _RejectedError(Phrase("The plan has changed. Review the new one."))
+    async def _check(self, message: Notification, link: ChatLink, ticket: Ticket) -> ChatLimits:
+        """Raises ``_RejectedError`` if the user cannot make this decision in chat."""
+        request, user, connection = (
+            message.approval_request,
+            link.spec.user,
+            self._client.connection,
+        )
+        if (plan := request.current_plan) is None or Ticket.of(ticket.decision, request) != ticket:
+            raise _RejectedError(_CHANGED)
         if request.is_proposed_by(user):
             raise _RejectedError(Phrase("You proposed this request, so another user must decide."))
-        if not await self._may(request, "relay"):
-            raise _RejectedError(Phrase("This risk cannot be decided in chat here."), request)
         groups = [*link.spec.groups, "system:authenticated"]
-        if not await self._may(request, "approve", user=user, groups=groups):
+        # Before any answer that shows the request, because the user may be in another team's chat.
+        if not await may(connection, request, "approve", user=user, groups=groups):
             raise _RejectedError(Phrase("You may not approve this risk in this namespace."))
-        if any(each.signer == user and not each.chat_link for each in request.spec.signatures):
+        if not await may(connection, request, "relay"):
+            raise _RejectedError(CLOSED, message)
+        if any(entry.signer == user and not entry.chat_link for entry in request.spec.signatures):
             raise _RejectedError(
-                Phrase("You already have an entry that is not from chat."), request
+                Phrase("You already have an entry that is not from chat."), message
             )
-        if ticket.decision == "Approve":
-            found = await assessment_of(self._client, request, plan)
-            if operation := found.barred_from_chat:
-                barred = Phrase("No policy allows approving {operation} in chat.")
-                raise _RejectedError(barred.of(operation=operation), request)
-            if not has_comment and any(each.require.comment for each in found.policies):
-                raise _RejectedError(Phrase("A policy requires a comment."), request)
-        return plan.digest
-
-    async def _may(self, request: ApprovalRequest, verb: str, **subject: object) -> bool:
-        about, risk = request.metadata, request.status.risk_level or "critical"
-        permission = permission_to_approve(risk, about.namespace, verb) | {"name": about.name}
-        return await is_allowed(self._client.connection, permission, **subject)
+        if ticket.decision == "Deny":
+            return ChatLimits()
+        limits = ChatLimits.of(await assessment_of(self._client, request, plan), is_open=True)
+        if (obstacle := limits.obstacle(message, self._bot)) is not None:
+            raise _RejectedError(obstacle, message)
+        return limits

@@ -1,24 +1,23 @@
-"""The relay's process, and the check of the bots' configuration."""
+"""The relay's process: one connection for each app, probes and metrics."""
 
 from __future__ import annotations
 
 import asyncio
 import signal
-from collections.abc import AsyncIterator
 from contextlib import suppress
 from functools import partial
 
 import structlog
 from aiohttp import web
+from prometheus_client import CONTENT_TYPE_LATEST, CollectorRegistry, Gauge, generate_latest
 
 from countersign.client.api import Client
 from countersign.cluster.transport.credentials import load_configuration
 from countersign.cluster.transport.https import HttpsConnection
 from countersign.errors import ConfigError
 from countersign.i18n.language import Language
-from countersign.i18n.phrase import Phrase
 from countersign.network.serving import serving
-from countersign.notifications.bots.bot import Bot, Card, ChatError, ClickHandler
+from countersign.notifications.bots.bot import Bot, ChatError, ClickHandler
 from countersign.notifications.bots.services import create_bot
 from countersign.notifications.config import NotificationConfig, read_config
 from countersign.relay.decisions import DecisionRelay
@@ -31,7 +30,7 @@ from countersign.timing.stopping import StoppedError, unless_stopped
 log = structlog.get_logger()
 
 
-def _configuration(settings: Settings) -> NotificationConfig:
+def read_configuration(settings: Settings) -> NotificationConfig:
     if settings.notifications is None:
         raise ConfigError("Set COUNTERSIGN_NOTIFICATIONS to the path of the configuration file.")
     try:
@@ -43,11 +42,10 @@ def _configuration(settings: Settings) -> NotificationConfig:
 async def run(settings: Settings) -> None:
     """Run until SIGTERM or SIGINT. Raises ``ConfigError``."""
     set_up_logs(settings.log_format, settings.log_level)
-    config, language = _configuration(settings), Language(settings.locale, settings.time_zone)
-    wanted = {name: each for name, each in config.bots.items() if each.approvals}
-    if not wanted:
+    config, language = read_configuration(settings), Language(settings.locale, settings.time_zone)
+    if not config.bots_with_approvals:
         raise ConfigError("No bot has approvals: true. See docs/guides/chat-approvals.md.")
-    listening = wanted if config.enabled else {}
+    listening = config.bots_with_approvals if config.enabled else {}
     bots = {name: create_bot(name, each, language) for name, each in listening.items()}
     stop, clock, problems = asyncio.Event(), ServerClock(), dict.fromkeys(bots, "not connected")
     for number in (signal.SIGTERM, signal.SIGINT):
@@ -57,15 +55,16 @@ async def run(settings: Settings) -> None:
 
     async def listen() -> None:
         async with asyncio.TaskGroup() as group:
-            for name, bot in bots.items():
-                click_handler = DecisionRelay(client, bot, config, settings.cluster_name)
-                group.create_task(_listen(name, bot, click_handler, problems))
+            for app in _apps(bots):
+                listener = next(iter(app.values()))
+                click_handler = DecisionRelay(client, listener, config, settings.cluster_name)
+                group.create_task(_listen(app, click_handler, problems))
             await stop.wait()
 
     advice = "Change COUNTERSIGN_PROBE_PORT or COUNTERSIGN_PROBE_HOST."
     try:
         async with serving(
-            _probes(problems), settings.probe_host, settings.probe_port, advice=advice
+            _probes(list(bots), problems), settings.probe_host, settings.probe_port, advice=advice
         ):
             with suppress(StoppedError):
                 await unless_stopped(listen(), stop)
@@ -73,26 +72,51 @@ async def run(settings: Settings) -> None:
         await asyncio.gather(connection.close(), *(each.close() for each in bots.values()))
 
 
+def _apps(bots: dict[str, Bot]) -> list[dict[str, Bot]]:
+    """Group bots by their token. Telegram allows only one connection for each."""
+    apps: dict[str, dict[str, Bot]] = {}
+    for name, bot in bots.items():
+        apps.setdefault(bot.config.token.read(), {})[name] = bot
+    return list(apps.values())
+
+
 async def _listen(
-    name: str, bot: Bot, click_handler: ClickHandler, problems: dict[str, str]
+    app: dict[str, Bot], click_handler: ClickHandler, problems: dict[str, str]
 ) -> None:
-    failures = 0
+    """Listen for all bots of an app, with the first one."""
+    (first, listener), failures = next(iter(app.items())), 0
+    chats = list(dict.fromkeys(bot.config.chat for bot in app.values()))
     while True:
         try:
-            await bot.listen(click_handler, partial(_connected, name, problems))
+            await listener.listen(click_handler, partial(_connected, list(app), problems), chats)
         except ChatError as error:
-            failures = failures + 1 if name in problems else 1
-            problems[name] = str(error)
-            log.warning("the bot cannot receive clicks; retrying", bot=name, error=str(error))
+            failures = failures + 1 if first in problems else 1
+            problems |= dict.fromkeys(app, str(error))
+            log.warning("the bot cannot receive clicks; retrying", bot=first, error=str(error))
             await asyncio.sleep(error.retry_after or delay(failures, first=1.0, longest=60.0))
 
 
-def _connected(name: str, problems: dict[str, str]) -> None:
-    if problems.pop(name, None):
-        log.info("the bot is connected", bot=name)
+def _connected(names: list[str], problems: dict[str, str]) -> None:
+    for name in names:
+        if problems.pop(name, None):
+            log.info("the bot is connected", bot=name)
 
 
-def _probes(problems: dict[str, str]) -> web.Application:
+def _probes(bots: list[str], problems: dict[str, str]) -> web.Application:
+    registry = CollectorRegistry()
+    connected = Gauge(
+        "countersign_relay_connected",
+        "Whether the relay can receive the clicks of a bot.",
+        ["bot"],
+        registry=registry,
+    )
+
+    async def metrics(_: web.Request) -> web.Response:
+        for name in bots:
+            connected.labels(name).set(name not in problems)
+        headers = {"Content-Type": CONTENT_TYPE_LATEST}
+        return web.Response(body=generate_latest(registry), headers=headers)
+
     async def healthz(_: web.Request) -> web.Response:
         return web.Response(text="ok\n")
 
@@ -101,34 +125,5 @@ def _probes(problems: dict[str, str]) -> web.Application:
         return web.Response(text=text or "ok\n", status=503 if text else 200)
 
     app = web.Application()
-    app.add_routes([web.get("/healthz", healthz), web.get("/readyz", readyz)])
+    app.add_routes(web.get(f"/{page.__name__}", page) for page in (healthz, readyz, metrics))
     return app
-
-
-async def try_bots(settings: Settings, *, clicks: bool) -> AsyncIterator[tuple[bool, str]]:
-    """Send a test message with each bot. Yields whether it worked, and a sentence.
-
-    With ``clicks``, only bots with approvals are tried, and also what they need to listen.
-    """
-    config, language = _configuration(settings), Language(settings.locale, settings.time_zone)
-    wanted = {name: each for name, each in config.bots.items() if each.approvals or not clicks}
-    if not wanted:
-        yield False, f"The configuration has no bots{' with approvals: true' * clicks}."
-    if not config.enabled:
-        yield False, "Notifications are turned off (enabled: false)."
-    for name, each in wanted.items():
-        bot = None
-        try:
-            bot = create_bot(name, each, language)
-            user, text = await bot.name(), language.word(Phrase("Test message from Countersign"))
-            await bot.edit(await bot.post(Card.saying(text)), Card.saying(f"✅ {text}"))
-            if clicks:
-                await bot.check_listening()
-            yield True, f"{name}: {user} has posted and edited a message in {each.chat}."
-        except ConfigError as error:
-            yield False, str(error)
-        except ChatError as error:
-            yield False, f"{name}: {error}"
-        finally:
-            if bot is not None:
-                await bot.close()

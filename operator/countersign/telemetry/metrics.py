@@ -45,6 +45,18 @@ class PrometheusMeter:
             ["channel", "result"],
             registry=self.registry,
         )
+        self._failing_channels = Gauge(
+            "countersign_notification_channel_failing",
+            "Whether a channel or bot cannot deliver its messages.",
+            ["channel"],
+            registry=self.registry,
+        )
+        self._chat_approvals = Gauge(
+            "countersign_chat_approvals",
+            "1 for each bot whose buttons need the relay.",
+            ["bot"],
+            registry=self.registry,
+        )
         self._leading = Gauge(
             "countersign_leading", "Whether this replica holds the Lease.", registry=self.registry
         )
@@ -79,6 +91,12 @@ class PrometheusMeter:
 
     def notified(self, channel: str, result: str) -> None:
         self._notifications.labels(channel, result).inc()
+
+    def channel_fails(self, channel: str, *, failing: bool) -> None:
+        self._failing_channels.labels(channel).set(failing)
+
+    def offers_approvals(self, bot: str) -> None:
+        self._chat_approvals.labels(bot).set(1)
 
     def leads(self, leading: bool) -> None:  # noqa: FBT001 - a gauge has one value
         self._leading.set(1 if leading else 0)

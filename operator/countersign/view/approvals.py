@@ -39,6 +39,12 @@ def approvals(request: ApprovalRequest, language: Language) -> Iterator[Approval
         )
 
 
+def counted_approvals(request: ApprovalRequest) -> int:
+    """How many approvals the operator has counted toward all thresholds."""
+    counted = (request.status.signed or "").partition("/")[0]
+    return int(counted) if counted.isdecimal() else 0
+
+
 def missing(request: ApprovalRequest, language: Language) -> Iterator[Phrase]:
     """One sentence for each unmet threshold, and one about who can approve, if that is known."""
     status = request.status
@@ -51,6 +57,9 @@ def missing(request: ApprovalRequest, language: Language) -> Iterator[Phrase]:
             yield Phrase(
                 "Needs {count} approval from {who}.", "Needs {count} approvals from {who}."
             ).of(count=each.count, who=who)
+        elif counted_approvals(request):
+            more = Phrase("Needs {count} more approval.", "Needs {count} more approvals.")
+            yield more.of(count=each.count)
         else:
             yield Phrase("Needs {count} approval.", "Needs {count} approvals.").of(count=each.count)
     if status.approvers is not None:

@@ -200,11 +200,13 @@ class Section:
     """Facts about one subject, such as the rollback. Each line is one or more sentences.
 
     ``repeats`` are the lines that the headline, a step or an offered action also conveys.
+    ``is_record`` is whether it only has identifiers for an audit, which chat messages leave out.
     """
 
     title: str
     lines: tuple[str, ...]
     repeats: tuple[str, ...] = ()
+    is_record: bool = False
 
     @property
     def own_lines(self) -> tuple[str, ...]:

@@ -22,4 +22,5 @@ def relayed_section(request: ApprovalRequest, language: Language) -> Section:
         for each in request.spec.signatures
         if each.chat_link is not None
     )
-    return Section(language.word(Phrase("Entries from chat")), tuple(map(language.word, lines)))
+    title = language.word(Phrase("Entries from chat"))
+    return Section(title, tuple(map(language.word, lines)), is_record=True)

@@ -12,6 +12,7 @@ import shutil
 import subprocess
 import sys
 import termios
+from collections.abc import Callable
 from contextlib import redirect_stderr, redirect_stdout
 from dataclasses import dataclass
 from pathlib import Path
@@ -80,10 +81,13 @@ class People:
         """The same at a terminal."""
         return self.at_terminal(*self._words(user, args)[2:], keys=keys, width=width, after=after)
 
-    def at_terminal(self, *args: str, keys: str = "", width: int = 100, after: str = "") -> Said:
+    def at_terminal(
+        self, *args: str, keys: str | Callable[[str], str] = "", width: int = 100, after: str = ""
+    ) -> Said:
         """``kubectl countersign`` with these words, where ``keys`` are pressed; both streams.
 
-        They are pressed at once, or when the text ``after`` is seen.
+        They are pressed at once, or when the text ``after`` is seen. A function chooses them from
+        the output until then.
 
         The terminal does not echo: what is pressed early would stand in the midst of the output.
         """
@@ -102,7 +106,7 @@ class People:
         ) as process:
             os.close(slave)
             text = _until(master, after) if after else ""
-            os.write(master, keys.encode())
+            os.write(master, (keys(text) if callable(keys) else keys).encode())
             text += _until(master, None)
             status = process.wait(60)
         os.close(master)

@@ -10,6 +10,7 @@ from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.status import KnowledgeReference, TimelineEvent
 from countersign.cluster.connection import Call
 from countersign.notifications.message import Notification
+from countersign.notifications.news import DEFAULT_LEAD
 from countersign.policy.assessment import PolicyContext
 from countersign.stores.records import Execution, KnowledgeEntry
 from tests.support.fakes.memory_store import MemoryStore
@@ -56,6 +57,9 @@ class FakeMeter:
     def notified(self, channel: str, result: str) -> None:
         self.counted.append(("notified", channel, result))
 
+    def channel_fails(self, channel: str, *, failing: bool) -> None:
+        """It is a gauge, so nothing is counted."""
+
 
 class FakeNotifier:
     """The ``Notifier`` port: all messages, in order; ``error`` is raised while it is set."""
@@ -63,7 +67,7 @@ class FakeNotifier:
     def __init__(self, journal: list[str] | None = None) -> None:
         self.messages: list[Notification] = []
         self.settled: dict[str, Callable[[tuple[str, ...]], None]] = {}
-        self.wanted = True
+        self.wanted, self.lead = True, DEFAULT_LEAD
         self.reminders: dict[str, Notification] = {}
         self.error: Exception | None = None
         self.journal = journal if journal is not None else []
@@ -86,7 +90,7 @@ class FakeNotifier:
         if settled is not None:
             self.settled[message.id] = settled
 
-    def remind(self, message: Notification) -> None:
+    def remind(self, message: Notification, _due: object) -> None:
         if self.error is not None:
             raise self.error
         self.reminders[message.approval_id] = message

@@ -11,8 +11,8 @@ from countersign.i18n.language import ENGLISH, Language
 from countersign.notifications.channels.apprise import plain_text, plain_title
 from countersign.notifications.channels.discord import discord_body
 from countersign.notifications.channels.slack import slack_body
-from countersign.notifications.message import Notification, message_due, message_of
-from countersign.notifications.message import reminder as reminder_of
+from countersign.notifications.message import Notification, message_about, message_of
+from countersign.notifications.news import news_since
 from countersign.notifications.protection import Message
 from countersign.operations.model.change import Change
 from tests.support.objects.builders import RESTART_WEB, plan, planned, request
@@ -30,8 +30,9 @@ def message_after(
     before: ApprovalRequest, after: ApprovalRequest, action: str = RESTART_WEB
 ) -> Notification | None:
     """The message that a change of status makes due."""
-    due = message_due(before, after)
-    return message_of(after, due, action, START) if due else None
+    due = news_since(before, after)
+    assert len(due) <= 1, due
+    return message_about(due[0], after, action, START) if due else None
 
 
 def wanted(of: ApprovalRequest | None = None, action: str = RESTART_WEB) -> Notification:
@@ -44,7 +45,7 @@ def wanted(of: ApprovalRequest | None = None, action: str = RESTART_WEB) -> Noti
 
 def reminder(of: ApprovalRequest) -> Notification:
     """That a request expires soon."""
-    message = message_of(planned(of), reminder_of(planned(of)), RESTART_WEB, START)
+    message = message_of(planned(of), "expiring-1", RESTART_WEB, START)
     assert message is not None
     return message
 

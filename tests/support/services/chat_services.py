@@ -6,10 +6,11 @@ import asyncio
 import itertools
 import json
 import time
-from collections.abc import Coroutine, Iterator
+from collections.abc import Container, Coroutine, Iterator
 from contextlib import contextmanager, suppress
 from threading import Thread
 from typing import Any
+from urllib.parse import urlsplit
 
 from aiohttp import web
 
@@ -70,17 +71,26 @@ class Service:
 
 
 class FakeSlack(Service):
-    """Users whose ID starts with UGUEST are guests, and with UOTHER from another workspace."""
+    """Users whose ID starts with UGUEST are guests, and with UOTHER from another workspace.
+
+    Channels whose ID starts with CFLAT do not allow threads.
+    """
 
     def __init__(self) -> None:
         super().__init__()
         self.views: dict[str, Json] = {}
         self.triggers: set[str] = set()
         self.acknowledged: set[str] = set()
-        self.socket: web.WebSocketResponse | None = None
+        self.channels = {CHANNEL}
+        self.sockets: list[web.WebSocketResponse] = []
+        self.connections = 0
         self.app.add_routes(
             [web.get("/socket", self._socket), web.route("*", "/{name}", self._api)]
         )
+
+    @property
+    def socket(self) -> web.WebSocketResponse | None:
+        return self.sockets[-1] if self.sockets else None
 
     async def _api(self, request: web.Request) -> web.Response:
         method, is_json = request.match_info["name"], "json" in request.content_type
@@ -91,6 +101,8 @@ class FakeSlack(Service):
         if fault == "ratelimited":
             body = {"ok": False, "error": fault}
             return web.json_response(body, status=429, headers={"Retry-After": "1"})
+        if fault == "proxy":
+            return web.Response(text="<h1>Bad Gateway</h1>", content_type="text/html", status=502)
         if request.headers.get("Authorization") != f"Bearer {token}":
             answer: Json | str = "invalid_auth"
         elif fault and fault != "fatal_error":
@@ -104,7 +116,7 @@ class FakeSlack(Service):
         )
 
     def _auth_test(self, _: Json) -> Json:
-        return {"team_id": TEAM, "bot_id": "B0US", "user": "countersign"}
+        return {"team_id": TEAM, "bot_id": "B0US", "user": "countersign", "user_id": "U0US"}
 
     def _apps_connections_open(self, _: Json) -> Json:
         return {"url": f"{self.url.replace('http', 'ws')}/socket"}
@@ -112,11 +124,14 @@ class FakeSlack(Service):
     def _users_info(self, given: Json) -> Json:
         user = given["user"]
         team = "T0ELSE" if user.startswith("UOTHER") else TEAM
-        return {"user": {"id": user, "team_id": team, "is_restricted": user.startswith("UGUEST")}}
+        about = {"id": user, "real_name": user[1:].title(), "team_id": team}
+        return {"user": about | {"is_restricted": user.startswith("UGUEST")}}
 
     def _chat_postMessage(self, given: Json) -> Json | str:  # noqa: N802
-        if given["channel"] != CHANNEL and not given["channel"].startswith("D"):
+        if given["channel"] not in self.channels and not given["channel"].startswith("D"):
             return "channel_not_found"
+        if given["channel"].startswith("CFLAT") and given.get("thread_ts"):
+            return "restricted_action_non_threadable_channel"
         self.messages.append({**given, "ts": f"{next(self.numbers)}.000", "bot_id": "B0US"})
         return {"ts": self.messages[-1]["ts"], "channel": given["channel"]}
 
@@ -146,13 +161,13 @@ class FakeSlack(Service):
         socket = web.WebSocketResponse()
         await socket.prepare(request)
         await socket.send_json({"type": "hello"})
-        self.socket = socket
+        self.sockets.append(socket)
+        self.connections += 1
         try:
             async for frame in socket:
                 self.acknowledged.add(json.loads(frame.data)["envelope_id"])
         finally:
-            if self.socket is socket:
-                self.socket = None
+            self.sockets.remove(socket)
         return socket
 
     # --- What users do ---
@@ -164,8 +179,8 @@ class FakeSlack(Service):
         eventually(lambda: name in self.acknowledged, what="an acknowledgment")
 
     def about(self, key: str) -> list[Json]:
-        """The messages in the channel that name a request, without replies."""
-        ours = (each for each in self.messages if each["channel"] == CHANNEL)
+        """The messages in channels that name a request, without replies."""
+        ours = (each for each in self.messages if each["channel"] in self.channels)
         return [each for each in ours if f"({key})" in words(each) and not each.get("thread_ts")]
 
     def replies(self, message: Json) -> list[Json]:
@@ -235,13 +250,22 @@ def _over_limit(given: Json) -> str:
 
 
 class FakeTelegram(Service):
-    """Users below 100 are members of the group. A private chat has its user's ID."""
+    """A private chat has its user's ID.
+
+    ``groups`` has the members of each group, ``topics`` the topics of those that are forums, and
+    ``moved`` the new IDs of those that have become supergroups. Each chat numbers its own messages.
+    """
 
     def __init__(self) -> None:
         super().__init__()
         self.updates: list[Json] = []
         self.answers: dict[str, str] = {}
+        self.groups: dict[int, Container[int]] = {GROUP: range(100)}
+        self.topics: dict[int, set[int]] = {}
+        self.moved: dict[int, int] = {}
+        self.is_administrator = True
         self._arrived = asyncio.Event()
+        self._polls = 0
         self.app.add_routes([web.post("/{token}/{name}", self._api)])
 
     async def _api(self, request: web.Request) -> web.Response:
@@ -254,12 +278,29 @@ class FakeTelegram(Service):
             200 if "Callback" in method else 4096
         ):
             return _error(400, "Bad Request: message is too long")
-        if any(len(each.encode()) > 64 for each in buttons(given).values()):
-            return _error(400, "Bad Request: BUTTON_DATA_INVALID")
+        if rejection := self._rejection(method, given):
+            return rejection
         result = await getattr(self, f"_{method}")(given)
         if isinstance(result, str):
             return _error(400, f"Bad Request: {result}")
         return web.json_response({"ok": True, "result": result})
+
+    def _rejection(self, method: str, given: Json) -> web.Response | None:
+        chat, topic = int(given.get("chat_id", 0)), given.get("message_thread_id")
+        if any(len(each.encode()) > 64 for each in buttons(given).values()):
+            return _error(400, "Bad Request: BUTTON_DATA_INVALID")
+        if chat in self.moved:
+            text = "Bad Request: group chat was upgraded to a supergroup chat"
+            return _error(400, text, migrate_to_chat_id=self.moved[chat])
+        if topic is not None and topic not in self.topics.get(chat, ()):
+            return _error(400, "Bad Request: message thread not found")
+        for url in (each["url"] for each in nodes(given.get("reply_markup")) if "url" in each):
+            if "." not in (urlsplit(url).hostname or ""):
+                text = f"Bad Request: inline keyboard button URL '{url}' is invalid: Wrong HTTP URL"
+                return _error(400, text)
+        if method == "getUpdates" and self._polls:
+            return _error(409, "Conflict: terminated by other getUpdates request")
+        return None
 
     async def _getMe(self, _: Json) -> Json:  # noqa: N802
         return {"id": 42, "username": "countersign_bot"}
@@ -267,17 +308,22 @@ class FakeTelegram(Service):
     async def _getWebhookInfo(self, _: Json) -> Json:  # noqa: N802
         return {"url": ""}
 
-    async def _getChatMember(self, given: Json) -> Json:  # noqa: N802
-        return {"status": "member" if int(given["user_id"]) < 100 else "left"}
+    async def _getChatMember(self, given: Json) -> Json | str:  # noqa: N802
+        user, members = int(given["user_id"]), self.groups.get(int(given["chat_id"]))
+        if members is None:
+            return "chat not found"
+        if user == 42:
+            return {"status": "administrator" if self.is_administrator else "member"}
+        return {"status": "member" if user in members else "left"}
 
     async def _sendMessage(self, given: Json) -> Json | str:  # noqa: N802
-        if int(given["chat_id"]) < 0 and int(given["chat_id"]) != GROUP:
+        if (chat := int(given["chat_id"])) < 0 and chat not in self.groups:
             return "chat not found"
-        self.messages.append({**given, "message_id": next(self.numbers)})
+        self.messages.append({**given, "message_id": len(self.within(chat)) + 1})
         return self.messages[-1]
 
     async def _editMessageText(self, given: Json) -> Json | str:  # noqa: N802
-        for each in self.messages:
+        for each in self.within(int(given["chat_id"])):
             if each["message_id"] == given["message_id"]:
                 if each | given == each:
                     return "message is not modified"
@@ -293,8 +339,12 @@ class FakeTelegram(Service):
         self.updates[:] = [each for each in self.updates if each["update_id"] >= given["offset"]]
         if not self.updates:
             self._arrived.clear()
-            with suppress(TimeoutError):
-                await asyncio.wait_for(self._arrived.wait(), given["timeout"])
+            self._polls += 1
+            try:
+                with suppress(TimeoutError):
+                    await asyncio.wait_for(self._arrived.wait(), given["timeout"])
+            finally:
+                self._polls -= 1
         return self.updates
 
     # --- What users do ---
@@ -310,7 +360,8 @@ class FakeTelegram(Service):
         return [each for each in self.messages if int(each["chat_id"]) == chat]
 
     def about(self, key: str) -> list[Json]:
-        ours = (each for each in self.within(GROUP) if "reply_parameters" not in each)
+        in_groups = (each for each in self.messages if int(each["chat_id"]) < 0)
+        ours = (each for each in in_groups if "reply_parameters" not in each)
         return [each for each in ours if f"({key})" in each["text"]]
 
     def write(self, user: int, text: str) -> str:

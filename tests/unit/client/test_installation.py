@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from datetime import timedelta
 from importlib.metadata import version
 from typing import Any
@@ -396,6 +397,7 @@ async def test_users_with_few_permissions_learn_what_they_cannot_see() -> None:
         "role bindings, so other approvers are unknown",
         "service accounts",
         "the labels of namespaces",
+        "the operator's Lease, so it is unknown whether notifications work",
     }
     refused["approvalrequests"] = FORBIDDEN
     site = await found("shop", **refused, **{"countersign-operator": FORBIDDEN})
@@ -436,3 +438,32 @@ async def test_other_errors_are_raised() -> None:
     with pytest.raises(ApiError) as caught:
         await found(approvalrequests=error)
     assert "not installed" in str(from_api_error(caught.value, "https://api.example"))
+
+
+def reporting(report: str, holder: str = "a") -> dict[str, Any]:
+    annotations = {"countersign.dev/report": f"{holder} {report}"}
+    return {"countersign-operator": LED | {"metadata": {"annotations": annotations}}}
+
+
+async def test_a_failing_channel_is_a_problem_only_if_the_present_leader_reports_it() -> None:
+    since = (NOW - timedelta(minutes=20)).isoformat()
+    report = json.dumps({"failing": {"sre": {"error": "HTTP 404", "since": since}}})
+    [problem] = (await found(**reporting(report))).problems
+    assert problem.message.startswith("Notifications to sre have been failing for 20m")
+    assert problem.message.endswith("HTTP 404.")
+    assert (await found(**reporting(report, holder="earlier"))).healthy
+    assert (await found(**reporting("{not json"))).healthy
+
+
+async def test_buttons_without_a_ready_relay_are_a_problem() -> None:
+    async def problems(deployments: Any) -> list[str]:
+        site = await found(**reporting('{"needsRelay": true}'), deployments=deployments)
+        return [problem.message.partition(",")[0] for problem in site.problems]
+
+    def relay(**status: int) -> dict[str, Any]:
+        return {"items": [{"metadata": {"name": "countersign-relay"}, "status": status}]}
+
+    assert await problems(relay(readyReplicas=1)) == []
+    assert await problems(named()) == ["The relay is not installed"]
+    assert await problems(relay()) == ["The relay has no ready pod"]
+    assert await problems(FORBIDDEN) == []  # It is listed as unknown.

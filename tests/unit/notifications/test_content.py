@@ -62,11 +62,11 @@ def test_a_request_for_approval_reads_as_a_message() -> None:
     assert plain_text(sent).split("\n") == [
         f"{view.title} (shop/restart-web)",
         f"{view.effect} {view.undo}",
-        "Verification: A step fails if it is not complete within 5m.",
-        "Requester's reason: It sends spam.",
+        "Requested by agent: “It sends spam.”",
         f"⚠️ {view.marks[0]}",
         f"⚠️ {HPA}",
         f"❓ {view.unknown[0]}",
+        "Verification: A step fails if it is not complete within 5m.",
         f"Affects: Deployment shop/web (3 pods, {view.impact[0].note})",
         f"👤 {view.missing[0]} {view.missing[1]}",
         "Deployment shop/web",
@@ -76,7 +76,7 @@ def test_a_request_for_approval_reads_as_a_message() -> None:
         "Open the request: https://ui.example/r",
         "kubectl countersign show restart-web -n shop",
         (
-            f"Required approvals: 1 · Requester: agent · Operation: Scale · Action: {SCALE} · "
+            f"Required approvals: 1 · Operation: Scale · Action: {SCALE} · "
             f"Affected pods: at least 3 · {UID}/signature-wanted-1"
         ),
     ]
@@ -90,7 +90,7 @@ def test_every_chat_shows_the_view_in_the_language_of_the_team(chat: str) -> Non
         parts = (view.title, view.effect, view.undo, *view.warnings, *view.marks, *view.unknown)
         assert [each for each in (*parts, *view.missing) if each not in text] == []
         assert "-   1000\n+   0" in text
-    assert "核准期限：2026-03-01 22:00:00+08:00" in text
+    assert "核准期限：2026-03-01 22:00 CST" in text
 
 
 @for_each("chat", CHATS)

@@ -129,6 +129,7 @@ def test_the_headline_and_its_colour_show_the_status() -> None:
 
 
 @for_each("channel", CHATS)
-def test_a_failed_dry_run_is_reported_as_such(channel: str) -> None:
-    of = message_about('deployments.apps "web" not found')
-    assert "DRY_RUN_BLOCKED" in CHATS[channel](of)
+def test_an_action_that_ran_has_failed_whatever_its_error_says(channel: str) -> None:
+    message = message_about('deployments.apps "web" not found')
+    assert message.status == "DRY_RUN_BLOCKED"  # Receivers of webhooks rely on this.
+    assert "Executed: FAILED" in CHATS[channel](message)

@@ -14,10 +14,9 @@ from countersign.notifications.message import (
     Notification,
     NotificationStatus,
     NotificationStep,
-    message_due,
     message_of,
-    reminder,
 )
+from countersign.notifications.news import news_since
 from countersign.operations.label import LabelParameters
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.model.plan import MeasuredRadius
@@ -333,7 +332,7 @@ def test_a_request_that_expires_soon_names_the_time() -> None:
     context = PolicyContext(())
     status = transitions.planned(of, plan(), wanted_risk(of), context, START)
     waiting = with_status(of, status)
-    made = message_of(waiting, reminder(waiting), RESTART_WEB, START)
+    made = message_of(waiting, "expiring-1", RESTART_WEB, START)
     assert made is not None
     assert (made.step, made.id) == (NotificationStep.EXPIRING_SOON, f"{UID}/expiring-1")
     assert made.expires_at == START + timedelta(hours=2)
@@ -381,8 +380,7 @@ PATHS: dict[str, tuple[Callable[[], ApprovalRequest], Callable[[], ApprovalReque
 @for_each("what", PATHS)
 def test_a_message_can_be_created_again_from_the_request(what: str) -> None:
     before, now = (made() for made in PATHS[what])
-    due = message_due(before, now)
-    assert due is not None
+    [due] = (item.name for item in news_since(before, now))
     message = message_of(now, due, "x", after(60))
     assert message is not None
     assert message.id == f"{UID}/{due}"

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import json
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 import structlog
 
@@ -21,8 +21,9 @@ from countersign.notifications.channels.slack import slack_body
 from countersign.notifications.channels.webhook import cloud_event
 from countersign.notifications.config import parse_config
 from countersign.notifications.message import Notification
-from countersign.notifications.notifier import Notifier, reminder_time
+from countersign.notifications.notifier import Notifier
 from countersign.notifications.protection import ProtectionState, weakening
+from countersign.telemetry.metrics import PrometheusMeter
 from tests.support.fakes.reconciler_parts import FakeMeter
 from tests.support.objects.messages import CHATS, message
 from tests.support.virtual_time import START, FakeClock, LoopClock, in_virtual_time
@@ -116,29 +117,23 @@ def started(config: str = CONFIG) -> tuple[Notifier, Sent]:
     return notifier, sent
 
 
-def expiring(hours: float, **fields: object) -> Notification:
-    return message(expires_at=START + timedelta(hours=hours), **fields)
+def due_in(hours: float) -> datetime:
+    return START + timedelta(hours=hours)
 
 
 async def hours_pass(hours: float) -> None:
     await asyncio.sleep(timedelta(hours=hours).total_seconds())
 
 
-def test_a_reminder_is_due_an_hour_before_or_with_a_quarter_of_the_time_left() -> None:
-    assert reminder_time(expiring(24), HOUR) == START + timedelta(hours=23)
-    assert reminder_time(expiring(1), HOUR) == START + timedelta(minutes=45)
-    assert reminder_time(message(), HOUR) is None
-
-
 @in_virtual_time
 async def test_the_latest_reminder_is_sent_once_when_it_is_due() -> None:
     notifier, sent = started()
-    notifier.remind(expiring(20, message="0/2"))
-    notifier.remind(expiring(24, message="1/2"))
+    notifier.remind(message(message="0/2"), due_in(19))
+    notifier.remind(message(message="1/2"), due_in(23))
     await hours_pass(22.9)
     assert sent == []
     await hours_pass(0.2)
-    notifier.remind(expiring(24, message="1/2"))
+    notifier.remind(message(message="1/2"), due_in(23))
     await hours_pass(1)
     assert [(each.message, each.time) for each in sent] == [("1/2", START + timedelta(hours=23))]
     await notifier.drain(1)
@@ -147,7 +142,7 @@ async def test_the_latest_reminder_is_sent_once_when_it_is_due() -> None:
 @in_virtual_time
 async def test_an_overdue_reminder_is_sent_at_once() -> None:
     notifier, sent = started()
-    notifier.remind(expiring(0.5, created_at=START - timedelta(hours=20)))
+    notifier.remind(message(), due_in(-0.5))
     await asyncio.sleep(1)
     assert len(sent) == 1
     await notifier.drain(1)
@@ -156,8 +151,8 @@ async def test_an_overdue_reminder_is_sent_at_once() -> None:
 @in_virtual_time
 async def test_no_reminder_is_sent_for_a_decided_request_or_after_the_process_has_ended() -> None:
     notifier, sent = started()
-    notifier.remind(expiring(24, approval_id="a"))
-    notifier.remind(expiring(24, approval_id="b"))
+    notifier.remind(message(approval_id="a"), due_in(23))
+    notifier.remind(message(approval_id="b"), due_in(23))
     notifier.forget("a")
     await notifier.drain(1)
     await hours_pass(48)
@@ -192,3 +187,24 @@ async def test_every_message_names_the_cluster() -> None:
     assert [cloud_event(each)["data"]["cluster"] for each in sent] == ["prod-eu"] * 2
     for each in sent:
         assert all("prod-eu" in text(each).split("\n")[0] for text in CHATS.values())
+
+
+@in_virtual_time
+async def test_a_channel_is_failing_until_it_delivers_a_message() -> None:
+    class Revoked:
+        code = 404
+
+        async def send(self, _: object) -> DeliveryResult:
+            return DeliveryResult(self.code)
+
+    channel, meter = Revoked(), PrometheusMeter()
+    notifier = Notifier(parse_config(CONFIG), {"sre": channel}, meter, LoopClock())
+    notifier.start()
+    for code, errors in ((404, ["HTTP 404"]), (200, [])):
+        channel.code = code
+        notifier.notify(message())
+        await asyncio.sleep(1)
+        assert [failure.error for failure in notifier.health.report().failing.values()] == errors
+        gauge = "countersign_notification_channel_failing"
+        assert meter.registry.get_sample_value(gauge, {"channel": "sre"}) == len(errors)
+    await notifier.drain(1)

@@ -14,8 +14,7 @@ from tests.support.virtual_time import START, FakeClock
 def test_a_message_that_the_notifier_does_not_take_is_unsent_until_it_does() -> None:
     notifier, of = FakeNotifier(), planned()
     outgoing = OutgoingMessages(notifier, FakeClock(), FakeMeter())  # type: ignore[arg-type]
-    name = outgoing.due(request(), of)
-    assert name is not None
+    [name] = outgoing.due(request(), of)
     pending = {name: TaskStatus(state=TaskState.PENDING, since=START)}
     of = with_status(of, of.status.model_copy(update={"tasks": pending}))
     assert outgoing.unsent(of)

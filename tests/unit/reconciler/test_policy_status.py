@@ -141,3 +141,13 @@ def test_a_comma_in_a_user_name_is_pointed_out_unless_it_is_a_distinguished_name
     requesters = {"requesters": {"users": ["alice, bob"]}}
     assert accepted(policy_body(match=requesters, signatures=1)) == warned
     assert accepted(policy_body(from_=[{"name": "SRE", "users": ["CN=a,O=b"]}])) == ("True", "")
+
+
+def test_a_chat_operation_that_does_not_exist_is_pointed_out() -> None:
+    def message(*names: str) -> str:
+        [condition] = with_status(policy_body(chat_operations=names))["status"]["conditions"]
+        assert condition["status"] == "True"
+        return condition["message"]
+
+    assert message("SetEnv") == ""
+    assert message("Scale", "setenv").endswith("has no effect. Did you mean SetEnv?")

@@ -59,8 +59,11 @@ def memory(after):
         ([patch({"field": "data[{name}]", "before": "1"})], "Remove {name} from web"),
         ([memory("2Gi")], "Set limits.memory of web to 2Gi"),
         ([memory(None)], "Remove limits.memory from web"),
-        ([image("registry.example/web:2")], "Update web to 2"),
-        ([image(f"registry.example/web@sha256:{'12' * 32}")], "Update web to sha256:121212121212"),
+        ([image("registry.example/web:2")], "Update the image of web to 2"),
+        (
+            [image(f"registry.example/web@sha256:{'12' * 32}")],
+            "Update the image of web to sha256:121212121212",
+        ),
         ([image("registry.examp1e/web:2")], "Replace the image of web with registry.examp1e/web:2"),
         ([step("RestartRollout", each) for each in "abc"], "Restart a, b and c"),
     ],

@@ -67,6 +67,7 @@ def failed(ran, rollback=(), *, steps=REPAIR, phase="Failed", roll_back=True, **
     progress = {"writer": "w", "steps": ran, "rollback": rollback, "failure": failure}
     result = {"durationMilliseconds": 1, "message": "Failed.", "changed": True}
     status |= {"progress": progress, "result": result, "missingSignatures": None}
+    status.setdefault("approvedAt", NOW.isoformat())
     return sequence(*steps, phase=phase, **status)
 
 

@@ -54,6 +54,7 @@ COMMANDS = {
     "search": "search:search",
     "policy": "policy:app",
     "link": "link:link",
+    "unlink": "link:unlink",
     "ui": "ui:ui",
     "mcp": "mcp:mcp",
     "setup": "setup:setup",

@@ -31,9 +31,10 @@ from countersign.client.permitted import PermittedReader
 from countersign.client.times import age
 from countersign.client.waiting import PATIENCE, is_unseen
 from countersign.cluster.interface import JsonObject, ObjectPath
-from countersign.cluster.leader_election import LEASE, leading_version
+from countersign.cluster.leader_election import LEASE, leader_report, leading_version
 from countersign.cluster.objects import listed, part, strings
 from countersign.errors import ApiError
+from countersign.notifications.health import DeliveryReport
 from countersign.operations.model.roles import EXECUTOR
 from countersign.policy.approval_policy import ParsedPolicy
 from countersign.policy.match import NamespaceLabels
@@ -57,6 +58,8 @@ class Operator:
 
     version: str | None = None
     problem: str | None = None
+    deliveries: DeliveryReport | None = None
+    """None if it is not known, or if notifications are off."""
 
 
 @dataclass(frozen=True)
@@ -95,7 +98,7 @@ class Inventory:
     accounts: Accounts | None
     approvers: ApproverBindings
     enforcement: Enforcement | None
-    workloads: Sequence[InstalledDeployment]
+    workloads: Sequence[InstalledDeployment] | None
     unrecorded: Mapping[str, str]
     unmet_thresholds: Sequence[RequiredGroups]
     missing_features: tuple[str, ...]
@@ -222,7 +225,9 @@ class _InventoryReader(PermittedReader):
             # It has no holder any more if the last operator has ended in order.
             if not spec.get("holderIdentity") or now - renewed > max(duration, PATIENCE):
                 return Operator(problem=f"No operator has been running for {age(renewed, now)}")
-            return Operator(leading_version(lease))
+            return Operator(
+                leading_version(lease), deliveries=DeliveryReport.read(leader_report(lease))
+            )
         deployment = await self.get(ObjectPath("apps/v1", "deployments", namespace, LEASE))
         if not deployment:
             self.unseen.append(
@@ -231,6 +236,9 @@ class _InventoryReader(PermittedReader):
             return Operator()
         if not part(deployment, "status").get("readyReplicas"):
             return Operator(problem="No operator is running, because none of its pods is ready")
+        self.unseen.append(
+            "You may not read the operator's Lease, so it is unknown whether notifications work."
+        )
         [container, *_] = part(deployment, "spec", "template", "spec")["containers"]
         return Operator(str(container["image"]))
 

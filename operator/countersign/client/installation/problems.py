@@ -19,6 +19,7 @@ from countersign.policy.match import PolicyMatch
 from countersign.schema.models import LeanModel
 from countersign.schema.resources import INSTALL_COMMAND
 
+_RELAY = "countersign-relay"
 _NAMED = 3
 """The most requests or namespaces that a sentence names."""
 
@@ -35,6 +36,8 @@ def problems_of(found: Inventory, operator_namespace: str) -> Iterator[Problem]:
     yield from _of_enforcement(found)
     yield from _of_operator(found, operator_namespace)
     yield from _of_workloads(found, operator_namespace)
+    yield from _of_notifications(found, operator_namespace)
+    yield from _of_relay(found, operator_namespace)
     yield from _of_store(found, operator_namespace)
     yield from _of_policies(found)
     yield from _of_thresholds(found)
@@ -67,7 +70,7 @@ def _of_enforcement(found: Inventory) -> Iterator[Problem]:
 
 
 def _of_workloads(found: Inventory, namespace: str) -> Iterator[Problem]:
-    for each in found.workloads:
+    for each in found.workloads or ():
         start = (
             f"The upgrade of {each.name} is stuck" if each.upgrading else f"{each.name} is degraded"
         )
@@ -84,6 +87,34 @@ def _of_workloads(found: Inventory, namespace: str) -> Iterator[Problem]:
                 message=f"{start}: {each.failure}.",
                 command=f"kubectl describe deployment {each.name} -n {namespace}",
             )
+
+
+def _of_notifications(found: Inventory, namespace: str) -> Iterator[Problem]:
+    report = found.operator.deliveries
+    for name, failure in report.failing.items() if report else ():
+        yield Problem(
+            message=f"Notifications to {name} have been failing for {age(failure.since, found.now)}"
+            f", so requests can go unnoticed: {failure.error.rstrip('.')}.",
+            command=_operator_logs(namespace),
+        )
+
+
+def _of_relay(found: Inventory, namespace: str) -> Iterator[Problem]:
+    report = found.operator.deliveries
+    if report is None or not report.needs_relay or found.workloads is None:
+        return
+    relay = next((workload for workload in found.workloads if workload.name == _RELAY), None)
+    if relay is not None and relay.ready:
+        return
+    state, command = "has no ready pod", f"kubectl describe deployment {_RELAY} -n {namespace}"
+    if relay is None:
+        state, command = "is not installed", f"kubectl get deployments -n {namespace}"
+    elif relay.replicas:
+        command = f"kubectl logs -n {namespace} deployment/{_RELAY}"
+    yield Problem(
+        message=f"The relay {state}, so clicks on Approve and Deny in chat can go unanswered.",
+        command=command,
+    )
 
 
 def _of_store(found: Inventory, namespace: str) -> Iterator[Problem]:

@@ -34,6 +34,7 @@ class InstalledDeployment:
 
     name: str
     replicas: int
+    ready: int
     upgrading: bool
     failure: str | None
     broken: tuple[BrokenPod, ...]
@@ -41,14 +42,16 @@ class InstalledDeployment:
 
 async def read_workloads(
     reader: PermittedReader, namespace: str
-) -> tuple[InstalledDeployment, ...]:
-    """The Deployments that the user may read. Raises ``ApiError``."""
+) -> tuple[InstalledDeployment, ...] | None:
+    """None if the user may not read the Deployments. Raises ``ApiError``."""
     deployments, pods = await gather(
         reader.get(ObjectPath("apps/v1", "deployments", namespace), labelSelector=_OURS),
         reader.get(ObjectPath("v1", "pods", namespace), labelSelector=_OURS),
     )
     if deployments is None or pods is None:
         reader.unseen.append("You may not read Countersign's pods, so their state is unknown.")
+    if deployments is None:
+        return None
     now = reader.client.now()
     return tuple(
         _workload(each, listed(pods, "items"), now) for each in listed(deployments, "items")
@@ -69,6 +72,7 @@ def _workload(
     return InstalledDeployment(
         name=str(part(deployment, "metadata").get("name")),
         replicas=len(own),
+        ready=number(status, "readyReplicas"),
         upgrading=number(status, "updatedReplicas") < number(status, "replicas"),
         failure=next(failures, None),
         broken=tuple(found for each in own for found in _broken(each, now)),

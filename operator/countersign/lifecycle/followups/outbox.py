@@ -180,7 +180,7 @@ class Outbox:
             each if each in written else translated(each, translate) for each in status.timeline
         )
         status = status.model_copy(update={"timeline": tuple(timeline)})
-        return self._with_message(request, status)
+        return self._with_messages(request, status)
 
     async def _keep_events(self, request: ApprovalRequest, status: ApprovalRequestStatus) -> None:
         """Move the events to the store that are not in the new timeline anymore."""
@@ -194,12 +194,13 @@ class Outbox:
             self._meter.failed_task("timeline")
             log.warning("events are lost", error=_description(error), count=len(dropped))
 
-    def _with_message(
+    def _with_messages(
         self, request: ApprovalRequest, status: ApprovalRequestStatus
     ) -> ApprovalRequestStatus:
-        """Add the message that a new status requires."""
-        name = self.messages.due(request, request.with_status(status))
-        return with_message(request, status, name, self._clock.now()) if name else status
+        """Add the messages that a new status requires."""
+        for name in self.messages.due(request, request.with_status(status)):
+            status = with_message(request, status, name, self._clock.now())
+        return status
 
     async def post_events(self, request: Noted, *events: EventDraft) -> None:
         """Post Events. Failures are not retried."""
@@ -246,7 +247,7 @@ class Outbox:
         written.
         """
         if before is not None:
-            request = request.with_status(self._with_message(before, request.status))
+            request = request.with_status(self._with_messages(before, request.status))
         self.messages.send(request)
         uid = request.metadata.uid
         if uid in self._deleted or not _pending(request):

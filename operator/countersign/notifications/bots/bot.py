@@ -3,19 +3,23 @@
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Protocol
+
+import structlog
 
 from countersign.errors import CountersignError
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.notifications.bots.ticket import ChatDecision, Ticket
 from countersign.notifications.config import BotConfig
-from countersign.notifications.text.layout import ChatMessage
+from countersign.notifications.text.layout import ChatFormat, ChatMessage
 
+log = structlog.get_logger()
 LABELS: dict[ChatDecision, Phrase] = {"Approve": Phrase("Approve"), "Deny": Phrase("Deny")}
+NOT_RECORDED = Phrase("Nothing was recorded.")
 NOT_A_MEMBER = Phrase("Only full members can decide in chat, not guests or bots.")
 
 
@@ -43,11 +47,12 @@ class Card:
     tickets: tuple[Ticket, ...] = ()
     mentions: tuple[str, ...] = ()
     uid: str = ""
+    needs_comment: bool = False
 
     @classmethod
-    def saying(cls, headline: str, *lines: str, mentions: tuple[str, ...] = ()) -> Card:
+    def saying(cls, headline: str, *lines: str) -> Card:
         """A short message. Only ``lines`` may contain untrusted text."""
-        return cls(ChatMessage(headline, "", "", "", lines=lines), mentions=mentions)
+        return cls(ChatMessage(headline, lines=lines))
 
     @property
     def title(self) -> str:
@@ -61,8 +66,8 @@ class Card:
 class ClickHandler(Protocol):
     """Answers users. ``account`` is the ID of a full member. No method raises ``ApiError``."""
 
-    async def link(self, account: str, code: str) -> Card:
-        """Link an account with a one-time code."""
+    async def link(self, account: str, name: str, code: str) -> Card:
+        """Link an account with a one-time code. Its user has chosen its ``name``."""
 
     async def review(self, account: str, ticket: Ticket) -> Card:
         """Return the request with the ticket to confirm, or without one the reason."""
@@ -74,13 +79,23 @@ class ClickHandler(Protocol):
 class Bot(ABC):
     """A bot in one chat. Its methods raise ``ChatError``, and read the token for each call."""
 
-    limit: int
-    """The size of a message's body, for ``ChatFormat``."""
+    form: ChatFormat
     takes_comments: bool
 
     def __init__(self, config: BotConfig, language: Language) -> None:
         self.config = config
-        self.language = language
+        self.language = language.for_chat
+        self.warnings: list[str] = []
+        """What it works around, and what an administrator can do about it."""
+
+    def _failed(self, error: ChatError) -> Card:
+        """The answer to a click that has failed before any decision."""
+        return Card.saying(self.language.word(NOT_RECORDED), str(error))
+
+    def _warn(self, warning: str) -> None:
+        if warning not in self.warnings:
+            self.warnings.append(warning)
+            log.warning("a bot is misconfigured", chat=self.config.chat, warning=warning)
 
     @abstractmethod
     async def name(self) -> str:
@@ -101,11 +116,16 @@ class Bot(ABC):
 
     @abstractmethod
     async def check_listening(self) -> None:
-        """Check what ``listen`` needs, without taking clicks from the relay."""
+        """Check what ``listen`` needs, while the relay keeps running."""
 
     @abstractmethod
-    async def listen(self, click_handler: ClickHandler, connected: Callable[[], None]) -> None:
-        """Pass clicks and private messages to ``click_handler`` until the connection fails."""
+    async def listen(
+        self, click_handler: ClickHandler, connected: Callable[[], None], chats: Sequence[str]
+    ) -> None:
+        """Pass clicks and private messages to ``click_handler`` until the connection fails.
+
+        It listens for all bots with its token, which are in ``chats``.
+        """
 
     @abstractmethod
     async def close(self) -> None:

@@ -1,89 +1,124 @@
-"""Draws a request as it is now, and decides which replies are due."""
+"""Draws a request as it is now, and the replies to its news."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.approval_request_status import ApprovalRequestStatus
-from countersign.api.conditions import ConditionType
-from countersign.api.phase import MOVING, Phase
+from countersign.api.phase import MOVING
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
-from countersign.notifications.bots.bot import LABELS, Bot, Card
-from countersign.notifications.bots.ticket import Ticket
-from countersign.notifications.config import NotificationConfig
-from countersign.notifications.message import Notification, message_due, message_of
-from countersign.notifications.notifier import reminder_time
-from countersign.notifications.text.content import asks_for_approval
-from countersign.notifications.text.layout import ChatFormat, lay_out
-from countersign.notifications.text.payload import headline
+from countersign.notifications.bots.bot import Bot, Card
+from countersign.notifications.bots.confirmation import ChatLimits
+from countersign.notifications.bots.ticket import ChatDecision, Ticket
+from countersign.notifications.config import NotificationConfig, Route
+from countersign.notifications.message import Notification, message_about
+from countersign.notifications.news import NewsKind, latest_news, news
+from countersign.notifications.text import content
+from countersign.notifications.text.content import ChatLine
+from countersign.notifications.text.layout import (
+    LINE_SIZE,
+    ChatMessage,
+    command_for,
+    heading,
+    with_body,
+)
 from countersign.parsing.request_secrets import public_action
-from countersign.schema.resources import DECIDING
-from countersign.text.untrusted import clip, one_line
+from countersign.text.untrusted import one_line
+from countersign.view.headline import headline, is_only_planned
 
-_NOTE = 200
+_MAX_MENTIONS = 10
 
 
 def present(
     request: ApprovalRequest, config: NotificationConfig, cluster: str, now: datetime
 ) -> Notification | None:
     """The message for the present state of a request; None while it is being planned."""
-    name = _name(request)
-    message = message_of(request, name, public_action(request), now) if name else None
-    if message is None:
+    if (item := latest_news(request)) is None:
         return None
-    update: dict[str, object] = {"cluster": one_line(cluster) or None}
-    if config.web_page is not None:
-        update["url"] = f"{config.web_page}/requests/{request.key}"
-    if request.phase in MOVING:  # ``message_of`` has restored the time of the approval.
-        said = one_line(request.status.message or "")
-        update |= {"approval_request": request, "phase": request.phase, "message": said}
-    return message.model_copy(update=update)
+    message = message_about(item, request, public_action(request), now)
+    if request.phase in MOVING:  # ``message_about`` has restored the time of the approval.
+        text = one_line(request.status.message or "")
+        update = {"approval_request": request, "phase": request.phase, "message": text}
+        message = message.model_copy(update=update)
+    return message.addressed(cluster, config.web_page)
 
 
-def _name(request: ApprovalRequest) -> str | None:
-    status = request.status
-    if request.why_no_help is not None:
-        return "did-not-help"
-    if request.phase.terminal and status.approved_at is not None:
-        return "executed"
-    if name := message_due(request.with_status(ApprovalRequestStatus()), request):
-        return name
-    if status.plan is not None and request.current_plan is None:
-        return f"stale-{status.plan.revision}"
-    approved = status.condition(ConditionType.APPROVED)
-    return "held-0" if status.plan and approved and approved.reason != DECIDING else None
+def card_of(message: Notification, bot: Bot, limits: ChatLimits | None = None) -> Card:
+    """The message of a request. With ``limits``, it has the buttons that these allow."""
+    request, language, view = message.approval_request, bot.language, message.view_in(bot.language)
+    chat = heading(message, view, language, bot.form)
+    decisions: tuple[ChatDecision, ...] = ()
+    if content.asks_for_approval(message):
+        chat, decisions = _with_way_to_decide(chat, message, bot, limits)
+    if content.shows_plan(message):
+        lines = content.plan_lines(message, view, language)
+        background = content.background(message, language)
+        chat = with_body(chat, (*lines, *background), view, language, bot.form)
+    else:
+        if request.status.approved_at is not None and not is_only_planned(request):
+            first = headline(request, view, language)
+            outcome = language.sentences((first.alarm, first.text, first.caution))
+            chat = replace(chat, outcome=bot.form.cut(outcome, LINE_SIZE))
+        progress = content.result_lines(message, view, language, chat.outcome)
+        chat = with_body(chat, (*progress, *_record(message, language)), None, language, bot.form)
+    tickets = tuple(filter(None, (Ticket.of(decision, request) for decision in decisions)))
+    return Card(chat, tickets, uid=request.metadata.uid)
 
 
-def card_of(message: Notification, bot: Bot) -> Card:
-    request, language = message.approval_request, bot.language
-    notes = tuple(clip(each, _NOTE) for each in _notes(message, language))
-    text = lay_out(message, language, ChatFormat(str, bot.limit - _NOTE * len(notes)))
-    decisions = LABELS if bot.config.approvals and asks_for_approval(message) else ()
-    tickets = tuple(filter(None, (Ticket.of(each, request) for each in decisions)))
-    return Card(replace(text, lines=(*text.lines, *notes)), tickets, uid=request.metadata.uid)
+def _with_way_to_decide(
+    chat: ChatMessage, message: Notification, bot: Bot, limits: ChatLimits | None
+) -> tuple[ChatMessage, tuple[ChatDecision, ...]]:
+    if limits is None:
+        return replace(chat, command=command_for("show", message)), ()
+    if (obstacle := limits.obstacle(message, bot)) is None:
+        return chat, ("Approve", "Deny")
+    chat = with_other_way(chat, "Approve", obstacle, message, bot.language)
+    return chat, ("Deny",) if limits.is_open else ()
 
 
-def _notes(message: Notification, language: Language) -> Iterator[str]:
-    """What only a message that follows its request has to add."""
+def with_other_way(
+    chat: ChatMessage,
+    decision: ChatDecision,
+    why: Phrase,
+    message: Notification,
+    language: Language,
+) -> ChatMessage:
+    """Add why a decision cannot be made in chat, and where it can."""
+    where = Phrase("Use the web UI, or run:") if message.url else Phrase("Use this command:")
+    return replace(
+        chat,
+        prompt=language.sentences(map(language.word, (why, where))),
+        command=command_for(decision.lower(), message),
+    )
+
+
+def _record(message: Notification, language: Language) -> Iterator[ChatLine]:
+    """Whether the request helped, and who proposed and approved it."""
     request = message.approval_request
-    if asks_for_approval(message) and request.spec.signatures:
-        yield language.translate(message.message)
     if (helped := request.status.helped) is not None and helped.answer != "No":
-        said = Phrase("It helped. {evidence}")
+        answer = Phrase("It helped. {evidence}")
         if helped.answer != "Yes":
-            said = Phrase("Whether it helped is unknown. {evidence}")
-        yield language.word(said.of(evidence=language.translate(helped.message)))
+            answer = Phrase("Whether it helped is unknown. {evidence}")
+        yield ChatLine(language.word(answer.of(evidence=language.translate(helped.message))))
+    yield content.requester_line(message, language)
+    if request.progress is not None and (approved := content.approved_by(message, language)):
+        yield ChatLine(f"👤 {approved}")
 
 
 def shortened(card: Card, language: Language) -> Card:
     """A card without the content that the service has rejected."""
     note = language.word(Phrase("The details cannot be shown here. Read the whole request."))
-    text = replace(card.text, lines=(note,), outcome="", diff=(), small_print="", url="")
-    return replace(card, text=text)
+    return replace(card, text=replace(card.text, lines=(note,), outcome="", diff=()))
+
+
+def mentions(routes: Iterable[Route], message: Notification) -> tuple[str, ...]:
+    """Whom a message mentions. A route with a reminder mentions users only in that."""
+    matching = (route for route in routes if route.remind_after is None and route.matches(message))
+    names = dict.fromkeys(name for route in matching for name in route.mention)
+    return tuple(names)[:_MAX_MENTIONS]
 
 
 @dataclass(frozen=True)
@@ -97,27 +132,29 @@ class Reply:
 
 
 def replies(
-    message: Notification, name: str, config: NotificationConfig, language: Language
+    state: Notification, bot: Bot, routes: list[Route], config: NotificationConfig
 ) -> Iterator[Reply]:
-    """The replies of the bot ``name`` that the present state calls for."""
-    request, plan = message.approval_request, message.approval_request.status.plan
-    title, revision = headline(message, language), plan.revision if plan else 1
-    if message.withdraws_success or request.phase in (Phase.FAILED, Phase.EXPIRED):
-        why = clip(language.translate(message.error or message.message))
-        yield Reply("failed", Card.saying(title, message.key, why))
-    if message.break_glass:
-        yield Reply("break-glass", Card.saying(title, message.key))
-    if not asks_for_approval(message):
-        return
-    if revision > 1:
-        again = language.word(Phrase("The plan has changed and needs approval again."))
-        yield Reply(f"plan-{revision}", Card.saying(again, message.key))
-    if due := reminder_time(message, config.expiring_soon):
-        soon = language.word(Phrase("This request expires soon, and is not approved yet."))
-        yield Reply("expiring", Card.saying(soon, message.key), due)
-    waiting = language.word(Phrase("This request is still waiting for approval."))
-    for route in config.routes:
-        if route.remind_after is not None and name in route.channels and route.matches(message):
-            card = Card.saying(waiting, message.key, mentions=route.mention)
-            what = f"reminder-{route.remind_after.total_seconds():.0f}-{'-'.join(route.mention)}"
-            yield Reply(what, card, message.created_at + route.remind_after)
+    """The replies that the present state of a request calls for, for a bot and its routes."""
+    request, language = state.approval_request, bot.language
+    for item in news(request, config.expiring_soon):
+        if item.reply is None:
+            continue
+        message = message_about(item, request, state.action, state.time)
+        message = message.addressed(state.cluster or "", config.web_page)
+        chat = heading(message, message.view_in(language), language, bot.form)
+        if item.kind is NewsKind.SIGNATURE_WANTED:
+            yield from _reminders(chat, message, routes, language)
+            again = Phrase("The plan has changed, or an approval no longer counts.")
+            chat = replace(chat, outcome=language.word(again))
+        yield Reply(item.reply, Card(chat, mentions=mentions(routes, message)), item.due)
+
+
+def _reminders(
+    chat: ChatMessage, message: Notification, routes: Iterable[Route], language: Language
+) -> Iterator[Reply]:
+    waiting = language.word(Phrase("Still waiting for approval"))
+    for route in routes:
+        if route.remind_after is not None and route.matches(message):
+            card = Card(replace(chat, headline=f"⏰ {waiting}"), mentions=route.mention)
+            name = f"reminder-{route.remind_after.total_seconds():.0f}-{'-'.join(route.mention)}"
+            yield Reply(name, card, message.created_at + route.remind_after)

@@ -1,16 +1,14 @@
-"""A Slack app: the Web API for messages, and Socket Mode for clicks.
-
-Untrusted text is only in ``plain_text`` and in the ``text`` elements of rich text, where Slack
-reads no markup.
-"""
+"""A Slack app: the Web API for messages, and Socket Mode for clicks."""
 
 from __future__ import annotations
 
 import asyncio
 import logging
-from collections.abc import Callable
+from collections.abc import AsyncIterator, Callable, Sequence
+from contextlib import asynccontextmanager
 from datetime import datetime
 from typing import Any
+from urllib.parse import urlsplit
 
 import aiohttp
 import structlog
@@ -24,7 +22,6 @@ from countersign.errors import ConfigError
 from countersign.i18n.phrase import Phrase
 from countersign.network.proxies import proxy_for
 from countersign.notifications.bots.bot import (
-    LABELS,
     NOT_A_MEMBER,
     Bot,
     Card,
@@ -33,24 +30,32 @@ from countersign.notifications.bots.bot import (
     ContentError,
     MessageGoneError,
 )
+from countersign.notifications.bots.slack_blocks import Json, dialog, message_content
 from countersign.notifications.bots.ticket import Ticket
-from countersign.notifications.channels.slack import escape
 from countersign.notifications.config import SecretReference
+from countersign.notifications.text.layout import ChatFormat
 from countersign.text.untrusted import clip
 
 log = structlog.get_logger()
 _SILENT = logging.getLogger("countersign.slack-sdk")
 _SILENT.setLevel(logging.CRITICAL + 1)  # The SDK logs payloads and the secret URL of the socket.
-Json = dict[str, Any]
 _TIMEOUT, _CHECK_SECONDS = 10, 5
-_NO_MARKUP = {"parse": "none", "unfurl_links": False, "unfurl_media": False}
 _OUTSIDERS = ("deleted", "is_bot", "is_restricted", "is_ultra_restricted", "is_stranger")
+
+
+class _NoThreadError(ChatError):
+    """A reply is rejected, but a message in the channel would not be."""
+
+
 _ERRORS: dict[str, type[ChatError]] = {
     **dict.fromkeys(
         ("message_not_found", "cant_update_message", "edit_window_closed", "block_mismatch"),
         MessageGoneError,
     ),
     **dict.fromkeys(("invalid_blocks", "msg_blocks_too_long", "msg_too_long"), ContentError),
+    "restricted_action_non_threadable_channel": _NoThreadError,
+    "restricted_action_thread_locked": _NoThreadError,
+    "cannot_reply_to_message": _NoThreadError,
 }
 _ADVICE = {
     **dict.fromkeys(
@@ -68,19 +73,28 @@ _ADVICE = {
 class SlackBot(Bot):
     """A Slack app in one channel."""
 
-    limit, takes_comments = 8000, True
+    form, takes_comments = ChatFormat(str, 8000), True
     _identity: Json | None = None
 
     async def name(self) -> str:
-        return str((await self._self())["user"])
+        self._identity = await self._call("auth.test")
+        return str(self._identity["user"])
 
     async def post(self, card: Card, reply_to: str | None = None) -> str:
-        thread = {"thread_ts": reply_to, "reply_broadcast": True} if reply_to else {}
-        content = self._message(card) | thread
+        if reply_to:
+            try:
+                return await self._post(card, thread_ts=reply_to, reply_broadcast=True)
+            except _NoThreadError as error:
+                self._warn(f"{error} The bot posts such replies in the channel.")
+        return await self._post(card)
+
+    async def _post(self, card: Card, **where: object) -> str:
+        content = {"channel": self.config.chat, **message_content(card, self.language), **where}
         return str((await self._call("chat.postMessage", content))["ts"])
 
     async def edit(self, message: str, card: Card) -> None:
-        await self._call("chat.update", self._message(card) | {"ts": message})
+        where = {"channel": self.config.chat, "ts": message}
+        await self._call("chat.update", where | message_content(card, self.language))
 
     async def find(self, uid: str, since: datetime) -> str | None:
         query = {"channel": self.config.chat, "oldest": f"{since.timestamp():.0f}", "limit": 200}
@@ -103,36 +117,49 @@ class SlackBot(Bot):
     # --- Clicks -------------------------------------------------------------------------------
 
     async def check_listening(self) -> None:
-        await self._socket_url()
+        await self._call("users.info", query={"user": (await self._self())["user_id"]})
+        async with self._socket(None):
+            pass
 
-    async def _socket_url(self) -> str:
-        return str((await self._call("apps.connections.open", token=self.config.app_token))["url"])
-
-    async def listen(self, click_handler: ClickHandler, connected: Callable[[], None]) -> None:
-        async def receive(client: AsyncBaseSocketModeClient, request: SocketModeRequest) -> None:
-            try:
-                await self._receive(click_handler, client, request)
-            except Exception as error:  # noqa: BLE001 - the SDK's log is off
-                why = str(error) if isinstance(error, ChatError) else type(error).__name__
-                log.warning("failed to answer a user in Slack", error=why)
-
-        url = await self._socket_url()  # With a wrong token, the SDK would retry forever.
-        token, web = _read(self.config.app_token or self.config.token), self._client()
-        socket = SocketModeClient(token, logger=_SILENT, web_client=web, proxy=web.proxy)
-        socket.wss_uri = url
-        socket.socket_mode_request_listeners.append(receive)
-        try:
-            await asyncio.wait_for(socket.connect(), _TIMEOUT)  # type: ignore[no-untyped-call]
+    async def listen(
+        self, click_handler: ClickHandler, connected: Callable[[], None], chats: Sequence[str]
+    ) -> None:
+        del chats  # Membership is that of the workspace.
+        async with self._socket(click_handler) as socket:
             connected()
             failures = 0
             while failures < 3:  # noqa: PLR2004 - the SDK reconnects by itself at first
                 await asyncio.sleep(_CHECK_SECONDS)
                 failures = 0 if await socket.is_connected() else failures + 1
-        except TimeoutError:
-            pass
+        raise ChatError("Slack: the Socket Mode connection has failed.")
+
+    @asynccontextmanager
+    async def _socket(self, click_handler: ClickHandler | None) -> AsyncIterator[SocketModeClient]:
+        async def receive(client: AsyncBaseSocketModeClient, request: SocketModeRequest) -> None:
+            try:
+                if click_handler is not None:
+                    await self._receive(click_handler, client, request)
+            except Exception as error:  # noqa: BLE001 - the SDK's log is off
+                why = str(error) if isinstance(error, ChatError) else type(error).__name__
+                log.warning("failed to answer a user in Slack", error=why)
+
+        token = self.config.app_token or self.config.token
+        # With a wrong token, the SDK would retry forever.
+        url = str((await self._call("apps.connections.open", token=token))["url"])
+        socket = SocketModeClient(_read(token), logger=_SILENT, web_client=self._client())
+        # The constructor replaces None with HTTPS_PROXY, whatever NO_PROXY says.
+        socket.wss_uri, socket.proxy = url, proxy_for(f"http{url.removeprefix('ws')}")
+        socket.socket_mode_request_listeners.append(receive)
+        try:
+            try:
+                await asyncio.wait_for(socket.connect(), _TIMEOUT)  # type: ignore[no-untyped-call]
+            except TimeoutError:
+                route = "through the proxy" if socket.proxy else "directly"
+                host = urlsplit(url).hostname
+                raise ChatError(f"Slack's WebSocket at {host} cannot be reached {route}.") from None
+            yield socket
         finally:
             await socket.close()  # type: ignore[no-untyped-call]
-        raise ChatError("Slack: the Socket Mode connection has failed.")
 
     async def _receive(
         self,
@@ -141,19 +168,19 @@ class SlackBot(Bot):
         request: SocketModeRequest,
     ) -> None:
         payload, kind = request.payload, request.payload.get("type")
-        waiting = self._dialog(Card.saying(self.language.word(Phrase("Asking the cluster…"))))
+        asking = Card.saying(self.language.word(Phrase("Asking the cluster…")))
+        waiting = dialog(asking, self.language)
         receipt: Json = {"envelope_id": request.envelope_id}
         if kind == "view_submission":
             receipt["payload"] = {"response_action": "update", "view": waiting}
         await client.send_socket_mode_response(receipt)  # Slack waits for only three seconds.
         event = payload.get("event") or {}
         if event.get("channel_type") == "im" and not {"bot_id", "subtype"} & event.keys():
-            card = await self._stranger(event["user"]) or await click_handler.link(
-                event["user"], event["text"]
-            )
-            await self._call(
-                "chat.postMessage", self._message(card) | {"channel": event["channel"]}
-            )
+            card = await self._member(event["user"])
+            if not isinstance(card, Card):
+                name = str(card.get("real_name") or card.get("name") or "")
+                card = await click_handler.link(event["user"], name, event["text"])
+            await self._post(card, channel=event["channel"])
         elif kind == "block_actions" and (
             ticket := Ticket.parse(payload["actions"][0].get("value", ""))
         ):
@@ -170,50 +197,36 @@ class SlackBot(Bot):
             card = await self._stranger(user) or await click_handler.decide(user, ticket, comment)
             await self._show(view, card)
 
-    async def _stranger(self, account: str) -> Card | None:
-        """The answer for a user who is not a full member of the app's workspace or organization."""
+    async def _member(self, account: str) -> Json | Card:
+        """A full member of the app's workspace or organization, or the answer for other users."""
         try:
-            user = (await self._call("users.info", query={"user": account}))["user"]
+            user: Json = (await self._call("users.info", query={"user": account}))["user"]
             own = await self._self()
         except ChatError as error:
-            return Card.saying(self.language.word(Phrase("Nothing was recorded.")), str(error))
+            return self._failed(error)
         enterprise = (user.get("enterprise_user") or {}).get("enterprise_id")
         is_ours = user.get("team_id") == own["team_id"] or (
             enterprise and enterprise == own.get("enterprise_id")
         )
         if is_ours and not any(map(user.get, _OUTSIDERS)):
-            return None
+            return user
         return Card.saying(self.language.word(NOT_A_MEMBER))
 
+    async def _stranger(self, account: str) -> Card | None:
+        member = await self._member(account)
+        return member if isinstance(member, Card) else None
+
     async def _show(self, view: Json, card: Card) -> None:
-        await self._call("views.update", {"view_id": view["id"], "view": self._dialog(card)})
+        async def update(shown: Card) -> None:
+            content = {"view_id": view["id"], "view": dialog(shown, self.language)}
+            await self._call("views.update", content)
 
-    # --- Blocks -------------------------------------------------------------------------------
-
-    def _message(self, card: Card) -> Json:
-        buttons: list[Json] = [
-            {"text": _plain(self.language.word(LABELS[each.decision])), "value": str(each)}
-            | {"style": "primary" if each.decision == "Approve" else "danger"}
-            for each in card.tickets
-        ]
-        if card.text.url:
-            buttons.append({"text": _plain(card.text.link_text), "url": card.text.url})
-        elements = [{"type": "button", **each} for each in buttons]
-        actions = [{"type": "actions", "elements": elements}] if elements else []
-        text = escape(": ".join(filter(None, (card.title, card.text.subject))))
-        content = {"text": text, "blocks": _blocks(card) + actions}
-        return {"channel": self.config.chat, **content, **_NO_MARKUP}
-
-    def _dialog(self, card: Card) -> Json:
-        view: Json = {"type": "modal", "title": _plain("Countersign"), "blocks": _blocks(card)}
-        for ticket in card.tickets:
-            field = {"type": "plain_text_input", "action_id": "comment", "max_length": 1024}
-            label = _plain(self.language.word(Phrase("Comment")))
-            comment = {"type": "input", "block_id": "comment", "optional": True, "label": label}
-            view["blocks"].append(comment | {"element": field})
-            view["submit"] = _plain(self.language.word(LABELS[ticket.decision]))
-            view["private_metadata"] = str(ticket)
-        return view
+        try:
+            await update(card)
+        except ChatError as error:
+            if not card.tickets:  # A decision may have been recorded.
+                raise
+            await update(self._failed(error))
 
     # --- Calls --------------------------------------------------------------------------------
 
@@ -257,32 +270,11 @@ def _read(token: SecretReference) -> str:
 def _failure(method: str, response: Any) -> ChatError:
     """Most errors come with the status 200. A proxy's error has no JSON."""
     data = getattr(response, "data", None)
-    code = clip(str(data.get("error")), 80) if isinstance(data, dict) else "invalid response"
     wait = str(response.headers.get("Retry-After", ""))
-    text = f"Slack rejected {method} ({code}). {_ADVICE.get(code, '')}".strip()
+    if isinstance(data, dict) and data.get("error"):
+        code = clip(str(data["error"]), 80)
+        text = f"Slack rejected {method} ({code}). {_ADVICE.get(code, '')}".strip()
+    else:
+        code, status = "", getattr(response, "status_code", None) or response.status
+        text = f"The response to {method} is not from Slack's API (HTTP {status}). Check the proxy."
     return _ERRORS.get(code, ChatError)(text, float(wait) if wait.isdecimal() else 0.0)
-
-
-def _plain(text: str) -> Json:
-    return {"type": "plain_text", "text": text, "emoji": False}
-
-
-def _blocks(card: Card) -> list[Json]:
-    words: list[Json] = [{"type": "text", "text": card.title, "style": {"bold": True}}]
-    words += [{"type": "text", "text": f"\n{each}"} for each in card.body]
-    for each in card.mentions:
-        if not each.startswith("@"):  # Those are names in Telegram.
-            kind = "usergroup" if each.startswith("S") else "user"
-            words += [{"type": "text", "text": " "}, {"type": kind, f"{kind}_id": each}]
-    parts = [{"type": "rich_text_section", "elements": words}]
-    parts += [
-        {"type": "rich_text_preformatted", "elements": [{"type": "text", "text": each}]}
-        for each in ("\n".join(card.text.diff), card.text.command)
-        if each
-    ]
-    blocks: list[Json] = [{"type": "rich_text", "elements": parts}]
-    if card.uid:
-        blocks[0]["block_id"] = card.uid
-    if card.text.small_print:
-        blocks.append({"type": "context", "elements": [_plain(card.text.small_print)]})
-    return blocks

@@ -1,16 +1,12 @@
-"""A Telegram bot, which receives clicks by long polling. Its URLs contain the token.
-
-Messages have no ``parse_mode``, so nothing is markup. Telegram still turns addresses, names and
-commands into links unless they are inside code.
-"""
+"""A Telegram bot, which receives clicks by long polling. Its URLs contain the token."""
 
 from __future__ import annotations
 
 import asyncio
 import json
-import re
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from functools import cached_property, partial
 from http import HTTPStatus
 from typing import Any
@@ -23,6 +19,7 @@ from countersign.network.http import HttpClient, NoAnswerError
 from countersign.notifications.bots.bot import (
     LABELS,
     NOT_A_MEMBER,
+    NOT_RECORDED,
     Bot,
     Card,
     ChatError,
@@ -30,22 +27,24 @@ from countersign.notifications.bots.bot import (
     ContentError,
     MessageGoneError,
 )
+from countersign.notifications.bots.telegram_text import text_and_entities
 from countersign.notifications.bots.ticket import Ticket
-from countersign.notifications.text.layout import ChatFormat, utf16_length
+from countersign.notifications.text.layout import ChatFormat
 from countersign.text.untrusted import clip
 
 log = structlog.get_logger()
 Json = dict[str, Any]
 _POLL_SECONDS, _MAX_ANSWER = 20, 4 << 20
-_MAX_TEXT, _MAX_ALERT, _MAX_ENTITIES = 4096, 200, 60
-"""Telegram ignores entities after the hundredth. The others are left for mentions."""
-_FORMAT = ChatFormat(str, _MAX_TEXT)
-_LINKABLE = re.compile(r"[@#$/]|[.:。．｡]\S|\d[-\d ()]{5}")
+_MAX_ALERT = 200
+_GENERAL_TOPIC = 1
+"""Telegram rejects this ID, and uses this topic for messages that name none."""
 _MEMBERS = ("creator", "administrator", "member")
 _ADVICE = {
     "unauthorized": "Copy the token from BotFather into the Secret again.",
     "chat not found": "Set chat to the group's ID, and add the bot to the group.",
     "kicked": "Add the bot to the group again.",
+    "thread not found": "Set topic to the ID of a topic of this group.",
+    "topic_closed": "Reopen the topic, or choose another one.",
     "conflict": "Each cluster needs a bot of its own, without a webhook.",
 }
 
@@ -54,20 +53,38 @@ class _NotModifiedError(ChatError):
     """The message already has this content."""
 
 
+class _LinkError(ChatError):
+    """A button cannot have this URL, for example because its host has no dot."""
+
+
+class _MovedError(ChatError):
+    """The group has become a supergroup with another ID, in which messages have new IDs."""
+
+    chat = ""
+
+
 _ERRORS = {
     "not modified": _NotModifiedError,
     "message to edit not found": MessageGoneError,
     "can't be edited": MessageGoneError,
     "too long": ContentError,
-    "url": ContentError,
+    "url": _LinkError,
 }
 
 
 class TelegramBot(Bot):
-    """A Telegram bot in one group."""
+    """A Telegram bot in one group.
 
-    limit, takes_comments = 3600, False
+    The ID of a message is a number, or ``GROUP:NUMBER`` if the group's ID has changed.
+    """
+
+    form, takes_comments = ChatFormat(str, 3600), False
     _offset = 0
+
+    @cached_property
+    def _moved(self) -> dict[str, str]:
+        """The new IDs of groups."""
+        return {}
 
     @cached_property
     def _http(self) -> HttpClient:
@@ -77,20 +94,31 @@ class TelegramBot(Bot):
         return str((await self._call("getMe"))["username"])
 
     async def post(self, card: Card, reply_to: str | None = None) -> str:
-        content = self._content(card)
-        if reply_to:
-            reply = {"message_id": int(reply_to), "allow_sending_without_reply": True}
-            content["reply_parameters"] = reply
-        sent = await self._call("sendMessage", chat_id=self.config.chat, **content)
-        return str(sent["message_id"])
+        async def send(chat: str) -> str:
+            where: Json = {"chat_id": chat}
+            if self.config.topic not in (None, _GENERAL_TOPIC):
+                where["message_thread_id"] = self.config.topic
+            if reply_to and (first := self._place(reply_to))[0] == chat:
+                reply = {"message_id": first[1], "allow_sending_without_reply": True}
+                where["reply_parameters"] = reply
+            number = (await self._send("sendMessage", card, **where))["message_id"]
+            return str(number) if chat == self.config.chat else f"{chat}:{number}"
+
+        return await self._in_group(self.config.chat, send)
 
     async def edit(self, message: str, card: Card) -> None:
-        await self._edit(self.config.chat, int(message), card)
+        try:
+            await self._edit(*self._place(message), card)
+        except _MovedError as error:
+            raise MessageGoneError(str(error)) from None
+
+    def _place(self, message: str) -> tuple[str, int]:
+        chat, _, number = message.rpartition(":")
+        return chat or self.config.chat, int(number)
 
     async def _edit(self, chat: str, message: int, card: Card) -> None:
-        content = self._content(card)
         with suppress(_NotModifiedError):
-            await self._call("editMessageText", chat_id=chat, message_id=message, **content)
+            await self._send("editMessageText", card, chat_id=chat, message_id=message)
 
     async def close(self) -> None:
         await self._http.close()
@@ -100,8 +128,13 @@ class TelegramBot(Bot):
     async def check_listening(self) -> None:
         if (await self._call("getWebhookInfo")).get("url"):
             raise ChatError("The bot has a webhook, so it cannot poll. Use a bot of its own.")
+        own = str((await self._call("getMe"))["id"])
+        if await self._status(self.config.chat, own) != "administrator":
+            self._warn("Make the bot an administrator, or it may fail to check who is a member.")
 
-    async def listen(self, click_handler: ClickHandler, connected: Callable[[], None]) -> None:
+    async def listen(
+        self, click_handler: ClickHandler, connected: Callable[[], None], chats: Sequence[str]
+    ) -> None:
         seconds = 0
         while True:
             kinds = ["message", "callback_query"]
@@ -112,32 +145,38 @@ class TelegramBot(Bot):
             seconds = _POLL_SECONDS
             for each in updates:
                 try:
-                    await self._receive(click_handler, each)
+                    await self._receive(click_handler, each, chats)
                 except Exception as error:  # noqa: BLE001 - one update must not block the others
                     why = str(error) if isinstance(error, ChatError) else type(error).__name__
                     log.warning("failed to answer a user in Telegram", error=why)
                 self._offset = each["update_id"] + 1  # Only now, so that a crash loses no click.
 
-    async def _receive(self, click_handler: ClickHandler, update: Json) -> None:
+    async def _receive(
+        self, click_handler: ClickHandler, update: Json, chats: Sequence[str]
+    ) -> None:
         if query := update.get("callback_query"):
-            answer = await self._clicked(click_handler, query)
-            text = _FORMAT.cut(" ".join((answer.title, *answer.body)), _MAX_ALERT)
+            answer = await self._clicked(click_handler, query, chats)
+            text = self.form.cut(" ".join((answer.title, *answer.body)), _MAX_ALERT)
             await self._call(
                 "answerCallbackQuery", callback_query_id=query["id"], text=text, show_alert=True
             )
         elif (message := update.get("message")) and message["chat"]["type"] == "private":
-            user, text = str(message["from"]["id"]), message.get("text", "")
-            card = await self._stranger(user) or await click_handler.link(user, text)
-            await self._call("sendMessage", chat_id=user, **self._content(card))
+            sender, text = message["from"], message.get("text", "")
+            user, name = str(sender["id"]), sender.get("username") or sender.get("first_name", "")
+            card = await self._stranger(user, chats) or await click_handler.link(user, name, text)
+            await self._send("sendMessage", card, chat_id=user)
 
-    async def _clicked(self, click_handler: ClickHandler, query: Json) -> Card:
-        """A click in the group asks for a confirmation. Only one in the private chat decides."""
+    async def _clicked(
+        self, click_handler: ClickHandler, query: Json, chats: Sequence[str]
+    ) -> Card:
+        """A click in a group asks for a confirmation. Only one in the private chat decides."""
         user, message = str(query["from"]["id"]), query["message"]
+        where = str(message["chat"]["id"])
         if (ticket := Ticket.parse(query.get("data", ""))) is None:
-            return Card.saying(self.language.word(Phrase("Nothing was recorded.")))
-        if (rejection := await self._stranger(user)) is not None:
+            return Card.saying(self.language.word(NOT_RECORDED))
+        if rejection := await self._stranger(user, sorted(chats, key=lambda chat: chat != where)):
             return rejection
-        if str(message["chat"]["id"]) == user:
+        if where == user:
             card = await click_handler.decide(user, ticket, None)
             with suppress(ChatError):  # The alert reports it as well.
                 await self._edit(user, message["message_id"], card)
@@ -146,23 +185,50 @@ class TelegramBot(Bot):
         if not card.tickets and not card.text.command:
             return card
         try:
-            await self._call("sendMessage", chat_id=user, **self._content(card))
+            await self._send("sendMessage", card, chat_id=user)
         except ChatError as error:
-            return Card.saying(self.language.word(Phrase("Nothing was recorded.")), str(error))
+            return self._failed(error)
         return Card.saying(
             self.language.word(Phrase("Continue in your private chat with the bot."))
         )
 
-    async def _stranger(self, user: str) -> Card | None:
-        """The answer for a user who is not an unrestricted member of the group."""
-        try:
-            member = await self._call("getChatMember", chat_id=self.config.chat, user_id=int(user))
-        except ChatError as error:
-            return Card.saying(self.language.word(Phrase("Nothing was recorded.")), str(error))
-        is_member = member["status"] in _MEMBERS
-        return None if is_member else Card.saying(self.language.word(NOT_A_MEMBER))
+    async def _stranger(self, user: str, chats: Sequence[str]) -> Card | None:
+        """The answer for a user who is not an unrestricted member of any of the groups."""
+        answer = Card.saying(self.language.word(NOT_A_MEMBER))
+        for chat in chats:
+            try:
+                if await self._status(chat, user) in _MEMBERS:
+                    return None
+            except ChatError as error:  # One team's broken group must not lock out the others.
+                answer = self._failed(error)
+        return answer
+
+    async def _status(self, group: str, user: str) -> str:
+        async def ask(chat: str) -> str:
+            return str(
+                (await self._call("getChatMember", chat_id=chat, user_id=int(user)))["status"]
+            )
+
+        return await self._in_group(group, ask)
 
     # --- Content and calls --------------------------------------------------------------------
+
+    async def _in_group(self, group: str, call: Callable[[str], Awaitable[str]]) -> str:
+        """Make a call with the present ID of a group."""
+        try:
+            return await call(self._moved.get(group, group))
+        except _MovedError as error:
+            self._moved[group] = error.chat
+            self._warn(f"The group {group} has a new ID. Set chat to {error.chat}.")
+            return await call(error.chat)
+
+    async def _send(self, method: str, card: Card, **where: Any) -> Any:
+        try:
+            return await self._call(method, **where, **self._content(card))
+        except _LinkError:
+            self._warn("Telegram rejects webPage in a button, so messages have the link as text.")
+            text = replace(card.text, url="", lines=(*card.text.lines, card.text.url))
+            return await self._call(method, **where, **self._content(replace(card, text=text)))
 
     def _content(self, card: Card) -> Json:
         buttons = [
@@ -170,7 +236,7 @@ class TelegramBot(Bot):
             for each in card.tickets
         ]
         links = [{"text": card.text.link_text, "url": card.text.url}] if card.text.url else []
-        text, entities = _text(card)
+        text, entities = text_and_entities(card)
         return {
             "text": text,
             "entities": entities,
@@ -203,39 +269,10 @@ def _failure(method: str, answer: Json) -> ChatError:
     advice = next((text for words, text in _ADVICE.items() if words in said.lower()), "")
     if answer.get("error_code") == HTTPStatus.NOT_FOUND:
         advice = _ADVICE["unauthorized"]
-    if moved := more.get("migrate_to_chat_id"):
-        advice = f"The group has a new ID. Set chat to {moved}."
     kind = next((each for words, each in _ERRORS.items() if words in said.lower()), ChatError)
     text = f"Telegram rejected {method} ({said}). {advice}".strip()
+    if chat := more.get("migrate_to_chat_id"):
+        moved = _MovedError(text)
+        moved.chat = str(chat)
+        return moved
     return kind(text, float(more.get("retry_after") or 0))
-
-
-def _text(card: Card) -> tuple[str, list[Json]]:
-    """The text of a message, and its entities, whose offsets count UTF-16 units."""
-    body = card.body if len(card.body) <= _MAX_ENTITIES else ()
-    pieces = [(card.title, "bold")]
-    for line in body:
-        pieces += [("\n", ""), *_guarded(line)]
-    blocks = (() if body else card.body, card.text.diff, (card.text.command,))
-    for block in filter(None, map("\n".join, blocks)):
-        pieces += [("\n", ""), (block, "pre")]
-    if names := " ".join(each for each in card.mentions if each.startswith("@")):
-        pieces.append((f"\n{names}", ""))
-    room = _MAX_TEXT - sum(utf16_length(text) for text, _ in pieces)
-    if card.text.small_print and room > _MAX_ALERT:
-        pieces += [("\n\n", ""), *_guarded(_FORMAT.cut(card.text.small_print, room - 2))]
-    entities, offset = [], 0
-    for text, kind in pieces:
-        if kind:
-            entities.append({"type": kind, "offset": offset, "length": utf16_length(text)})
-        offset += utf16_length(text)
-    return "".join(text for text, _ in pieces), entities
-
-
-def _guarded(line: str) -> list[tuple[str, str]]:
-    """Split a line so that all words that could become a link are in one piece of code."""
-    if not (found := list(_LINKABLE.finditer(line))):
-        return [(line, "")]
-    start = line.rfind(" ", 0, found[0].start()) + 1
-    end = f"{line} ".index(" ", found[-1].end())
-    return [(line[:start], ""), (line[start:end], "code"), (line[end:], "")]

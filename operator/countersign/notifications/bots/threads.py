@@ -16,6 +16,7 @@ from countersign.schema.models import LeanModel, Time
 
 _NAME = "countersign-chat-messages"
 _NO_CONTENT = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1"
+_FORMAT = 2
 _MAX_THREADS, _KEPT = 1500, timedelta(days=7)
 
 
@@ -33,6 +34,20 @@ class ChatThread(LeanModel):
     replies: tuple[str, ...] = ()
     is_final: bool = False
     """Whether it shows the request as complete or deleted."""
+    format: int = 1
+    """Version 0.3.0 wrote format 1, whose ``replies`` lack the first request for approval."""
+
+    @classmethod
+    def begin(cls, **fields: object) -> ChatThread:
+        return cls.model_validate({**fields, "format": _FORMAT})
+
+    @classmethod
+    def read(cls, text: str) -> ChatThread:
+        """Raises ``ValidationError``."""
+        thread = cls.model_validate_json(text)
+        if thread.format >= _FORMAT:
+            return thread
+        return thread.model_copy(update={"format": _FORMAT, "replies": ("plan-1", *thread.replies)})
 
     @property
     def key(self) -> str:
@@ -57,7 +72,7 @@ class Threads:
             return
         for key, text in strings(found, "data").items():
             with suppress(ValidationError):
-                self.known[key] = ChatThread.model_validate_json(text)
+                self.known[key] = ChatThread.read(text)
 
     async def save(self, thread: ChatThread, now: datetime) -> None:
         """Store a thread, and remove old ones. It is known in memory even if that fails."""

@@ -105,6 +105,8 @@ class ChannelQueue:
         timing: Timing,
     ) -> None:
         """``report`` receives the channel's name, the message and the result of each attempt."""
+        self.last_error: str | None = None
+        """Why the latest attempt has failed; None if it has succeeded."""
         self._name = name
         self._channel = channel
         self._report = report
@@ -156,6 +158,7 @@ class ChannelQueue:
             except Exception as error:  # noqa: BLE001 - a bug must not end the worker
                 # Its text is left out, because it may contain the URL.
                 response = DeliveryResult(None, f"internal error ({type(error).__name__})")
+            self.last_error = None if response.delivered else str(response)
             if response.transient:
                 await self._pause_after(queued, response)
                 continue

@@ -7,17 +7,19 @@ from dataclasses import dataclass
 from enum import IntEnum
 
 from countersign.api.approval_request_spec import BlastRadius
-from countersign.api.phase import Phase
+from countersign.api.phase import MOVING, Phase
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.notifications.message import Notification, NotificationStep
 from countersign.notifications.protection import ProtectionNotification
-from countersign.notifications.summary import RequestSummary, SummaryWorkload
+from countersign.notifications.summary import marks_of
+from countersign.operations.model.roles import EXECUTOR
 from countersign.operations.objects.secrets import without_secrets
 from countersign.text.untrusted import clip
-from countersign.view.approvals import actor
+from countersign.view.approvals import actor, counted_approvals
 from countersign.view.helped import undo_offer
-from countersign.view.steps import reported_steps, step_line
+from countersign.view.model import ImpactRow, RequestView
+from countersign.view.steps import step_line
 
 _NAME_LIMIT, _ACTION_LIMIT, _REASON_LIMIT, _LIST_LIMIT = 120, 100, 200, 380
 _LISTED = 8
@@ -66,92 +68,157 @@ def protection_lines(message: ProtectionNotification, language: Language) -> Ite
     yield ChatLine(language.word(Phrase("The audit log of the API server shows who changed it.")))
 
 
-def plan_lines(
-    message: Notification, view: RequestSummary, language: Language
-) -> Iterator[ChatLine]:
+def plan_lines(message: Notification, view: RequestView, language: Language) -> Iterator[ChatLine]:
     """Yield what an approver needs to know, except for the diff."""
 
-    def lines(phrase: Phrase, texts: Iterable[str], priority: Priority) -> Iterator[ChatLine]:
-        return (ChatLine(language.word(phrase.of(text=each)), priority) for each in texts if each)
+    def lines(phrase: Phrase, texts: Iterable[str]) -> Iterator[ChatLine]:
+        worded = (language.word(phrase.of(text=text)) for text in texts if text)
+        return (ChatLine(text, Priority.CONTEXT) for text in worded)
 
-    if view.effect or view.undo:
-        yield ChatLine(language.sentences((view.effect, view.undo)))
-    yield from _steps(message, view, language)
-    yield from map(ChatLine, filter(None, [_reason(message, language)]))
-    kinds = set()
-    for mark in view.marks:
-        priority = Priority.REPEATED_MARK if mark.message in kinds else Priority.CAUTION
-        yield ChatLine(f"⚠️ {clip(mark.field, _REASON_LIMIT)}: {mark.message}", priority)
-        kinds.add(mark.message)
-    yield from (ChatLine(f"⚠️ {each}", Priority.WARNING) for each in view.warnings)
-    yield from (ChatLine(f"❓ {each}", Priority.CAUTION) for each in view.unknown)
-    yield from lines(Phrase("State when planned: {text}"), view.states, Priority.CONTEXT)
-    yield from lines(Phrase("Risk: {text}"), view.risk_reasons, Priority.CONTEXT)
-    yield from lines(Phrase("Affects: {text}"), [_impact(view, language)], Priority.CONTEXT)
+    yield from purpose(message, view, language)
+    yield from _steps(view, language)
+    yield from cautions(view)
+    yield from sections(view, language)
+    yield from lines(Phrase("State when planned: {text}"), view.states)
+    yield from lines(Phrase("Risk: {text}"), view.risk_reasons)
+    yield from lines(Phrase("Affects: {text}"), [_impact(view, language)])
+    yield from conditions(message, language)
     if view.missing:
-        yield ChatLine(f"👤 {language.sentences(view.missing)}")
+        approvals = (_given_approvals(message, language), *view.missing)
+        yield ChatLine(f"👤 {language.sentences(approvals)}")
     if message.expires_at and asks_for_approval(message):
         expires = Phrase("Expires: {text}").of(text=language.time(message.expires_at))
         yield ChatLine(language.word(expires))
 
 
+def purpose(message: Notification, view: RequestView, language: Language) -> Iterator[ChatLine]:
+    """Yield what the plan does, who proposes it, and why."""
+    if view.effect or view.undo:
+        yield ChatLine(language.sentences((view.effect, view.undo)))
+    yield requester_line(message, language)
+
+
+def requester_line(message: Notification, language: Language) -> ChatLine:
+    name = clip(actor(message.proposer, message.request_namespace).short, _NAME_LIMIT)
+    line = Phrase("Requested by {name}.")
+    if reason := _reason(message):
+        line = Phrase("Requested by {name}: “{reason}”")
+    return ChatLine(language.word(line.of(name=name, reason=reason)))
+
+
+def cautions(view: RequestView) -> Iterator[ChatLine]:
+    """Yield the marks and warnings of the plan, and what it does not know."""
+    kinds = set()
+    for mark in marks_of(view):
+        priority = Priority.REPEATED_MARK if mark.message in kinds else Priority.CAUTION
+        yield ChatLine(f"⚠️ {clip(mark.field, _REASON_LIMIT)}: {mark.message}", priority)
+        kinds.add(mark.message)
+    yield from (ChatLine(f"⚠️ {text}", Priority.WARNING) for text in view.warnings)
+    yield from (ChatLine(f"❓ {text}", Priority.CAUTION) for text in view.unknown)
+
+
+def conditions(message: Notification, language: Language) -> Iterator[ChatLine]:
+    """Yield as whom and when it runs, unless that is as usual."""
+    spec = message.approval_request.spec
+    if spec.service_account_name != EXECUTOR:
+        account = Phrase("Runs as the service account {name}.")
+        yield ChatLine(language.word(account.of(name=spec.service_account_name)))
+    if spec.not_before is not None:
+        start = Phrase("Starts no earlier than {time}.")
+        yield ChatLine(language.word(start.of(time=language.time(spec.not_before))))
+
+
+def _given_approvals(message: Notification, language: Language) -> str:
+    """Who has approved so far. If some entries do not count, the status explains why."""
+    request = message.approval_request
+    if len(request.spec.signatures) == len(message.signers) == counted_approvals(request):
+        return approved_by(message, language)
+    return language.translate(message.message)
+
+
+def approved_by(message: Notification, language: Language) -> str:
+    """A sentence; empty if no user has approved."""
+    names = _signers(message, language)
+    return names and language.word(Phrase("Approved by {names}.").of(names=names))
+
+
 def result_lines(
-    message: Notification, view: RequestSummary, language: Language
+    message: Notification, view: RequestView, language: Language, outcome: str
 ) -> Iterator[ChatLine]:
-    """Yield what still needs attention after an execution, such as a change that will not last."""
+    """Yield how far an execution has come, and what still needs attention after the outcome."""
     request = message.approval_request
     if message.withdraws_success:
         yield from map(ChatLine, filter(None, [undo_offer(request, language)]))
+    elif request.phase in MOVING and request.progress is not None:
+        yield from _steps(view, language)
     elif message.step is NotificationStep.EXECUTED and request.why_no_help is None:
-        yield from _steps(message, view, language)
+        yield from _steps(view, language)
+        yield from sections(view, language, shown=outcome)
         is_in_message = "kubectl countersign undo" in (request.status.message or "")
         if request.phase is Phase.FAILED and not is_in_message:
             yield from map(ChatLine, filter(None, [undo_offer(request, language)]))
-        for each in view.warnings:
-            text = language.word(Phrase("Warning in the plan: {text}").of(text=each))
+        for warning in view.warnings if request.rollback_outcome != "rolled back" else ():
+            text = language.word(Phrase("Warning in the plan: {text}").of(text=warning))
             yield ChatLine(f"⚠️ {text}", Priority.WARNING)
 
 
-def _steps(message: Notification, view: RequestSummary, language: Language) -> Iterator[ChatLine]:
-    """Yield the steps if there are several, and the sections of the view."""
-    if len(view.steps) > 1:
-        for step in reported_steps(message.approval_request, language):
+def _steps(view: RequestView, language: Language) -> Iterator[ChatLine]:
+    if len(view.reported_steps) > 1:
+        for step in view.reported_steps:
             yield ChatLine(clip(step_line(step, language), _REASON_LIMIT), Priority.STEP)
+
+
+def sections(view: RequestView, language: Language, shown: str = "") -> Iterator[ChatLine]:
+    """Yield the sections of the view, without lines that are part of the text ``shown``."""
     for section in view.sections:
-        first, *others = section.lines
-        yield ChatLine(language.word(Phrase("{title}: {text}").of(title=section.title, text=first)))
-        yield from (ChatLine(each, Priority.WARNING) for each in others)
+        if not section.is_record and (lines := [t for t in section.lines if t not in shown]):
+            first, *others = lines
+            titled = Phrase("{title}: {text}").of(title=section.title, text=first)
+            yield ChatLine(language.word(titled))
+            yield from (ChatLine(text, Priority.WARNING) for text in others)
 
 
-def details(message: Notification, view: RequestSummary, language: Language) -> Iterator[str]:
+def details(message: Notification, view: RequestView, language: Language) -> Iterator[str]:
     """Yield the small print: the facts that are known and are not in the body."""
     request = message.approval_request
-    signers = (
-        f"{each.name} ({each.comment})" if each.comment else each.name for each in message.signers
-    )
-    found = [(Phrase("Approvals: {text}"), _listed(signers, language))]
+    facts = [(Phrase("Approvals: {text}"), _signers(message, language))]
     if shows_plan(message) or message.status is not None:
-        requester = request.spec.requested_by or ""
-        namespaces = (
-            () if message.namespaces == (message.request_namespace,) else message.namespaces
-        )
+        requester = "" if shows_plan(message) else request.spec.requested_by or ""
         result = request.status.result
-        found += [
+        facts += [
             (Phrase("Required approvals: {text}"), str(request.status.required_signatures or "")),
             (Phrase("Requester: {text}"), actor(requester, message.request_namespace).short),
             (Phrase("Operation: {text}"), language.translate(request.status.operation or "")),
             (Phrase("Action: {text}"), clip(_action(message), _ACTION_LIMIT)),
-            (Phrase("Namespaces: {text}"), _listed(namespaces, language)),
             (Phrase("Duration: {text} ms"), str(result.duration_milliseconds) if result else ""),
-            (Phrase("Incident: {text}"), message.incident or ""),
             *_measured(message, view, language),
-            *_claimed(message, language),
+            *_background(message, language),
         ]
-    for phrase, text in found:
-        if text:
-            yield language.word(phrase.of(text=clip(text, _LIST_LIMIT)))
-    if message.status is not None and (reason := _reason(message, language)):
-        yield reason
+    if message.status is not None and not shows_plan(message):
+        facts.append((Phrase("Requester's reason: {text}"), _reason(message)))
+    return _worded(facts, language)
+
+
+def background(message: Notification, language: Language) -> Iterator[ChatLine]:
+    """Yield the part of the small print that helps to decide, for messages that have none."""
+    facts = _worded(_background(message, language), language)
+    return (ChatLine(text, Priority.CONTEXT) for text in facts)
+
+
+def _background(message: Notification, language: Language) -> Iterator[tuple[Phrase, str]]:
+    if message.namespaces != (message.request_namespace,):
+        yield Phrase("Namespaces: {text}"), _listed(message.namespaces, language)
+    yield Phrase("Incident: {text}"), message.incident or ""
+    yield from _claimed(message, language)
+
+
+def _worded(facts: Iterable[tuple[Phrase, str]], language: Language) -> Iterator[str]:
+    return (language.word(label.of(text=clip(text, _LIST_LIMIT))) for label, text in facts if text)
+
+
+def _signers(message: Notification, language: Language) -> str:
+    names = (f"{s.name} ({s.comment})" if s.comment else s.name for s in message.signers)
+    return _listed(names, language)
 
 
 def _action(message: Notification) -> str:
@@ -164,13 +231,12 @@ def _action(message: Notification) -> str:
     return message.action.replace("\n", " && " if spec.steps else "\n") if has_command else ""
 
 
-def _reason(message: Notification, language: Language) -> str:
-    reason = clip(without_secrets(message.approval_request.spec.description), _REASON_LIMIT)
-    return reason and language.word(Phrase("Requester's reason: {text}").of(text=reason))
+def _reason(message: Notification) -> str:
+    return clip(without_secrets(message.approval_request.spec.description), _REASON_LIMIT)
 
 
 def _measured(
-    message: Notification, view: RequestSummary, language: Language
+    message: Notification, view: RequestView, language: Language
 ) -> Iterator[tuple[Phrase, str]]:
     plan = message.approval_request.status.plan
     if plan and plan.blast_radius and plan.blast_radius.pods:
@@ -196,8 +262,8 @@ def _claimed(message: Notification, language: Language) -> Iterator[tuple[Phrase
     yield Phrase("Requester's links: {text}"), language.listed(links)
 
 
-def _impact(view: RequestSummary, language: Language) -> str:
-    def described(row: SummaryWorkload) -> str:
+def _impact(view: RequestView, language: Language) -> str:
+    def described(row: ImpactRow) -> str:
         pods = Phrase("{count} pod", "{count} pods").of(count=row.pods)
         notes = language.listed(filter(None, (language.word(pods) if row.pods else "", row.note)))
         return f"{row.workload} ({notes})" if notes else row.workload

@@ -10,15 +10,17 @@ from dataclasses import dataclass, replace
 
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
+from countersign.notifications.message import Notification
 from countersign.notifications.protection import Message, ProtectionNotification
-from countersign.notifications.summary import RequestSummary
+from countersign.notifications.summary import diff_lines, first_lines
 from countersign.notifications.text import content
 from countersign.notifications.text.content import ChatLine, Priority
 from countersign.notifications.text.payload import headline
 from countersign.text.untrusted import clip, one_line
+from countersign.view.model import RequestView
 
 # These sizes are measured after escaping.
-_TITLE_SIZE, _LINE_SIZE, _DIFF_SIZE, _SMALL_PRINT_SIZE = 400, 1200, 2800, 1500
+_TITLE_SIZE, LINE_SIZE, _DIFF_SIZE, _SMALL_PRINT_SIZE = 400, 1200, 2800, 1500
 _RESERVED = 400
 """For the notes about omitted lines, and for the markup that a channel adds."""
 _SEPARATOR = " · "
@@ -56,57 +58,85 @@ class ChatMessage:
     """
 
     headline: str
-    cluster: str
-    subject: str
-    small_print: str
+    cluster: str = ""
+    subject: str = ""
     outcome: str = ""
     lines: tuple[str, ...] = ()
     diff: tuple[str, ...] = ()
+    prompt: str = ""
+    """What a bot asks of the reader. It stands next to the command and the buttons."""
     command: str = ""
     url: str = ""
     link_text: str = ""
+    small_print: str = ""
 
 
 def lay_out(message: Message, language: Language, form: ChatFormat) -> ChatMessage:
-    chat = ChatMessage(
+    """The message of a channel."""
+    language = language.for_chat
+    if isinstance(message, ProtectionNotification):
+        chat = ChatMessage(headline(message, language), message.cluster or "", message.key)
+        chat = replace(chat, small_print=_small_print((), message.id, form))
+        return _with_lines(chat, content.protection_lines(message, language), language, form)
+    view = message.view_in(language)
+    small_print = _small_print(content.details(message, view, language), message.id, form)
+    chat = replace(heading(message, view, language, form), small_print=small_print)
+    if content.asks_for_approval(message):
+        chat = replace(chat, command=command_for("show", message))
+    if content.shows_plan(message):
+        return with_body(chat, content.plan_lines(message, view, language), view, language, form)
+    lines = content.result_lines(message, view, language, chat.outcome)
+    return with_body(chat, lines, None, language, form)
+
+
+def heading(
+    message: Notification, view: RequestView, language: Language, form: ChatFormat
+) -> ChatMessage:
+    """What has happened to which request in which cluster, and the link to it."""
+    # While approvals are missing, the status only repeats the title and what is missing.
+    is_plain = content.asks_for_approval(message) and view.missing
+    outcome = "" if is_plain else language.translate(message.error or message.message)
+    return ChatMessage(
         headline=headline(message, language),
         cluster=message.cluster or "",
-        subject=message.key,
-        small_print=_small_print((), message.id, form),
-    )
-    if isinstance(message, ProtectionNotification):
-        return _with_lines(chat, content.protection_lines(message, language), language, form)
-    view, asks = message.summary(language), content.asks_for_approval(message)
-    # While approvals are missing, the status only repeats the title and what is missing.
-    outcome = "" if asks and view.missing else language.translate(message.error or message.message)
-    command = f"kubectl countersign show {message.request} -n {message.request_namespace}"
-    chat = replace(
-        chat,
         subject=f"{form.cut(view.title, _TITLE_SIZE)} ({message.key})",
-        small_print=_small_print(content.details(message, view, language), message.id, form),
-        outcome=form.cut(outcome, _LINE_SIZE),
-        command=command if asks else "",
+        outcome=form.cut(outcome, LINE_SIZE),
         url=message.url or "",
         link_text=language.word(Phrase("Open the request")),
     )
-    if not content.shows_plan(message):
-        return _with_lines(chat, content.result_lines(message, view, language), language, form)
-    chat = _with_lines(chat, content.plan_lines(message, view, language), language, form)
-    return replace(chat, diff=_diff(view, _room(chat, form), language, form))
 
 
-def _room(chat: ChatMessage, form: ChatFormat) -> int:
-    used = (chat.subject, chat.outcome, chat.command, chat.url, *chat.lines)
-    return form.limit - _RESERVED - sum(map(form.size, used))
+def command_for(verb: str, message: Notification) -> str:
+    return f"kubectl countersign {verb} {message.request} -n {message.request_namespace}"
+
+
+def with_body(
+    chat: ChatMessage,
+    lines: Iterable[ChatLine],
+    diff_of: RequestView | None,
+    language: Language,
+    form: ChatFormat,
+) -> ChatMessage:
+    """Add as much of the lines and of the diff as fits."""
+    chat = _with_lines(chat, lines, language, form)
+    if diff_of is None:
+        return chat
+    return replace(chat, diff=_diff(diff_of, room_in(chat, form), language, form))
+
+
+def room_in(chat: ChatMessage, form: ChatFormat) -> int:
+    """How much more fits into a message; negative if it is too long."""
+    used = (chat.subject, chat.outcome, *chat.lines, *chat.diff, chat.command, chat.url)
+    return form.limit - _RESERVED - sum(map(form.size, (*used, chat.prompt)))
 
 
 def _with_lines(
     chat: ChatMessage, lines: Iterable[ChatLine], language: Language, form: ChatFormat
 ) -> ChatMessage:
     """Add the lines that fit, by priority, and count the others."""
-    room, kept, warnings, others = _room(chat, form), {}, 0, 0
+    room, kept, warnings, others = room_in(chat, form), {}, 0, 0
     for at, line in sorted(enumerate(lines), key=lambda each: each[1].priority):
-        text = form.cut(line.text, _LINE_SIZE)
+        text = form.cut(line.text, LINE_SIZE)
         is_context = line.priority >= Priority.STEP
         if form.size(text) <= room and not (is_context and warnings):
             kept[at] = text
@@ -127,9 +157,10 @@ def _with_lines(
     return replace(chat, lines=tuple(shown))
 
 
-def _diff(view: RequestSummary, room: int, language: Language, form: ChatFormat) -> tuple[str, ...]:
-    shown = _first(view.diff, min(room, _DIFF_SIZE), form)
-    omitted = len(view.diff) - len(shown) + view.diff_lines_omitted
+def _diff(view: RequestView, room: int, language: Language, form: ChatFormat) -> tuple[str, ...]:
+    lines = list(diff_lines(view))
+    shown = _first(first_lines(lines), min(room, _DIFF_SIZE), form)
+    omitted = len(lines) - len(shown)
     return (*shown, _omitted(omitted, language)) if omitted else shown
 
 

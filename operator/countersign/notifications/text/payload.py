@@ -89,7 +89,8 @@ def _event(message: Notification) -> str:
         case NotificationStep.EXPIRING_SOON:
             return _expiring(message)
         case NotificationStep.EXECUTED:
-            return f"Executed: {message.status or message.phase}"
+            has_failed = message.phase is Phase.FAILED  # Even if the status blames the dry run.
+            return f"Executed: {'FAILED' if has_failed else message.status or message.phase}"
         case NotificationStep.DECIDED:
             return _decided(message)
 

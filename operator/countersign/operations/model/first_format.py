@@ -10,6 +10,7 @@ and a shortened list with a digest of the rest.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from itertools import takewhile
 
@@ -24,6 +25,7 @@ MORE_CHANGES = "…"
 """The field of the last change in a plan that is too large to list them all."""
 _SHORTENED_AS_A_WHOLE = {"Annotate", "SetEnv"}
 """Operations whose texts are not reduced to the lines that change."""
+_ENDS_WITH_DIGEST = re.compile(r" \(sha256:[0-9a-f]+\)$")
 
 
 def first_format(changes: Sequence[Change], operation: str) -> tuple[Change, ...]:
@@ -33,6 +35,11 @@ def first_format(changes: Sequence[Change], operation: str) -> tuple[Change, ...
     if written and (operation == "RollbackRollout" or written[0].field == NEW_OBJECT):
         written = [written[0], *_limited(written[1:])]
     return tuple(_limited(written))
+
+
+def is_shortened(text: str | None) -> bool:
+    """Whether a text ends with a digest in place of its rest, as in old and very large plans."""
+    return _ENDS_WITH_DIGEST.search(text or "") is not None
 
 
 def _written(change: Change, *, by_lines: bool) -> Change:

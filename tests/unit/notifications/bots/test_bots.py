@@ -14,12 +14,16 @@ from countersign.errors import ConfigError
 from countersign.i18n.language import ENGLISH
 from countersign.notifications.bots.bot import Bot, Card, ChatError, MessageGoneError
 from countersign.notifications.bots.cards import card_of
+from countersign.notifications.bots.confirmation import ChatLimits
 from countersign.notifications.bots.services import create_bot
+from countersign.notifications.bots.telegram_text import text_and_entities
 from countersign.notifications.config import BotConfig, parse_config
-from countersign.relay.process import try_bots
+from countersign.relay.trial import try_bots
 from countersign.settings import Settings
+from devcluster.system.ports import free_port
 from tests.support.objects.messages import HOSTILE, hostile, wanted
 from tests.support.services.chat_services import (
+    GROUP,
     TOKENS,
     FakeSlack,
     FakeTelegram,
@@ -67,14 +71,14 @@ async def test_the_text_of_a_request_cannot_mention_link_or_format(
         assert each["type"] in ("code", "pre")
         units[2 * each["offset"] : 2 * (each["offset"] + each["length"])] = b" \0" * each["length"]
     assert "evil.example" in telegram["text"]
-    assert not re.search(r"[@/#]|\.\S", units.decode("utf-16-le"))
+    assert not re.search(r"[@/#]|\.[^\s”]", units.decode("utf-16-le"))
 
 
 async def test_an_edit_removes_the_buttons_and_can_be_repeated(
     services: Services, both: list[Bot]
 ) -> None:
     for bot, service in zip(both, services, strict=True):
-        message = await bot.post(card_of(wanted(), bot))
+        message = await bot.post(card_of(wanted(), bot, ChatLimits()))
         assert buttons(service.messages[0]).keys() == {"Approve", "Deny"}
         for _ in range(2):
             await bot.edit(message, Card.saying("Done"))
@@ -114,12 +118,93 @@ async def test_the_test_message_explains_what_is_misconfigured(
         assert "wr0ng" not in sentence
 
 
-async def test_both_bots_can_receive_clicks(services: Services, tmp_path: Path) -> None:
-    path = tmp_path / "config.yaml"
-    routes = [{"channels": ["slack", "telegram"]}]
-    path.write_text(json.dumps({"bots": bots(*services, approvals=True), "routes": routes}))
-    found = [each async for each in try_bots(Settings(notifications=path), clicks=True)]
-    assert [works for works, _ in found] == [True, True]
+async def tried(services: Services, folder: Path, route: Any = None, **settings: Any) -> str:
+    """The output of `test-chat --clicks`, which must succeed."""
+    path, routes = folder / "config.yaml", [{"channels": ["slack", "telegram"], **(route or {})}]
+    config = {"bots": bots(*services, approvals=True), "routes": routes}
+    path.write_text(json.dumps(config | settings))
+    results = [each async for each in try_bots(Settings(notifications=path), clicks=True)]
+    assert all(works for works, _ in results), results
+    return "\n".join(sentence for _, sentence in results)
+
+
+async def test_the_test_makes_the_calls_of_real_messages_and_clicks(
+    services: Services, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    slack, telegram = services
+    monkeypatch.setenv("HTTPS_PROXY", f"http://127.0.0.1:{free_port()}")  # No loopback uses it.
+    assert "Warning" not in await tried(services, tmp_path, webPage="https://ui.example")
+    assert slack.connections == 1
+    assert "users.info" in slack.calls
+    for service in services:
+        message, reply = service.messages
+        assert "https://ui.example" in json.dumps(message)
+        assert buttons(message) == {}
+        assert reply.keys() & {"thread_ts", "reply_parameters"}
+    assert "getChatMember" in telegram.calls
+
+
+async def test_the_test_reports_what_the_bots_work_around(
+    services: Services, tmp_path: Path
+) -> None:
+    slack, telegram = services
+    slack.faults["chat.postMessage"] = ["", "restricted_action_non_threadable_channel"]
+    telegram.moved[GROUP], telegram.groups[-7], telegram.is_administrator = -7, (), False
+    output = await tried(services, tmp_path, webPage="http://localhost:8080")
+    for advice in ("in the channel", "Set chat to -7", "rejects webPage", "an administrator"):
+        assert advice in output
+
+
+def test_a_mention_that_no_bot_of_its_route_can_use_is_reported() -> None:
+    sre = {"service": "slack", "chat": "C0SRE", "token": {"env": "T"}}
+    route = {"channels": ["sre"], "mention": ["S0SRE", "@sre"]}
+    [warning] = parse_config(json.dumps({"bots": {"sre": sre}, "routes": [route]})).warnings()
+    assert "can mention @sre" in warning
+
+
+async def test_an_error_page_of_a_proxy_is_not_attributed_to_slack(
+    services: Services, both: list[Bot]
+) -> None:
+    services[0].faults["chat.postMessage"] = ["proxy"]
+    with pytest.raises(ChatError, match=r"not from Slack's API \(HTTP 502\)"):
+        await both[0].post(Card.saying("Hello"))
+
+
+async def test_telegram_loses_only_the_button_of_a_link_that_it_rejects(
+    services: Services, both: list[Bot]
+) -> None:
+    message = wanted().addressed("", "http://localhost:8080")
+    await both[1].post(card_of(message, both[1], ChatLimits()))
+    [sent] = services[1].messages
+    assert buttons(sent).keys() == {"Approve", "Deny"}
+    assert "spec.replicas" in sent["text"]
+    assert message.url in sent["text"]
+
+
+async def test_an_old_message_id_edits_no_message_of_the_groups_successor(
+    services: Services, both: list[Bot]
+) -> None:
+    telegram, bot = services[1], both[1]
+    old = await bot.post(Card.saying("Old"))
+    telegram.moved[GROUP], telegram.groups[-7] = -7, ()
+    new = await bot.post(Card.saying("New"))
+    restarted = create_bot("telegram", bot.config, ENGLISH)
+    with pytest.raises(MessageGoneError):
+        await restarted.edit(old, Card.saying("Wrong"))
+    await restarted.edit(new, Card.saying("Edited"))
+    await restarted.post(Card.saying("Reply to the old one"), old)
+    await restarted.close()
+    edited, reply = telegram.within(-7)
+    assert (edited["message_id"], edited["text"]) == (int(old), "Edited")
+    assert "reply_parameters" not in reply
+
+
+def test_telegram_shows_only_the_words_as_code_that_could_become_links() -> None:
+    line = "Set limits.memory of mailer, then restart cart (shop/r6) at 2026-12-26 09:04 UTC."
+    text, entities = text_and_entities(Card.saying("Title", line))
+    assert text == f"Title\n{line}"
+    code = [text[e["offset"] :][: e["length"]] for e in entities if e["type"] == "code"]
+    assert code == ["limits.memory", "shop/r6"]
 
 
 @pytest.mark.parametrize(
@@ -128,7 +213,7 @@ async def test_both_bots_can_receive_clicks(services: Services, tmp_path: Path) 
         ({"chat": "#sre"}, {}, "not its name"),
         ({"token": "xoxb-s3cr3t"}, {}, "secrets are not allowed"),
         ({"approvals": True}, {}, "require appToken"),
-        ({}, {"mention": ["S0SRE"]}, "requires remindAfter"),
+        ({"topic": 5}, {}, "only for Telegram"),
         ({}, {"remindAfter": "soon"}, "must be a duration"),
     ],
 )

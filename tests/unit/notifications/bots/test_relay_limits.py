@@ -7,9 +7,6 @@ from typing import Any
 
 from countersign.api.chat_link import ChatLink, hash_of
 from countersign.api.signature import Signature
-from countersign.i18n.language import ENGLISH
-from countersign.notifications.bots.cards import present, replies
-from countersign.notifications.config import NotificationConfig
 from countersign.operations.model.operation import OPERATIONS
 from countersign.policy.assessment import PolicyContext, assess
 from countersign.policy.requirements.chat import (
@@ -64,16 +61,3 @@ def test_the_strictest_policy_decides_on_other_operations(
     monkeypatch.setattr("countersign.policy.requirements.chat.CHAT_OPERATIONS", frozenset())
     stated = [(ChatOperations(chat_operations=names), partial) for names, partial in policies]
     assert (barred_operation(plan(), stated) is not None) is barred
-
-
-def test_only_a_request_that_waits_for_approval_has_a_reminder() -> None:
-    bot = {"service": "slack", "chat": "C0SRE", "token": {"env": "T"}}
-    route = {"channels": ["sre"], "remindAfter": "15m", "mention": ["S0SRE"]}
-    config = NotificationConfig.model_validate({"bots": {"sre": bot}, "routes": [route]})
-    waiting = planned(request())
-    for phase in type(waiting.phase):
-        now = waiting.with_status(waiting.status.model_copy(update={"phase": phase}))
-        message = present(now, config, "", START)
-        assert message is not None
-        due = [each.due for each in replies(message, "sre", config, ENGLISH) if each.card.mentions]
-        assert due == ([message.created_at + timedelta(minutes=15)] if phase == "Pending" else [])

@@ -1,35 +1,117 @@
-"""The command ``link``."""
+"""The commands ``link`` and ``unlink``."""
 
 from __future__ import annotations
 
-from typing import Annotated, Literal
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Annotated, Literal
 
 import typer
 
 from countersign.cli.plugin.options import ClusterOptions, command
 from countersign.cli.plugin.output.screen import Screen
+from countersign.client.errors import ClientError
+
+if TYPE_CHECKING:
+    from countersign.api.chat_link import ChatLink
+    from countersign.client.api import Client
+
+Service = Literal["slack", "telegram"]
 
 
 @command
 async def link(
-    service: Annotated[
-        Literal["slack", "telegram"], typer.Argument(metavar="SERVICE", help="slack or telegram.")
-    ],
+    service: Annotated[Service, typer.Argument(metavar="SERVICE", help="slack or telegram.")],
     where: ClusterOptions,
 ) -> None:
     """Link your chat account, so that you can approve in chat.
 
-    Prints a one-time code. Send it to the bot in a private message within 10 minutes. The link
-    lasts 30 days. To list links, run kubectl get chatlinks. To revoke one, delete it.
+    Prints a one-time code. Send it to the bot in a private message within 10 minutes. In a
+    terminal, the command then names the account that has sent it. If you confirm that it is yours,
+    your other accounts of this service are unlinked; otherwise, this one is. The link lasts 30
+    days. To renew it, run the command again.
     """
-    from countersign.client.chat_links import create_link
+    from countersign.client.api import connection_options
+    from countersign.client.chat_links import create_link, delete_links
+
+    screen, unconfirmed = Screen(), None
+    try:
+        async with where.connect() as client:
+            created, code = await create_link(client, service)
+            # A program that captures the code gets it only when this command ends.
+            if screen.is_terminal and screen.width is not None:
+                unconfirmed = created
+            screen.print(code)
+            screen.info(
+                "Send this code to the bot in a private message within 10 minutes. Do not share "
+                f"it: the account that sends it can approve as {created.spec.user}."
+            )
+            revoke = f"kubectl countersign unlink{connection_options.get()}"
+            screen.info(f"To revoke all your links: {revoke}")
+            if unconfirmed is not None:
+                used = await _confirmed_use(screen, client, created)
+                unconfirmed = None
+                await _keep_only(screen, client, used)
+    finally:
+        if unconfirmed is not None:
+            async with where.connect() as client:  # Ctrl-C also ends the first one's proxy.
+                await delete_links(client, [unconfirmed])
+            screen.info("The link is deleted, and its code is no longer valid.")
+
+
+async def _confirmed_use(screen: Screen, client: Client, created: ChatLink) -> ChatLink:
+    """Wait for the link to have an account, and end the command unless the user confirms it."""
+    from countersign.client.chat_links import wait_for_account
+
+    with screen.waiting() as show:
+        show("Waiting for the code")
+        used = await wait_for_account(client, created)
+    screen.info(
+        f"The code was sent by the account {used.status.described}. If that is you, the bot has "
+        "replied with the same ID."
+    )
+    if not await screen.ask("Is this your account?"):
+        raise ClientError("The account was not confirmed. To get a new code, run this again.")
+    return used
+
+
+async def _keep_only(screen: Screen, client: Client, confirmed: ChatLink) -> None:
+    """Earlier links of the same account stay, because pending approvals name them."""
+    from countersign.client.chat_links import delete_links, own_links
+
+    links = await own_links(client, confirmed.spec.service)
+    others = [link for link in links if link.status.account != confirmed.status.account]
+    await delete_links(client, others)
+    screen.info(f"The account is linked to {confirmed.spec.user} for 30 days.")
+    _report(screen.info, [link for link in others if link.status.account])
+
+
+@command
+async def unlink(
+    where: ClusterOptions,
+    service: Annotated[
+        Service | None,
+        typer.Argument(metavar="[SERVICE]", help="slack or telegram. The default is both."),
+    ] = None,
+) -> None:
+    """Revoke all links between you and chat accounts.
+
+    Also revokes your unused codes. Your approvals from chat stop counting for requests that have
+    not started.
+    """
+    from countersign.client.chat_links import delete_links, own_links
 
     async with where.connect() as client:
-        created, code = await create_link(client, service)
+        links = await own_links(client, service)
+        await delete_links(client, links)
     screen = Screen()
-    screen.print(code)
-    screen.info(
-        "Send this code to the bot in a private message within 10 minutes. Do not share it: the "
-        f"account that sends it can approve as {created.spec.user}."
-    )
-    screen.info(f"To revoke the link: kubectl delete chatlink {created.metadata.name}")
+    _report(screen.print, links)
+    if not links:
+        screen.print("You have no links.")
+
+
+def _report(write: Callable[[str], None], deleted: list[ChatLink]) -> None:
+    for link in deleted:
+        account = f"account {link.status.described}" if link.status.account else "code, not used"
+        write(f"Deleted the link {link.metadata.name} ({link.spec.service} {account}).")
+    if any(link.status.account for link in deleted):
+        write("Approvals through a deleted link do not count for requests that have not started.")

@@ -29,11 +29,11 @@ async def status(
 ) -> None:
     """Check the health of the Countersign installation.
 
-    Checks the admission policies, the operator and its pods, writes to the knowledge base,
-    requests, approval policies, executor service accounts, approvers and versions, in all
-    namespaces unless you add -n. Each problem comes with a command that fixes it or shows more.
-    Anything that you lack permission to read is listed as unknown. Exits with status 1 if something
-    needs attention.
+    Checks the admission policies, the operator and its pods, notifications and the relay, writes to
+    the knowledge base, requests, approval policies, executor service accounts, approvers and
+    versions, in all namespaces unless you add -n. Each problem comes with a command that fixes it
+    or shows more. Anything that you lack permission to read is listed as unknown. Exits with status
+    1 if something needs attention.
     """
     from countersign.client.api import connection_options
     from countersign.client.installation import inspect

@@ -1,0 +1,85 @@
+"""What a user confirms with a click, and which requests can be approved that way."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.cluster.access import is_allowed
+from countersign.cluster.connection import Connection
+from countersign.i18n.phrase import Phrase
+from countersign.notifications.bots.bot import Bot
+from countersign.notifications.message import Notification
+from countersign.notifications.summary import diff_lines
+from countersign.notifications.text import content
+from countersign.notifications.text.layout import ChatMessage, heading, room_in
+from countersign.operations.model.first_format import is_shortened
+from countersign.policy.assessment import Assessment
+from countersign.schema.resources import permission_to_approve
+from countersign.text.untrusted import escape, one_line
+
+CLOSED = Phrase("Requests of this risk cannot be decided in chat in this namespace.")
+NEEDS_COMMENT = Phrase("A policy requires a comment.")
+TOO_LONG = Phrase("This plan is too long to confirm in chat.")
+
+
+@dataclass(frozen=True)
+class ChatLimits:
+    """What RBAC and policies allow in chat for one request, whichever user clicks."""
+
+    is_open: bool = True
+    """Whether the relay may record decisions on it."""
+    barred_operation: str | None = None
+    needs_comment: bool = False
+
+    @classmethod
+    def of(cls, assessment: Assessment, *, is_open: bool) -> ChatLimits:
+        needs_comment = any(policy.require.comment for policy in assessment.policies)
+        return cls(is_open, assessment.barred_from_chat, needs_comment)
+
+    def obstacle(self, message: Notification, bot: Bot) -> Phrase | None:
+        """Why the request cannot be approved with a bot; None if it can."""
+        if not self.is_open:
+            return CLOSED
+        if self.barred_operation:
+            barred = Phrase("No policy allows approving {operation} in chat.")
+            return barred.of(operation=self.barred_operation)
+        if self.needs_comment and not bot.takes_comments:
+            return NEEDS_COMMENT
+        return TOO_LONG if whole_plan(message, bot) is None else None
+
+
+async def may(
+    connection: Connection, request: ApprovalRequest, verb: str, **subject: object
+) -> bool:
+    """Whether a subject has a verb for the risk of a request. Raises ``ApiError``."""
+    about, risk = request.metadata, request.status.risk_level or "critical"
+    permission = permission_to_approve(risk, about.namespace, verb) | {"name": about.name}
+    return await is_allowed(connection, permission, **subject)
+
+
+def whole_plan(message: Notification, bot: Bot) -> ChatMessage | None:
+    """Every step, change, safeguard and warning, with nothing cut; None if that is impossible."""
+    language, view = bot.language, message.view_in(bot.language)
+    if not view.steps or _has_shortened_changes(message.approval_request):
+        return None
+    steps = (": ".join(filter(None, (step.label, step.summary))) for step in view.steps)
+    lines = (
+        *content.purpose(message, view, language),
+        *map(content.ChatLine, steps),
+        *content.cautions(view),
+        *content.sections(view, language),
+        *content.conditions(message, language),
+    )
+    chat = replace(
+        heading(message, view, language, bot.form),
+        lines=tuple(one_line(line.text) for line in lines),
+        diff=tuple(map(escape, diff_lines(view))),
+    )
+    return chat if room_in(chat, bot.form) >= 0 else None
+
+
+def _has_shortened_changes(request: ApprovalRequest) -> bool:
+    steps = request.status.plan.steps if request.status.plan else ()
+    changes = (change for step in steps if not step.all_changes for change in step.changes)
+    return any(is_shortened(text) for c in changes for text in (c.field, c.before, c.after))
