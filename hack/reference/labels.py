@@ -114,6 +114,14 @@ KEYS = (
     ),
     Key(
         Section.ANNOTATIONS,
+        "report",
+        used_on="the Lease `countersign-operator`",
+        set_by="the operator",
+        example='countersign-operator-6d4cf56db6-x2x9z {"needsRelay":true}',
+        description="The identity of the leader, and the notification channels that are failing.",
+    ),
+    Key(
+        Section.ANNOTATIONS,
         "operations",
         used_on="executor service accounts",
         set_by="you, or `kubectl countersign setup`",

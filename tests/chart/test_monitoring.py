@@ -13,7 +13,7 @@ import httpx
 import pytest
 import yaml
 
-from countersign.telemetry.metrics import PrometheusMeter
+from countersign.telemetry.metrics import PrometheusMeter, RelayMeter
 from devcluster import Cluster
 from devcluster.programs.builder import build
 from devcluster.programs.pins import PROMETHEUS_BUNDLE
@@ -63,11 +63,11 @@ def test_every_alert_fires_when_it_should(rules: Path) -> None:
 def test_the_queries_name_only_metrics_and_labels_that_the_operator_has() -> None:
     names = {
         f"{each.name}{end}"
-        for each in PrometheusMeter().registry.collect()
+        for each in (*PrometheusMeter().registry.collect(), *RelayMeter().registry.collect())
         for end in ("", "_total", "_count", "_bucket")
     }
     used = re.findall(r"countersign_\w+", " ".join([*ALERTS.values(), *PANELS.values()]))
-    assert set(used) - names == {"countersign_relay_connected"}  # tests/e2e/chat reads that one.
+    assert set(used) <= names
 
 
 @pytest.fixture

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from countersign.api.phase import TRANSITIONS, Phase
 from countersign.settings import Settings
-from countersign.telemetry.metrics import PrometheusMeter
+from countersign.telemetry.metrics import PrometheusMeter, RelayMeter
 
 DOCS = Path(__file__).parents[2] / "docs"
 ROW = re.compile(r"^\| (`COUNTERSIGN_[^|]*) \| ([^|]*) \|", re.MULTILINE)
@@ -54,7 +54,7 @@ def _plain(value: object) -> str:
 def test_every_metric_is_documented_and_no_other() -> None:
     families = {
         f"{each.name}_total" if each.type == "counter" else each.name
-        for each in PrometheusMeter().registry.collect()
+        for each in (*PrometheusMeter().registry.collect(), *RelayMeter().registry.collect())
     }
     text = (DOCS / "reference/metrics.md").read_text("utf-8")
     assert set(re.findall(r"`(countersign_\w+)[`{]", text)) == families

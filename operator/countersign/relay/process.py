@@ -9,7 +9,7 @@ from functools import partial
 
 import structlog
 from aiohttp import web
-from prometheus_client import CONTENT_TYPE_LATEST, CollectorRegistry, Gauge, generate_latest
+from prometheus_client import CONTENT_TYPE_LATEST
 
 from countersign.client.api import Client
 from countersign.cluster.transport.credentials import load_configuration
@@ -23,6 +23,7 @@ from countersign.notifications.config import NotificationConfig, read_config
 from countersign.relay.decisions import DecisionRelay
 from countersign.settings import Settings
 from countersign.telemetry.logs import set_up_logs
+from countersign.telemetry.metrics import RelayMeter
 from countersign.timing.backoff import delay
 from countersign.timing.clock import ServerClock
 from countersign.timing.stopping import StoppedError, unless_stopped
@@ -103,19 +104,11 @@ def _connected(names: list[str], problems: dict[str, str]) -> None:
 
 
 def _probes(bots: list[str], problems: dict[str, str]) -> web.Application:
-    registry = CollectorRegistry()
-    connected = Gauge(
-        "countersign_relay_connected",
-        "Whether the relay can receive the clicks of a bot.",
-        ["bot"],
-        registry=registry,
-    )
+    meter = RelayMeter()
 
     async def metrics(_: web.Request) -> web.Response:
-        for name in bots:
-            connected.labels(name).set(name not in problems)
-        headers = {"Content-Type": CONTENT_TYPE_LATEST}
-        return web.Response(body=generate_latest(registry), headers=headers)
+        page = meter.page({name: name not in problems for name in bots})
+        return web.Response(body=page, headers={"Content-Type": CONTENT_TYPE_LATEST})
 
     async def healthz(_: web.Request) -> web.Response:
         return web.Response(text="ok\n")

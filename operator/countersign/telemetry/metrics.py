@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, generate_latest
 
@@ -117,4 +117,23 @@ class PrometheusMeter:
 
     def page(self) -> bytes:
         """Return all metrics in the text format of Prometheus."""
+        return generate_latest(self.registry)
+
+
+class RelayMeter:
+    """The relay's metrics, in their own registry."""
+
+    def __init__(self) -> None:
+        self.registry = CollectorRegistry()
+        self._connected = Gauge(
+            "countersign_relay_connected",
+            "Whether the relay can receive the clicks of a bot.",
+            ["bot"],
+            registry=self.registry,
+        )
+
+    def page(self, connected: Mapping[str, bool]) -> bytes:
+        """Return all metrics in the text format of Prometheus."""
+        for bot, is_connected in connected.items():
+            self._connected.labels(bot).set(is_connected)
         return generate_latest(self.registry)

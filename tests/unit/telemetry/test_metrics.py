@@ -6,7 +6,7 @@ import re
 
 from prometheus_client.parser import text_string_to_metric_families
 
-from countersign.telemetry.metrics import PrometheusMeter
+from countersign.telemetry.metrics import PrometheusMeter, RelayMeter
 from tests.support.for_each import for_each
 from tests.support.objects.manifests import MANIFESTS, documents
 
@@ -78,7 +78,7 @@ def test_the_sample_alerts_use_metrics_that_exist() -> None:
     *_, rules = documents(MANIFESTS / "samples" / "prometheus.yaml")
     [group] = rules["spec"]["groups"]
     used = {name for rule in group["rules"] for name in METRIC.findall(rule["expr"])}
-    families = PrometheusMeter().registry.collect()
+    families = (*PrometheusMeter().registry.collect(), *RelayMeter().registry.collect())
     known = {f"{each.name}_total" if each.type == "counter" else each.name for each in families}
     assert used
     assert used <= known

@@ -163,7 +163,9 @@ async def test_a_restart_withdraws_the_success_everywhere() -> None:
     [message] = [each for each in repair.notifier.messages if each.id.endswith("/did-not-help")]
     assert headline(message).startswith("❌ Did not help")
     assert message.error == evidence
-    assert [each.text for each in result_lines(message, message.view, ENGLISH)] == [offer]
+    assert [each.text for each in result_lines(message, message.view_in(ENGLISH), ENGLISH, "")] == [
+        offer
+    ]
 
 
 def warnings(repair: Repair) -> list[tuple[str, str]]:
