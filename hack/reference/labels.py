@@ -122,6 +122,14 @@ KEYS = (
     ),
     Key(
         Section.ANNOTATIONS,
+        "watched-namespaces",
+        used_on="the Lease `countersign-operator`",
+        set_by="the operator",
+        example="countersign-operator-6d4cf56db6-x2x9z shop,billing",
+        description="The identity of the leader, and its namespaces if it does not serve all.",
+    ),
+    Key(
+        Section.ANNOTATIONS,
         "operations",
         used_on="executor service accounts",
         set_by="you, or `kubectl countersign setup`",

@@ -15,7 +15,6 @@ from countersign.cluster.objects import listed, strings
 from countersign.errors import ApiError
 from countersign.operations.model.plan import Plan
 from countersign.policy.approval_policy import (
-    DEFAULT_POLICY,
     POLICY_PLURAL,
     ParsedPolicy,
     parse_policies,
@@ -25,7 +24,7 @@ from countersign.policy.explain import Explanation, explain, recorded_policies
 from countersign.policy.facts import PastApproval, facts_of, history_selectors, past_approval
 from countersign.policy.match import NamespaceLabels
 from countersign.policy.requirement import TrustScore, Undone
-from countersign.schema.resources import API_VERSION, PLURAL
+from countersign.schema.resources import API_VERSION, DEFAULT_POLICY, PLURAL
 
 
 @dataclass(frozen=True)

@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
+from functools import cache
 from http import HTTPStatus
 from typing import Any
 
@@ -147,12 +148,15 @@ async def denied_like(client: Client, body: JsonObject) -> ApprovalRequest | Non
 async def _requests_like(client: Client, body: JsonObject, fields: str) -> list[JsonObject]:
     """The selected requests that propose the same action, the latest first."""
     namespace = _namespace(client, body)
-    wanted = None if body["spec"].get("dryRun") else _operations(body["spec"], namespace)
-    if wanted is None:
+    if body["spec"].get("dryRun"):
         return []
+    # Most namespaces have no such request, and loading the parser takes long.
+    wanted = cache(lambda: _operations(body["spec"], namespace))
 
     def is_same(item: JsonObject) -> bool:
-        return _may_run(item) and _operations(item["spec"], namespace) == wanted
+        if not _may_run(item) or wanted() is None:
+            return False
+        return _operations(item["spec"], namespace) == wanted()
 
     try:
         return [*reversed(await newest(client.pages(namespace, fields), is_same, None))]

@@ -12,10 +12,9 @@ from countersign.api.phase import Phase
 from countersign.client.api import Client, Person, command_name
 from countersign.client.approvers import signature_of
 from countersign.client.errors import ClientError, NotFoundError
-from countersign.client.policies import comment_required
 from countersign.cluster.interface import JsonObject, PatchType
 from countersign.errors import ApiError
-from countersign.schema.resources import API_VERSION, KIND
+from countersign.schema.resources import API_VERSION, DEFAULT_POLICY, KIND
 from countersign.text.untrusted import one_line
 
 ALONE = (
@@ -75,6 +74,11 @@ async def lacks_comment(
     """Whether the signature would not count, because a policy requires a comment."""
     if decision is not Decision.APPROVE or (comment or "").strip():
         return False
+    status = request.status
+    if all(policy.name == DEFAULT_POLICY for policy in status.policies):
+        return any(missing.comment for missing in status.missing_signatures)
+    from countersign.client.policies import comment_required  # noqa: PLC0415 - it loads slowly
+
     return await comment_required(client, request, now)
 
 

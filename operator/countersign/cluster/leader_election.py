@@ -27,8 +27,8 @@ from countersign.timing.clock import Clock
 
 log = structlog.get_logger()
 LEASE = "countersign-operator"
-_LEADER, _REPORT = f"{GROUP}/leader", f"{GROUP}/report"
-"""Annotations of the Lease: the version of its holder, and what that reports about itself.
+_LEADER, REPORT, NAMESPACES = f"{GROUP}/leader", f"{GROUP}/report", f"{GROUP}/watched-namespaces"
+"""Annotations of the Lease: its holder's version, failing notifications, and namespaces.
 
 Each begins with the holder, because an operator that does not write one leaves it as it is.
 """
@@ -59,24 +59,34 @@ class LeaderElector:
     """Acquires, renews and releases one Lease."""
 
     def __init__(
-        self, leases: KubernetesLease, clock: Clock, *, name: str, holder: str, seconds: float
+        self,
+        leases: KubernetesLease,
+        clock: Clock,
+        *,
+        name: str,
+        holder: str,
+        seconds: float,
+        annotations: Callable[[], dict[str, str]] = dict,
     ) -> None:
-        """``holder`` must be unique to this process. The Lease expires after ``seconds``."""
+        """``holder`` must be unique to this process. The Lease expires after ``seconds``.
+
+        Each renewal publishes the result of ``annotations``.
+        """
         self._leases = leases
         self._clock = clock
         self._name = name
         self._holder = holder
         self._seconds = seconds
         self._version = version("countersign-operator")
-        self.report: Callable[[], str] | None = None
-        """Returns a short text that each renewal publishes."""
+        self._annotations = annotations
         self._lease: JsonObject = {}
 
-    async def acquire(self) -> None:
+    async def acquire(self, waiting: Callable[[JsonObject], None] = lambda _: None) -> None:
         """Acquire the Lease as soon as it is free, released or expired.
 
         It has expired if its version has not changed for its duration. Its ``renewTime`` is not
-        used, because the holder's clock may differ from ours.
+        used, because the holder's clock may differ from ours. ``waiting`` gets the Lease each
+        time that another process holds it.
         """
         seen_version, seen_at = "", time.monotonic()
         while True:
@@ -90,6 +100,7 @@ class LeaderElector:
                     self._lease = await self._leases.replace(self._held(lease))
                     log.info("lease acquired", lease=self._name, holder=self._holder)
                     return
+                waiting(lease)
             except ApiError as error:
                 if not error.conflict:
                     log.warning("failed to acquire the lease; retrying", error=str(error))
@@ -158,7 +169,7 @@ class LeaderElector:
         """Return the Lease as held by this process and renewed now."""
         now, spec = format_time(self._clock.now()), part(lease, "spec")
         renewal = _holder(lease) == self._holder
-        own = {_LEADER: self._version} | ({_REPORT: self.report()} if self.report else {})
+        own = {_LEADER: self._version, **self._annotations()}
         annotations = strings(lease, "metadata", "annotations")
         annotations |= {key: f"{self._holder} {text}" for key, text in own.items()}
         return {
@@ -176,15 +187,11 @@ class LeaderElector:
 
 def leading_version(lease: JsonObject) -> str | None:
     """The version of the operator that holds the Lease; None if it has not written it."""
-    return _written_by_holder(lease, _LEADER)
+    return published_by_holder(lease, _LEADER)
 
 
-def leader_report(lease: JsonObject) -> str | None:
-    """What the operator that holds the Lease reports; None if it has written nothing."""
-    return _written_by_holder(lease, _REPORT)
-
-
-def _written_by_holder(lease: JsonObject, key: str) -> str | None:
+def published_by_holder(lease: JsonObject, key: str) -> str | None:
+    """The text of an annotation; None unless the present holder has written it."""
     holder, _, text = strings(lease, "metadata", "annotations").get(key, "").partition(" ")
     return text if holder and holder == _holder(lease) else None
 

@@ -49,9 +49,10 @@ class DeliveryHealth:
     ) -> None:
         self._meter, self._clock = meter, clock
         self._failures: dict[str, dict[str, DeliveryFailure]] = {}
-        self._needs_relay = False
+        self.report = DeliveryReport()
+        """It is replaced and never changed, because another thread reads it."""
         for name in bots_with_approvals:
-            self._needs_relay = True
+            self.report = DeliveryReport(needs_relay=True)
             meter.offers_approvals(name)
 
     def record(self, channel: str, error: str | None, subject: str = "") -> None:
@@ -62,11 +63,7 @@ class DeliveryHealth:
             since = earlier.since if earlier else self._clock.now()
             failures[subject] = DeliveryFailure(error=clip(error, _ERROR_LIMIT), since=since)
         self._meter.channel_fails(channel, failing=bool(failures))
-
-    def report(self) -> DeliveryReport:
-        failing = {
-            channel: min(failures.values(), key=lambda failure: failure.since)
-            for channel, failures in self._failures.items()
-            if failures
-        }
-        return DeliveryReport(failing=failing, needs_relay=self._needs_relay)
+        failing = {name: f for name, f in self.report.failing.items() if name != channel}
+        if failures:
+            failing[channel] = min(failures.values(), key=lambda failure: failure.since)
+        self.report = self.report.model_copy(update={"failing": failing})

@@ -14,8 +14,58 @@ classes above, ``impact`` assesses risk and blast radius, ``objects`` reads and 
 and ``holds`` decides which fields a hold keeps.
 """
 
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, MutableMapping
+from functools import cache
 from importlib import import_module
 from pkgutil import iter_modules
+from typing import TypeVar
 
-for _module in iter_modules(__path__):
-    import_module(f"{__name__}.{_module.name}")
+_Type = TypeVar("_Type", bound=type)
+
+
+class Registry(MutableMapping[str, _Type]):
+    """The classes of operations by their names. It imports their modules only when it has to.
+
+    Most are in the module of their name: ``SetEnv`` in ``set_env``.
+    """
+
+    def __init__(self) -> None:
+        self._classes: dict[str, _Type] = {}
+
+    def __getitem__(self, name: str) -> _Type:
+        if name not in self._classes:
+            module = re.sub(r"(?<=.)(?=[A-Z])", "_", name).lower()
+            if module in _modules():
+                import_module(f"{__name__}.{module}")
+        if name not in self._classes:
+            _import_all()
+        return self._classes[name]
+
+    def __setitem__(self, name: str, value: _Type) -> None:
+        self._classes[name] = value
+
+    def __delitem__(self, name: str) -> None:
+        del self._classes[name]
+
+    def __iter__(self) -> Iterator[str]:
+        """The order does not depend on which modules were imported first."""
+        _import_all()
+        return iter(sorted(self._classes, key=lambda name: self._classes[name].__module__))
+
+    def __len__(self) -> int:
+        _import_all()
+        return len(self._classes)
+
+
+@cache
+def _modules() -> tuple[str, ...]:
+    return tuple(module.name for module in iter_modules(__path__) if not module.ispkg)
+
+
+@cache
+def _import_all() -> None:
+    for module in _modules():
+        import_module(f"{__name__}.{module}")

@@ -47,11 +47,10 @@ from countersign.policy.requirements.restrictions import Expiry, KillSwitch, Pro
 from countersign.policy.requirements.safeguards import RequiredRollback
 from countersign.policy.requirements.undo import UndoAlone
 from countersign.schema.models import LeanModel, Model, first_problem, rule, schema
+from countersign.schema.resources import DEFAULT_POLICY
 from countersign.text.untrusted import clip
 
 POLICY_PLURAL = "approvalpolicies"
-DEFAULT_POLICY = "default"
-"""Name under which the built-in policy is recorded."""
 _TEXT = 512
 
 

@@ -14,7 +14,6 @@ from countersign.operations.model.plan import VALUE_LIMIT, Plan
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import Safeguards
 from countersign.policy.approval_policy import (
-    DEFAULT_POLICY,
     ParsedPolicy,
     built_in_policy,
     earliest,
@@ -32,6 +31,7 @@ from countersign.policy.requirements.exemptions import (
 from countersign.policy.requirements.holds import DEFAULT_MAX_HOLD, against_hold, too_long
 from countersign.policy.requirements.quorum import Quorum, RequiredSignatures, count_signatures
 from countersign.schema.models import format_seconds
+from countersign.schema.resources import DEFAULT_POLICY
 from countersign.text.untrusted import clip
 
 _MAX_REFERENCES = 64

@@ -6,8 +6,8 @@ from dataclasses import dataclass, field
 from datetime import datetime
 
 from countersign.api.status import Approval
-from countersign.policy.approval_policy import DEFAULT_POLICY
 from countersign.policy.assessment import Assessment
+from countersign.schema.resources import DEFAULT_POLICY
 
 
 @dataclass(frozen=True)

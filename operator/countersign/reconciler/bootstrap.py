@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-import uuid
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass
 from datetime import timedelta
+from functools import partial
 
 from countersign.cluster.connection import Connection
 from countersign.cluster.impersonation import KubernetesCluster
-from countersign.cluster.leader_election import LEASE, KubernetesLease, LeaderElector
 from countersign.cluster.transport.credentials import load_configuration, load_context
 from countersign.cluster.transport.https import HttpsConnection
 from countersign.i18n.language import Language
@@ -31,6 +30,7 @@ from countersign.notifications.bots.source import RequestSource
 from countersign.notifications.notifier import Notifier, notifier_from
 from countersign.reconciler.controller import RequestController
 from countersign.reconciler.incident_controller import IncidentController
+from countersign.reconciler.leadership import Leadership
 from countersign.reconciler.namespace_index import NamespaceIndex
 from countersign.reconciler.policy_watch import PolicyWatch
 from countersign.reconciler.protection_watch import ProtectionWatch
@@ -47,9 +47,8 @@ class Parts:
 
     settings: Settings
     connection: Connection
-    lease_connection: Connection
     meter: PrometheusMeter
-    leadership: LeaderElector
+    leadership: Leadership
     policy_cache: PolicyCache
     policies: PolicyWatch
     protection: ProtectionWatch
@@ -105,9 +104,9 @@ async def assemble(settings: Settings) -> Parts:
         reconciler, status_writer, outbox, policy_cache, clock, sweep=sweep
     )
     incident_service = IncidentService(backends, policy_cache.approvals)
-    leadership, follower = _leader_elector(settings, lease_connection, clock), None
+    report, follower = None, None
     if notifier is not None:
-        leadership.report = lambda: notifier.health.report().model_dump_json(by_alias=True)
+        report = partial(_delivery_report, notifier)
     if notifier is not None and notifier.config.bots:
         cluster, policies = settings.cluster_name, policy_cache.context
         source = RequestSource(notifier.config, cluster, connection, clock, policies)
@@ -115,9 +114,8 @@ async def assemble(settings: Settings) -> Parts:
     return Parts(
         settings=settings,
         connection=connection,
-        lease_connection=lease_connection,
         meter=meter,
-        leadership=leadership,
+        leadership=Leadership(settings, lease_connection, clock, report),
         policy_cache=policy_cache,
         policies=PolicyWatch(
             policy_cache,
@@ -191,14 +189,8 @@ def _policy_cache(clock: Clock, meter: PrometheusMeter) -> PolicyCache:
     return cache
 
 
-def _leader_elector(settings: Settings, connection: Connection, clock: Clock) -> LeaderElector:
-    return LeaderElector(
-        KubernetesLease(connection, namespace=settings.namespace, name=LEASE),
-        clock,
-        name=LEASE,
-        holder=f"{settings.identity}_{uuid.uuid4().hex[:8]}",
-        seconds=settings.lease_seconds,
-    )
+def _delivery_report(notifier: Notifier) -> str:
+    return notifier.health.report.model_dump_json(by_alias=True)
 
 
 def knowledge_store(settings: Settings, connection: Connection | None) -> Store:

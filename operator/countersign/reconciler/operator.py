@@ -69,7 +69,7 @@ async def _run(settings: Settings) -> int:
     finally:
         await parts.store.close()
         await parts.connection.close()
-        await parts.lease_connection.close()
+        await parts.leadership.close()
     return 0
 
 
@@ -78,7 +78,7 @@ async def _serve(parts: Parts, stop: asyncio.Event, readiness: Readiness) -> Non
     settings, kopf_stop = parts.settings, asyncio.Event()
     readiness.started, readiness.policy_cache = asyncio.Event(), parts.policy_cache
     background = [
-        asyncio.create_task(_renew_lease(parts)),
+        asyncio.create_task(parts.leadership.renew(_exit_immediately)),
         asyncio.create_task(parts.policies.run()),
         asyncio.create_task(parts.protection.run()),
         asyncio.create_task(parts.index.run()),
@@ -122,10 +122,8 @@ async def _drain_then_stop(parts: Parts, stop: asyncio.Event, kopf_stop: asyncio
     kopf_stop.set()
 
 
-async def _renew_lease(parts: Parts) -> None:
-    await parts.leadership.renew()  # Returns when the Lease is lost.
-    parts.meter.leads(False)
-    # Exit immediately. The new leader finds out what the interrupted executions have done.
+def _exit_immediately() -> None:
+    """The new leader finds out what the interrupted executions have done."""
     os._exit(_EXIT_LEASE_LOST)
 
 

@@ -163,9 +163,10 @@ class _NamespaceHandler:
         self._count(0)
 
     def changed(self, item: JsonObject) -> None:
-        name = item["metadata"]["name"]
-        self._requeue(self._policy_cache.update_namespace(name, _labels(item)))
-        self._count(_COUNT_SECONDS)
+        name, labels = item["metadata"]["name"], _labels(item)
+        if labels != self._policy_cache.labels_of(name):
+            self._requeue(self._policy_cache.update_namespace(name, labels))
+            self._count(_COUNT_SECONDS)
 
     def gone(self, item: JsonObject) -> None:
         self._requeue(self._policy_cache.update_namespace(item["metadata"]["name"], None))

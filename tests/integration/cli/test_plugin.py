@@ -49,7 +49,7 @@ def test_commands_load_only_the_modules_that_they_need(
         "print(*(int(invoke([each, 'r'])) for each in ('show', 'wait')), slow & set(sys.modules));"
         "print(int(invoke(['approve', 'r'])), slow & set(sys.modules))"
     )
-    assert done.stdout == "5 set()\n5 5 set()\n5 {'countersign.policy.approval_policy'}\n"
+    assert done.stdout == "5 set()\n5 5 set()\n5 set()\n"
 
 
 def test_an_unreachable_database_has_status_5_and_hides_the_password(
@@ -78,3 +78,13 @@ def test_the_plugin_does_not_migrate_a_database(
     asyncio.run(keep())
     assert invoke(["search", "記憶體"]) == Exit.DONE
     assert "KubePodOOMKilled" in capsys.readouterr().out
+
+
+def test_reading_a_request_loads_only_its_own_operation() -> None:
+    done = run(
+        "import sys; from countersign.api.approval_request_spec import RequestStep;"
+        "RequestStep(operation={'type': 'Scale', 'target': {'kind': 'Deployment', 'name': 'web'},"
+        "  'scale': {'replicas': 2}});"
+        "print(*(f'countersign.operations.{name}' in sys.modules for name in ('scale', 'flux')))"
+    )
+    assert done.stdout == "True False\n", done.stderr

@@ -204,7 +204,7 @@ async def test_a_channel_is_failing_until_it_delivers_a_message() -> None:
         channel.code = code
         notifier.notify(message())
         await asyncio.sleep(1)
-        assert [failure.error for failure in notifier.health.report().failing.values()] == errors
+        assert [failure.error for failure in notifier.health.report.failing.values()] == errors
         gauge = "countersign_notification_channel_failing"
         assert meter.registry.get_sample_value(gauge, {"channel": "sre"}) == len(errors)
     await notifier.drain(1)

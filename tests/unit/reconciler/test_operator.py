@@ -78,7 +78,7 @@ def test_a_leader_is_ready_once_its_watch_has_started_and_the_policies_are_known
 def parts(monkeypatch: pytest.MonkeyPatch) -> Mock:
     """The parts of an operator that do nothing, and write down in which order they are called."""
 
-    async def wait_for_ever() -> None:
+    async def wait_for_ever(*_: object) -> None:
         await asyncio.Event().wait()
 
     async def start_kopf(
@@ -128,7 +128,7 @@ async def test_a_leader_finishes_its_work_before_another_one_begins(parts: Mock)
         ("outbox.flush", FLUSH_SECONDS),
         ("store.close",),
         ("connection.close",),
-        ("lease_connection.close",),
+        ("leadership.close",),
     ]
     assert [line["event"] for line in logs] == ["serving", "stopping", "stopped"]
     assert logs[0]["namespaces"] == "all"
@@ -138,10 +138,8 @@ async def test_a_leader_that_loses_the_lease_exits_at_once(
     parts: Mock, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(operator, "os", Mock(_exit=parts.exit))
-    parts.leadership.renew.side_effect = None
-    calls = await run_until_sigterm(parts)
-    lost = calls.index(("leadership.renew",))
-    assert calls[lost + 1 : lost + 3] == [("meter.leads", False), ("exit", 3)]
+    parts.leadership.renew.side_effect = lambda lost: lost()
+    assert ("exit", 3) in await run_until_sigterm(parts)
 
 
 async def test_an_operator_whose_port_is_taken_names_the_setting(parts: Mock) -> None:
@@ -180,7 +178,7 @@ async def test_the_metrics_of_a_new_operator_can_be_read_before_the_api_server_h
         parts.policy_cache.replace_policies([policy_body(suspend=True)])
         assert b'{reason="Suspended"} 1.0' in parts.meter.page()
         await parts.connection.close()
-        await parts.lease_connection.close()
+        await parts.leadership.close()
 
 
 @pytest.mark.parametrize(

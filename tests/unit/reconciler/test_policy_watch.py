@@ -12,6 +12,7 @@ from structlog.testing import capture_logs
 from countersign.cluster.connection import Call
 from countersign.errors import ApiError
 from countersign.lifecycle.approval.policy_cache import PolicyCache
+from countersign.reconciler.policy_status import PolicyStatuses
 from countersign.reconciler.policy_watch import PolicyWatch
 from tests.support.fakes.api_server import not_found, unavailable
 from tests.support.fakes.api_server.clients import body_of
@@ -264,5 +265,21 @@ async def test_a_policy_reports_how_many_namespaces_it_matches_now() -> None:
     harness.server.change_namespace("n0", "DELETED")
     await asyncio.sleep(5)
     assert [status["namespaces"] for _, status in harness.statuses] == ["50", "49"]
+    running.cancel()
+    await asyncio.gather(running, return_exceptions=True)
+
+
+@in_virtual_time
+async def test_namespaces_are_counted_again_only_if_labels_change(monkeypatch) -> None:
+    counts = []
+    monkeypatch.setattr(PolicyStatuses, "check_all", lambda _: counts.append(1))
+    space = {"metadata": {"name": "shop", "labels": {"tier": "prod"}}}
+    server = PolicyServer(approvalpolicies=[policy_body(match=SELECTS)], namespaces=[space])
+    running = asyncio.create_task(Harness(server).watch.run())
+    for tier, expected in (("prod", 1), ("test", 2)):
+        await asyncio.sleep(5)
+        server.change_namespace("shop", "MODIFIED", tier=tier)
+        await asyncio.sleep(5)
+        assert len(counts) == expected
     running.cancel()
     await asyncio.gather(running, return_exceptions=True)

@@ -102,6 +102,8 @@ def main() -> None:
         stream.reconfigure(errors="backslashreplace")  # type: ignore[union-attr]
     # Most objects come from imports and live until the end, so collecting them only takes time.
     gc.set_threshold(_OBJECTS_BETWEEN_COLLECTIONS)
+    # Otherwise pydantic reads the entry points of all installed packages.
+    os.environ.setdefault("PYDANTIC_DISABLE_PLUGINS", "__all__")
     status = invoke(sys.argv[1:])
     gc.freeze()
     sys.exit(status)

@@ -31,7 +31,7 @@ from countersign.client.permitted import PermittedReader
 from countersign.client.times import age
 from countersign.client.waiting import PATIENCE, is_unseen
 from countersign.cluster.interface import JsonObject, ObjectPath
-from countersign.cluster.leader_election import LEASE, leader_report, leading_version
+from countersign.cluster.leader_election import LEASE, REPORT, leading_version, published_by_holder
 from countersign.cluster.objects import listed, part, strings
 from countersign.errors import ApiError
 from countersign.notifications.health import DeliveryReport
@@ -225,9 +225,8 @@ class _InventoryReader(PermittedReader):
             # It has no holder any more if the last operator has ended in order.
             if not spec.get("holderIdentity") or now - renewed > max(duration, PATIENCE):
                 return Operator(problem=f"No operator has been running for {age(renewed, now)}")
-            return Operator(
-                leading_version(lease), deliveries=DeliveryReport.read(leader_report(lease))
-            )
+            deliveries = DeliveryReport.read(published_by_holder(lease, REPORT))
+            return Operator(leading_version(lease), deliveries=deliveries)
         deployment = await self.get(ObjectPath("apps/v1", "deployments", namespace, LEASE))
         if not deployment:
             self.unseen.append(

@@ -203,6 +203,9 @@ class PolicyCache:
         names = labels.keys() | before.keys()
         return self._in_namespaces({n for n in names if labels.get(n) != before.get(n)})
 
+    def labels_of(self, namespace: str) -> Labels | None:
+        return self._namespaces.get(namespace)
+
     def update_namespace(self, name: str, labels: Labels | None) -> list[str]:
         """Set the labels of a namespace; None if it was deleted."""
         if self._namespaces.get(name) == labels:

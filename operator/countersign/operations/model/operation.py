@@ -32,6 +32,7 @@ from pydantic_core import CoreSchema
 
 from countersign.cluster.interface import Api, JsonObject
 from countersign.i18n.phrase import Phrase
+from countersign.operations import Registry
 from countersign.operations.model import phrases
 from countersign.operations.model.affected_pods import POD_CONTROLLERS, AffectedPods
 from countersign.operations.model.change import Change
@@ -260,7 +261,7 @@ class Operation(Definition, ABC):
         return operation_schema(written, OPERATIONS.values(), handler)
 
 
-OPERATIONS: dict[str, type[Operation]] = {}
+OPERATIONS: Registry[type[Operation]] = Registry()
 """All operations by their names; ``register`` adds to it."""
 
 

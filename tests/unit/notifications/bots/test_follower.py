@@ -178,12 +178,12 @@ async def test_a_rejected_message_delays_no_other_and_is_reported(
     api = Requests()
     slack.faults = {"chat.postMessage": ["restricted_action"]}
     async with following(api, slack) as follower:
-        await until(lambda: api.health.report().failing, "the failure")
+        await until(lambda: api.health.report.failing, "the failure")
         follower.changed(api.put(planned(request(name="other", uid="other"))))
         await until(lambda: slack.about("shop/other"), "the other message")
-        assert "restricted_action" in api.health.report().failing["slack"].error
+        assert "restricted_action" in api.health.report.failing["slack"].error
         follower.changed(api.put(planned()))
-        await until(lambda: not api.health.report().failing, "the recovery")
+        await until(lambda: not api.health.report.failing, "the recovery")
     assert slack.about("shop/restart-web")
 
 
@@ -192,5 +192,5 @@ async def test_a_revoked_token_is_noticed_without_a_request(slack: FakeSlack) ->
     api.live.clear()
     slack.faults = {"auth.test": ["token_revoked"]}
     async with following(api, slack):
-        await until(lambda: api.health.report().failing, "the failure")
-    assert "Copy the token" in api.health.report().failing["slack"].error
+        await until(lambda: api.health.report.failing, "the failure")
+    assert "Copy the token" in api.health.report.failing["slack"].error
