@@ -12,6 +12,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Annotated
 
+import psutil
 import typer
 
 from benchmarks.approval.implementations import Client, Countersign
@@ -24,28 +25,48 @@ PARALLEL = 8
 Action = Callable[[Countersign, Client, str], Awaitable[None]]
 
 
-def main(*, requests: Annotated[int, typer.Option(min=1, help="How many.")] = 2000) -> None:
+def main(
+    *,
+    requests: Annotated[int, typer.Option(min=1, help="How many.")] = 2000,
+    batch: Annotated[int | None, typer.Option(min=1, help="Finish so many at a time.")] = None,
+) -> None:
     """Measure the operator while it plans the requests, restarts, and executes all at once."""
     with start(Options(controllers=False)) as cluster:
         cluster.kubectl("create", "namespace", Countersign.namespace)
         cluster.kubectl("apply", "-n", Countersign.namespace, "-f", EXECUTOR)
+        if batch is not None:
+            in_batches(cluster, requests, batch)
+            return
         with measured(cluster, "no requests"):
             pass
         for action in (create_deployment, create_request):
-            asyncio.run(for_all(cluster, requests, action))
+            asyncio.run(for_all(cluster, range(requests), action))
         with measured(cluster, f"{requests} new requests are planned"):
             wait_until_none(cluster, "status.phase=")
         with measured(cluster, f"restart with {requests} pending requests"):
             pass
-        asyncio.run(for_all(cluster, requests, lambda of, _, name: of.sign(name)))
+        asyncio.run(for_all(cluster, range(requests), lambda of, _, name: of.sign(name)))
         with measured(cluster, f"{requests} approved requests are executed"):
             wait_until_none(cluster, "status.phase!=Succeeded")
 
 
-async def for_all(cluster: Cluster, requests: int, action: Action) -> None:
+def in_batches(cluster: Cluster, requests: int, batch: int) -> None:
+    """Print the memory of one operator after each batch of requests has finished."""
+    process = psutil.Process(cluster.start_operator().pid)
+    for first in range(0, requests, batch):
+        numbers = range(first, min(first + batch, requests))
+        for action in (create_deployment, create_request):
+            asyncio.run(for_all(cluster, numbers, action))
+        wait_until_none(cluster, "status.phase=")
+        asyncio.run(for_all(cluster, numbers, lambda of, _, name: of.sign(name)))
+        wait_until_none(cluster, "status.phase!=Succeeded")
+        print(f"{numbers.stop:6} finished {process.memory_info().rss / 2**20:5.0f} MiB", flush=True)
+
+
+async def for_all(cluster: Cluster, requests: range, action: Action) -> None:
     """Do something for the name of each request."""
     admin, alice = Client(cluster, "admin"), Client(cluster, "alice")
-    countersign, numbers = Countersign(alice, None), iter(range(requests))
+    countersign, numbers = Countersign(alice, None), iter(requests)
 
     async def work() -> None:
         for number in numbers:

@@ -7,7 +7,7 @@ from collections.abc import Coroutine, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
 from http import HTTPStatus
-from typing import Any, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.incident import Incident, IncidentPhase
@@ -16,20 +16,18 @@ from countersign.api.playbook import Playbook, PlaybookState, PlaybookStep
 from countersign.api.tasks import PLAYBOOK, TaskState
 from countersign.client.api import Client, connection_options, gather
 from countersign.client.errors import ClientError, NotFoundError
-from countersign.client.steps import ProposedStep, steps_body
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError, RejectedError
 from countersign.incidents.links import incident_reference, locate_incident
-from countersign.incidents.matching import describe, differences, fill
-from countersign.incidents.playbooks import extract_playbook
 from countersign.incidents.status import incident_name
-from countersign.incidents.trust import trust_by_playbook
 from countersign.operations.model.operation import Operation
 from countersign.parsing import Foreign, parse
 from countersign.parsing.bastion import BASTION_NAMESPACE, bastion_command
 from countersign.parsing.render import action_text
-from countersign.policy.requirement import TrustScore
 from countersign.text.untrusted import clip
+
+if TYPE_CHECKING:
+    from countersign.policy.requirement import TrustScore
 
 _CHOICES_SHOWN = 5
 _SHOWN = 60
@@ -73,6 +71,9 @@ async def repair_body(
             f"Nothing was proposed: {'; '.join(objections)}. To propose it regardless, add "
             "--anyway. Approvers will see that you did."
         )
+    from countersign.client.steps import ProposedStep, steps_body
+    from countersign.incidents.matching import describe, fill
+
     try:
         steps = [ProposedStep.of(fill(each, playbook, incident)) for each in operations]
     except RejectedError as error:
@@ -220,12 +221,16 @@ def _short(step: PlaybookStep) -> str:
 
 def fits(playbook: Playbook, incident: Incident) -> bool:
     """Whether a playbook is in use, and meant for such an incident."""
+    from countersign.incidents.matching import differences
+
     retired = playbook.spec.state is PlaybookState.RETIRED
     return not retired and not differences(playbook.spec.symptoms, incident.spec.signals)
 
 
 def _objections(playbook: Playbook, incident: Incident, *, dry_run: bool) -> list[str]:
     """Why not to propose it. A dry run can be about an incident of the past."""
+    from countersign.incidents.matching import differences
+
     found = []
     if incident.phase is not IncidentPhase.OPEN and not dry_run:
         found.append(f"incident {incident.metadata.name} is already {incident.phase}")
@@ -258,6 +263,8 @@ class Links:
         plan = request.current_plan
         if plan is None or self.playbook_name is None or isinstance(self.playbook, str):
             return None
+        from countersign.incidents.trust import trust_by_playbook
+
         return trust_by_playbook(request, plan, self.playbook, now)
 
 
@@ -292,6 +299,8 @@ async def _draft(client: Client, request: ApprovalRequest, links: Links) -> Play
     if saved is None or saved.state is not TaskState.DONE or not isinstance(incident, Incident):
         return None
     found = [links.playbook]
+    from countersign.incidents.playbooks import extract_playbook
+
     if extracted := extract_playbook(incident, request, client.now()):
         found += [await _read_or_explain(client.playbook(request.metadata.namespace, extracted[0]))]
     source = incident_name(request, action_text(request))

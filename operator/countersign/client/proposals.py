@@ -33,7 +33,6 @@ from countersign.operations.model.operation import Operation
 from countersign.operations.model.wait import Wait
 from countersign.parsing import Foreign, Rejection
 from countersign.parsing.request_secrets import secret_problem
-from countersign.parsing.runbook import parse_steps
 from countersign.schema.resources import API_VERSION, KIND
 from countersign.text.untrusted import clip, one_line
 
@@ -181,6 +180,8 @@ def _same_terms(*specs: JsonObject) -> bool:
 
 def _operations(spec: JsonObject, namespace: str) -> list[Operation | Wait] | None:
     """The operations and waits that a request proposes, in order; None if one is not valid."""
+    from countersign.parsing.runbook import parse_steps  # It loads all operations.
+
     written = spec.get("steps") or [spec]
     try:
         steps = [RequestStep.model_validate(each) for each in written]

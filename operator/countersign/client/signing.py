@@ -77,7 +77,7 @@ async def lacks_comment(
     status = request.status
     if all(policy.name == DEFAULT_POLICY for policy in status.policies):
         return any(missing.comment for missing in status.missing_signatures)
-    from countersign.client.policies import comment_required  # noqa: PLC0415 - it loads slowly
+    from countersign.client.policies import comment_required  # It loads slowly.
 
     return await comment_required(client, request, now)
 

@@ -188,7 +188,6 @@ async def _show_signed(
     screen: Screen, client: Client, item: JsonObject, me: Person, output: OutputOptions
 ) -> None:
     """Show what the operator makes of a signature. Raises ``ClientError`` if it does not count."""
-    from countersign.cli.plugin.output.details import summary
     from countersign.client import api, signing, waiting
 
     signed = api.read(item)
@@ -199,6 +198,8 @@ async def _show_signed(
     if output.for_programs:
         await write_latest(client, item, screen, output)
     elif objection is not None:
+        from countersign.cli.plugin.output.details import summary
+
         screen.print_lines([line(), *summary(request, datetime.now(UTC)), line()])
     elif approved is None:
         look = f"kubectl countersign status{api.connection_options.get()}"

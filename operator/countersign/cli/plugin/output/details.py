@@ -29,9 +29,7 @@ from countersign.client.targets.holds import can_end_hold
 from countersign.client.times import age, timestamp
 from countersign.client.waiting import is_unseen, message_of
 from countersign.i18n.language import ENGLISH
-from countersign.incidents.trust import playbook_trust
 from countersign.parsing.render import action_text, manifest_text
-from countersign.policy.requirement import rounded
 from countersign.schema.resources import SIGNATURES_MISSING
 from countersign.view.approvals import approvals, missing
 from countersign.view.headline import headline, is_only_planned
@@ -203,6 +201,9 @@ def _incident(name: str, incident: Incident | str | None) -> Span:
 def _playbook(name: str, playbook: Playbook | str | None, now: datetime) -> Span:
     if not isinstance(playbook, Playbook):
         return (f"{name} ({playbook})", "yellow") if playbook else (name, "")
+    from countersign.incidents.trust import playbook_trust
+    from countersign.policy.requirement import rounded
+
     spec, status = playbook.spec, playbook.status
     record = "never used"
     if status.executions:
