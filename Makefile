@@ -29,8 +29,8 @@ help: ## Show this help
 # Tests build the control plane. Whoever wants to see something need not wait for that.
 demo cluster: export COUNTERSIGN_DOWNLOAD ?= 1
 
-demo: $(SYNCED) ## Run the demo on a temporary control plane (KEEP=1 keeps it running; LOCALE=zh-TW)
-	@$(RUN)/python -m devcluster.demo $(if $(KEEP),--keep) $(if $(LOCALE),--locale=$(LOCALE))
+demo: $(SYNCED) ## Run the demo on a temporary control plane (FULL=1 has all chapters; KEEP=1; LOCALE=zh-TW)
+	@$(RUN)/python -m devcluster.demo $(if $(FULL),--full) $(if $(KEEP),--keep) $(if $(LOCALE),--locale=$(LOCALE))
 
 test: $(SYNCED) ## Run the unit tests and the tests on a real control plane
 	@$(RUN)/python -m devcluster build

@@ -12,7 +12,8 @@ from pathlib import Path
 from devcluster import Cluster
 from devcluster.demo.cluster import demo_cluster
 from devcluster.demo.commands import check, run_command
-from devcluster.demo.steps import STORY, Action, Run, Say
+from devcluster.demo.steps import STORY
+from devcluster.demo.story import Action, Run, Say
 from devcluster.demo.terminal import Terminal
 from devcluster.system.signals import raise_on_signals
 

@@ -14,11 +14,11 @@ from rich.console import Console
 from countersign.i18n.language import Locale
 from devcluster import Cluster, DevclusterError, OperatorProcess
 from devcluster.command import run_in
-from devcluster.demo import steps, steps_zh_tw
+from devcluster.demo import details, steps, steps_zh_tw
 from devcluster.demo.chat import Chat
 from devcluster.demo.cluster import demo_cluster
 from devcluster.demo.commands import Result, UnexpectedResultError, check, run_command
-from devcluster.demo.steps import Action, Hear, Run, Say, Story
+from devcluster.demo.story import Action, Hear, Run, Say, Story
 from devcluster.demo.terminal import Terminal
 from devcluster.system.progress import spinner
 from devcluster.system.signals import SignalError, raise_on_signals
@@ -57,6 +57,7 @@ def demo(
     keep: Annotated[
         bool, typer.Option("--keep", help="Keep the cluster running afterward.")
     ] = False,
+    full: Annotated[bool, typer.Option("--full", help="Show all chapters, in English.")] = False,
     shell: Annotated[
         bool, typer.Option("--shell", help="Only start a shell with the cluster.")
     ] = False,
@@ -68,7 +69,7 @@ def demo(
     try:
         if shell:
             raise typer.Exit(open_shell(terminal))
-        show_steps(terminal, _STORIES[locale], keep=keep)
+        show_steps(terminal, details.STORY if full else _STORIES[locale], keep=keep)
     except UnexpectedResultError as error:
         terminal.failure(str(error))
         raise typer.Exit(1) from None

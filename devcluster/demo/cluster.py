@@ -11,7 +11,7 @@ import yaml
 from devcluster import Cluster, OperatorProcess, Options, Source, start
 from devcluster.credentials.kubeconfig import write_private
 from devcluster.demo.chat import Chat
-from devcluster.demo.steps import Story
+from devcluster.demo.story import Story
 from devcluster.demo.terminal import Terminal
 from devcluster.programs.binaries import find_binaries
 from devcluster.programs.builder import build
@@ -54,6 +54,6 @@ def _create_deployment(cluster: Cluster) -> None:
     for item in config["contexts"]:
         item["context"]["namespace"] = _NAMESPACE
     write_private(cluster.kubeconfig, yaml.safe_dump(config, sort_keys=False))
-    cluster.kubectl("countersign", "setup", "--allow", "restart,scale")
+    cluster.kubectl("countersign", "setup", "--allow", "restart,scale,env,patch")
     cluster.kubectl("create", "deployment", "web", "--image=example/web:1", "--replicas=3")
     cluster.kubectl("rollout", "status", "deployment/web", "--timeout=60s")

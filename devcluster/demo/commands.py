@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from devcluster.cluster import Cluster
-from devcluster.demo.steps import Hear, Run
+from devcluster.demo.story import Hear, Run
 
 _TIMEOUT = 120.0  # seconds; usually 1
 _JQ = re.compile(r"\s*\|\s*jq -r '\.(\w+) // empty'$")

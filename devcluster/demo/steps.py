@@ -1,88 +1,16 @@
-"""The steps of the demo: texts, commands, and what the commands have to print.
+"""The default demo, which `docs/getting-started/tour.md` records.
 
-Each context is a user, in the namespace shop. `docs/getting-started/tour.md` shows the same steps.
+Each context is a user, in the namespace shop.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from dataclasses import dataclass, field
 from typing import Final
 
+from devcluster.demo.story import Run, Say, Step, Story
 
-@dataclass(frozen=True)
-class Say:
-    """A text that explains the next command."""
-
-    text: str
-
-
-@dataclass(frozen=True)
-class Run:
-    """A command and its expected result.
-
-    `shows` are regular expressions that its output has to contain. `fails` says whether it has to
-    fail.
-    """
-
-    command: str
-    shows: tuple[str, ...]
-    fails: bool = False
-
-
-@dataclass(frozen=True)
-class Hear:
-    """A chat message that the operator has to send: the first one that contains `words`.
-
-    `shows` is as for `Run`.
-    """
-
-    words: str
-    shows: tuple[str, ...] = ()
-
-
-Action = Say | Run | Hear
-
-
-@dataclass(frozen=True)
-class Step:
-    """A step of the demo. `conclusion` is what its commands have shown."""
-
-    title: str
-    actions: tuple[Action, ...]
-    conclusion: str
-
-
-@dataclass(frozen=True)
-class Story:
-    """A demo in one language. `settings` are those of the operator."""
-
-    title: str
-    starting: str
-    """With the placeholder `cluster`."""
-    started: str
-    """With the placeholder `seconds`."""
-    introduction: tuple[Action, ...]
-    steps: tuple[Step, ...]
-    end: str
-    following: str
-    """What to do next."""
-    settings: Mapping[str, str] = field(default_factory=dict)
-
-
-INTRODUCTION: Final = (
-    Say("Three pods of Deployment web run in namespace shop. Each context is a user."),
-    Run(
-        "kubectl --context=agent get replicasets,pods",
-        shows=(r"replicaset\S+/web-\w+ +3 +3 +3 ", r"(pod/web-\S+ +1/1 +Running.*\s+){3}"),
-    ),
-)
-
-ALLOW_STEPS: Final = Run(
-    "kubectl countersign setup --context=admin --allow env,patch", shows=("Patch", "SetEnv")
-)
 PROPOSE_STEPS: Final = """\
-kubectl countersign propose --context=agent --name=ssd --rollback-on-failure '
+kubectl countersign propose --context=agent --name=ssd --wait --rollback-on-failure '
   kubectl scale deployment/web --replicas=6
   kubectl set env deployment/web CACHE=disk
   kubectl patch deployment/web -p "{spec: {progressDeadlineSeconds: 2,
@@ -92,10 +20,6 @@ APPROVE_STEPS: Final = Run(
     "kubectl countersign approve ssd --context=alice --yes",
     shows=("^Approval submitted: shop/ssd",),
 )
-WAIT_FOR_STEPS: Final = Run(
-    "kubectl --context=alice wait approval/ssd --for=condition=Finished --timeout=90s",
-    shows=("condition met",),
-)
 SHOW_DEPLOYMENT: Final = """\
 kubectl --context=alice get deployment web -o jsonpath='
 replicas:     {.spec.replicas}
@@ -103,373 +27,103 @@ env:          {.spec.template.spec.containers[0].env}
 nodeSelector: {.spec.template.spec.nodeSelector}
 '"""
 
-STEPS: Final = (
-    Step(
-        "An agent proposes a restart",
-        (
-            Say("The agent has no permission to change the Deployment. It can only propose."),
-            Run(
-                "kubectl --context=agent auth can-i patch deployments", shows=("^no$",), fails=True
-            ),
-            Run(
-                """\
-kubectl --context=agent create -f - <<EOF
+_RESTART: Final = Step(
+    "An agent proposes a restart, and Alice approves it",
+    (
+        Run(
+            """\
+kubectl --context=agent apply -f - <<EOF
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
-metadata:
-  name: restart-web
+metadata: {name: restart-web}
 spec:
   action: kubectl rollout restart deployment/web
-  description: Connections have been piling up since 09:40. A restart clears them.
+  description: Connections have been piling up since 09:40.
 EOF""",
-                shows=("restart-web created",),
-            ),
-            Run(
-                "kubectl --context=agent wait approval/restart-web --for=condition=Planned",
-                shows=("condition met",),
-            ),
-            Run(
-                "kubectl --context=agent get approvals",
-                shows=(
-                    r"NAME +PHASE +OPERATION +TARGET +RISK +SIGNED +REQUESTED-BY +AGE",
-                    r"restart-web +Pending +RestartRollout +Deployment/web +medium +0/1 +agent ",
-                ),
-            ),
+            shows=("restart-web created",),
         ),
-        "The request is waiting for approval. Nothing has been restarted.",
-    ),
-    Step(
-        "A plan shows exactly what would change",
-        (
-            Say("The operator ran a server-side dry run and assessed the risk."),
-            Run(
-                """\
-kubectl --context=alice get approval restart-web -o jsonpath='
-plan:    {.status.plan.summary}
-change:  {.status.plan.steps[*].changes[*].field}
-becomes: {.status.plan.steps[*].changes[*].after}
-risk:    {.status.riskLevel}
-digest:  {.status.plan.digest}
-'""",
-                shows=(
-                    r"plan: +Restart Deployment shop/web \(3 pods\)",
-                    r"change: .*restartedAt",
-                    r"risk: +medium",
-                    r"digest: +sha256:[0-9a-f]{64}",
-                ),
-            ),
+        Run(
+            "kubectl --context=alice wait approval/restart-web --for=condition=Planned",
+            shows=("condition met",),
         ),
-        "Approvals apply to this digest. If the plan changes, it needs new approvals.",
-    ),
-    Step(
-        "The agent tries to approve its own request",
-        (
-            Run(
-                """\
-kubectl --context=agent patch approval restart-web --type=merge \\
-  -p '{"spec": {"signatures": [{"signer": "agent", "decision": "Approve"}]}}'""",
-                shows=(r"\(Forbidden\)", "agent proposed this request"),
-                fails=True,
-            ),
-            Say("It tries to approve as alice."),
-            Run(
-                """\
-kubectl --context=agent patch approval restart-web --type=merge \\
-  -p '{"spec": {"signatures": [{"signer": "alice", "decision": "Approve"}]}}'""",
-                shows=(r"\(Forbidden\)", "You are agent and cannot .* alice"),
-                fails=True,
-            ),
+        Run(
+            """\
+kubectl --context=alice patch approval restart-web --type=merge \\
+  -p '{"spec": {"signatures": [{"signer": "alice"}]}}'""",
+            shows=("restart-web patched",),
         ),
-        "The API server rejects both attempts, using admission policies and no webhook.",
-    ),
-    Step(
-        "Alice approves",
-        (
-            Say("RBAC determines who can approve each risk level."),
-            Run(
-                "kubectl --context=alice auth can-i approve approvals --subresource=medium",
-                shows=("^yes$",),
-            ),
-            Run(
-                """\
-kubectl --context=alice apply --server-side --field-manager=alice -f - <<EOF
-apiVersion: countersign.dev/v1alpha1
-kind: ApprovalRequest
-metadata:
-  name: restart-web
-spec:
-  signatures:
-  - signer: alice
-    decision: Approve
-    comment: I see it on the dashboard too. Go ahead.
-EOF""",
-                shows=("^approvalrequest.countersign.dev/restart-web serverside-applied$",),
-            ),
-            Say("She sent only her own entry. The API server added her groups and the plan."),
-            Run(
-                """\
-kubectl --context=alice get approval restart-web -o jsonpath='
-signer: {.spec.signatures[*].signer}
-groups: {.spec.signatures[*].groups[*]}
-plan:   {.spec.signatures[*].plan}
-digest: {.status.plan.digest}
-'""",
-                shows=("signer: alice\n", "groups: sre\n", r"plan: +(sha256:\w{64})\ndigest: \1\n"),
-            ),
+        Run(
+            "kubectl --context=alice wait approval/restart-web --for=condition=Finished",
+            shows=("condition met",),
         ),
-        "Approved by alice, in group sre, for exactly this plan.",
-    ),
-    Step(
-        "The change is executed once",
-        (
-            Say("It runs as the namespace's executor service account, with only its permissions."),
-            Run(
-                "kubectl --context=alice wait approval/restart-web --for=condition=Executed",
-                shows=("condition met",),
-            ),
-            Run(
-                "kubectl --context=alice rollout status deployment/web",
-                shows=('deployment "web" successfully rolled out',),
-            ),
-            Run(
-                "kubectl --context=alice get replicasets,pods",
-                shows=(
-                    r"replicaset\S+/web-\w+ +0 +0 +0 ",
-                    (
-                        r"replicaset\S+/web-(\w+) +3 +3 +3 [\s\S]*"
-                        r"(pod/web-\1-\w+ +1/1 +Running.*\s+){3}"
-                    ),
-                ),
-            ),
-            Run(
-                "kubectl --context=alice rollout history deployment/web",
-                shows=(r"\n1 +<none>\n2 +<none>\s*$",),
-            ),
+        Run(
+            "kubectl --context=alice get approvals",
+            shows=(r"restart-web +Succeeded +RestartRollout +Deployment/web +medium +1/1 +agent ",),
         ),
-        "One rollout: a second ReplicaSet and three new pods, and no third.",
     ),
-    Step(
-        "Everything is recorded",
-        (
-            Run(
-                "kubectl --context=alice get approvals",
-                shows=(
-                    r"restart-web +Succeeded +RestartRollout +Deployment/web +medium +1/1 +agent ",
-                ),
-            ),
-            Run(
-                "kubectl --context=alice events --for approvalrequest/restart-web",
-                shows=(
-                    r"Normal +Succeeded +ApprovalRequest/restart-web +Approved by alice. Restart",
-                ),
-            ),
-            Say("The request also has its own timeline."),
-            Run(
-                """\
-kubectl --context=alice get approval restart-web -o jsonpath='
-{range .status.timeline[*]}{.time}  {.actor}: {.title}
-{end}'""",
-                shows=("countersign: Planned$", "alice: Approved$", "countersign: Executed$"),
-            ),
-            Say("The knowledge base, by default ConfigMaps, has an entry."),
-            Run(
-                """\
-kubectl --context=admin -n countersign-system get configmaps \\
-  -l countersign.dev/store=knowledge -o jsonpath='{.items[*].data.*}' |
-  jq -r '.content // empty'""",
-                shows=(
-                    r"\*\*Command\*\*: `kubectl rollout restart deployment/web`",
-                    r"\*\*Result\*\*: .*done",
-                    "\\*\\*(Signed|Approved) by\\*\\*: alice",
-                ),
-            ),
-        ),
-        "kubectl shows the requester, the approver, the change and the result.",
-    ),
-    Step(
-        "A misspelled name is caught before approval",
-        (
-            Run(
-                """\
-kubectl --context=agent create -f - <<EOF
-apiVersion: countersign.dev/v1alpha1
-kind: ApprovalRequest
-metadata:
-  name: typo
-spec:
-  action: kubectl rollout restart deployment/wbe
-EOF""",
-                shows=("typo created",),
-            ),
-            Run(
-                "kubectl --context=agent wait approval/typo --for=condition=Planned=False",
-                shows=("condition met",),
-            ),
-            Run(
-                """\
-kubectl --context=agent get approval typo \\
-  -o jsonpath='{.status.phase}: {.status.message}{"\\n"}'""",
-                shows=("^Failed: .*wbe.* not found",),
-            ),
-        ),
-        "Planning failed with a clear message. No one was asked to approve.",
-    ),
-    Step(
-        "An action with shell syntax is rejected",
-        (
-            Run(
-                """\
-kubectl --context=agent create -f - <<EOF
-apiVersion: countersign.dev/v1alpha1
-kind: ApprovalRequest
-metadata:
-  name: clever
-spec:
-  action: kubectl rollout restart deployment/web; rm -rf /
-EOF""",
-                shows=("clever created",),
-            ),
-            Run(
-                "kubectl --context=agent wait approval/clever --for=condition=Planned=False",
-                shows=("condition met",),
-            ),
-            Run(
-                """\
-kubectl --context=agent get approval clever \\
-  -o jsonpath='{.status.phase}: {.status.message}{"\\n"}'""",
-                shows=("^Failed: .*shell operator",),
-            ),
-        ),
-        "Actions never reach a shell. Each becomes a typed operation or is rejected.",
-    ),
-    Step(
-        "An AI agent does the same through MCP",
-        (
-            Say(
-                "This agent is a script without a model, but it uses the same MCP tools. Alice "
-                "approves in the web UI; here, the script submits the form for her."
-            ),
-            Run(
-                "python -m devcluster.demo.agent",
-                shows=(
-                    "^agent: I have proposed this: Scale Deployment shop/web from 3 to 4 replicas",
-                    "^alice: I have pressed Approve on http://.*/requests/shop/scale-web-",
-                    "^agent: Succeeded. .* 4 of 4 replicas are available",
-                ),
-            ),
-        ),
-        "The agent proposed the change and got the outcome. No tool lets it approve.",
-    ),
-    Step(
-        "An alert opens an incident, and a proven repair is proposed",
-        (
-            Say("A playbook describes a repair. A service account lets the operator propose it."),
-            Run(
-                """\
-kubectl --context=admin apply \\
-  -f manifests/samples/responder.yaml -f manifests/samples/playbook.yaml""",
-                shows=("countersign-responder created", "playbook.*/restart-web created"),
-            ),
-            Run(
-                """\
-kubectl --context=carol patch playbook restart-web --type=merge \\
-  -p '{"spec": {"state": "Approved"}}'""",
-                shows=("restart-web patched",),
-            ),
-            Say("In your cluster, Alertmanager reports incidents."),
-            Run(
-                "kubectl --context=agent create -f manifests/samples/incident.yaml",
-                shows=("inc-2031 created",),
-            ),
-            Run(
-                "kubectl --context=alice wait incident/inc-2031 "
-                "--for=jsonpath='{.status.response.request}'",
-                shows=("condition met",),
-            ),
-            Run(
-                """\
-kubectl countersign approve --context=alice --yes $(
-  kubectl get incident inc-2031 -o jsonpath='{.status.response.request}')""",
-                shows=("^Approval submitted: shop/inc-2031-",),
-            ),
-            Run(
-                "kubectl --context=alice wait incident/inc-2031 "
-                "--for=jsonpath='{.status.phase}'=Resolved",
-                shows=("condition met",),
-            ),
-            Run(
-                "kubectl --context=alice wait playbook/restart-web "
-                "--for=jsonpath='{.status.successes}'=1",
-                shows=("condition met",),
-            ),
-        ),
-        "The playbook has earned trust. Outside the demo, that waits for a later check.",
-    ),
-    Step(
+    "The operator ran it once, as the namespace's service account.",
+)
+
+
+def failing_repair(replicas: int) -> Step:
+    """``replicas`` is how many the Deployment has before."""
+    plan = (rf"Step 1: Scale .* from {replicas} to 6", "Step 3: Patch", "Rollback")
+    return Step(
         "A repair of three steps fails and rolls itself back",
         (
-            Say("An administrator allows two more operations in this namespace."),
-            ALLOW_STEPS,
             Say("The last step moves the pods to nodes with an SSD, but there are none."),
-            Run(PROPOSE_STEPS, shows=("^shop/ssd proposed",)),
-            Say("One approval covers the steps, their order and their rollback."),
+            Run(PROPOSE_STEPS, shows=plan),
             APPROVE_STEPS,
-            WAIT_FOR_STEPS,
             Run(
-                """\
-kubectl --context=alice get approval ssd \\
-  -o jsonpath='{.status.phase}: {.status.message}{"\\n"}'""",
-                shows=(
-                    "^Failed: Deployment shop/web has recovered",
-                    "Rolled back: step 1, step 2, step 3",
-                ),
-            ),
-            Run(SHOW_DEPLOYMENT, shows=(r"replicas: +4\nenv: *\nnodeSelector: *$",)),
-        ),
-        "The Deployment is as it was before, without a second approval.",
-    ),
-    Step(
-        "Direct changes are rejected",
-        (
-            Say("A protected namespace rejects direct changes, even an administrator's mistakes."),
-            Run(
-                "kubectl countersign protect shop --context=admin",
-                shows=("^Changes in namespace shop now require approval",),
-            ),
-            Run(
-                "kubectl --context=admin scale deployment/web --replicas=5",
-                shows=(
-                    r"\(Forbidden\)",
-                    "Propose it: .* 'kubectl scale deployments/web -n shop --replicas=5'",
-                ),
+                "kubectl countersign wait ssd --context=alice",
+                shows=("Deployment shop/web has recovered", "Rolled back: step 1, step 2, step 3"),
                 fails=True,
             ),
-            Run(
-                "kubectl countersign propose "
-                "'kubectl scale deployments/web -n shop --replicas=5' --context=admin",
-                shows=("^Scale Deployment shop/web from 4 to 5 replicas.*Waiting for approval",),
-            ),
-            Run(
-                "kubectl countersign protect shop --off --context=admin",
-                shows=("^Namespace shop is no longer protected",),
-            ),
+            Run(SHOW_DEPLOYMENT, shows=(rf"replicas: +{replicas}\nenv: *\nnodeSelector: *$",)),
         ),
-        "The API server rejects the change and shows how to propose it.",
+        "The Deployment is as it was before. One approval covered the rollback too.",
+    )
+
+
+DIRECT_CHANGE: Final = Step(
+    "A direct change is rejected",
+    (
+        Run(
+            "kubectl countersign protect shop --context=admin",
+            shows=("^Changes in namespace shop now require approval",),
+        ),
+        Run(
+            "kubectl --context=admin scale deployment/web --replicas=5",
+            shows=(
+                r"\(Forbidden\)",
+                "Propose it: .* 'kubectl scale deployments/web -n shop --replicas=5'",
+            ),
+            fails=True,
+        ),
+        Run(
+            "kubectl countersign protect shop --off --context=admin",
+            shows=("^Namespace shop is no longer protected",),
+        ),
     ),
+    "The API server rejects it, even for an administrator, and shows how to propose it.",
 )
 
 STORY: Final = Story(
-    title="Countersign from start to finish: a restart that requires approval.",
+    title="Countersign: propose a repair, approve it once, and trust the result.",
     starting="Starting {cluster} and the operator, about 20 s …",
     started="Both are running ({seconds:.0f} s).",
-    introduction=INTRODUCTION,
-    steps=STEPS,
-    end="Proposed, approved, executed once and recorded. Every step ran as expected.",
+    introduction=(
+        Say(
+            "Deployment web runs three pods in namespace shop. Each context is a user. The agent "
+            "cannot change the Deployment, and Alice can approve."
+        ),
+    ),
+    steps=(_RESTART, failing_repair(replicas=3), DIRECT_CHANGE),
+    end="Every step ran as expected.",
     following="""\
 Next steps:
 
-  make demo KEEP=1     run the demo again and keep the cluster running
-  make cluster         open a shell with a new cluster and the operator
-  make test            run the tests on the same control plane
-  manifests/samples/   sample requests and namespace setup""",
+  make demo FULL=1     all chapters: plans, records, MCP and playbooks
+  make demo KEEP=1     keep the cluster running afterward
+  make cluster         open a shell with a new cluster and the operator""",
 )

@@ -4,18 +4,8 @@ from __future__ import annotations
 
 from typing import Final
 
-from devcluster.demo.steps import (
-    ALLOW_STEPS,
-    APPROVE_STEPS,
-    PROPOSE_STEPS,
-    SHOW_DEPLOYMENT,
-    WAIT_FOR_STEPS,
-    Hear,
-    Run,
-    Say,
-    Step,
-    Story,
-)
+from devcluster.demo.steps import APPROVE_STEPS, PROPOSE_STEPS, SHOW_DEPLOYMENT
+from devcluster.demo.story import Hear, Run, Say, Step, Story
 
 STORY: Final = Story(
     title="Countersign：從告警到修復，每一步都有人把關。",
@@ -151,13 +141,15 @@ kubectl countersign search --context=admin --show $(
         Step(
             "三個步驟的修復失敗後，自動回復",
             (
-                Say("管理員在這個命名空間多允許兩種操作。"),
-                ALLOW_STEPS,
                 Say("最後一步要把 Pod 移到有 SSD 的節點，但叢集裡沒有這種節點。"),
-                Run(PROPOSE_STEPS, shows=("^shop/ssd proposed",)),
+                Run(PROPOSE_STEPS, shows=("Step 3: ",)),
                 Say("一次簽核涵蓋所有步驟、順序與回復方式。"),
                 APPROVE_STEPS,
-                WAIT_FOR_STEPS,
+                Run(
+                    "kubectl --context=alice wait approval/ssd --for=condition=Finished "
+                    "--timeout=90s",
+                    shows=("condition met",),
+                ),
                 Hear("已執行：失敗", shows=("ssd",)),
                 Run(SHOW_DEPLOYMENT, shows=(r"replicas: +3\nenv: *\nnodeSelector: *$",)),
             ),
@@ -192,5 +184,5 @@ EOF""",
 
   make demo LOCALE=zh-TW KEEP=1          再看一次，並讓叢集繼續執行
   docs/guides/notifications.md#language  為您的團隊設定語言與時區
-  docs/getting-started/tour.md           完整導覽（英文）""",
+  docs/getting-started/tour.md           英文版導覽""",
 )

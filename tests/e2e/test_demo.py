@@ -1,4 +1,4 @@
-"""`make demo`, as whoever tries the project first sees it."""
+"""`make demo`, as a new user sees it."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Generator, Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -17,9 +17,10 @@ import pytest
 from typer.testing import CliRunner
 
 from devcluster.demo import __main__ as command_line
-from devcluster.demo import steps_zh_tw
+from devcluster.demo import details, steps_zh_tw
 from devcluster.demo.commands import Result, UnexpectedResultError, check
-from devcluster.demo.steps import INTRODUCTION, STEPS, Run
+from devcluster.demo.steps import STORY
+from devcluster.demo.story import Run
 from devcluster.demo.terminal import Terminal
 
 DEMO = [sys.executable, "-m", "devcluster.demo"]
@@ -35,16 +36,20 @@ def folder() -> Iterator[Path]:
         yield Path(name)
 
 
+OTHERS = {"--locale=zh-TW": steps_zh_tw.STORY, "--full": details.STORY}
+
+
 @pytest.fixture(scope="module")
-def in_chinese() -> Iterator[tuple[Path, subprocess.Popen[str]]]:
-    """The demo in Traditional Chinese, which runs beside the other one: each mostly waits."""
-    with tempfile.TemporaryDirectory(prefix="demo-") as name:
-        folder = Path(name)
-        command, env = [*DEMO, "--locale=zh-TW"], environment(folder)
-        with subprocess.Popen(
-            command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, env=env
-        ) as demo:
-            yield folder, demo
+def others() -> Iterator[dict[str, tuple[Path, subprocess.Popen[str]]]]:
+    """The other demos, which run beside the default one: each mostly waits."""
+    with ExitStack() as stack:
+        demos = {}
+        for option in OTHERS:
+            folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="demo-")))
+            output = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT, "text": True}
+            demo = subprocess.Popen([*DEMO, option], env=environment(folder), **output)
+            demos[option] = folder, stack.enter_context(demo)
+        yield demos
 
 
 def environment(folder: Path, **more: str) -> dict[str, str]:
@@ -74,7 +79,7 @@ def no_cluster(*_: object) -> Generator[tuple[object, object]]:
 
 
 def test_the_demo_shows_every_step_and_runs_until_a_signal_and_leaves_nothing_behind(
-    folder: Path, in_chinese: object
+    folder: Path, others: object
 ) -> None:
     with subprocess.Popen(
         [*DEMO, "--keep"],
@@ -91,10 +96,10 @@ def test_the_demo_shows_every_step_and_runs_until_a_signal_and_leaves_nothing_be
             if "Web UI: " in line:
                 break
         assert "Press Ctrl-C to stop the cluster" in printed
-        for number, step in enumerate(STEPS, 1):
+        for number, step in enumerate(STORY.steps, 1):
             assert f"\n{number}. {step.title}\n" in printed
             assert f"\n✓ {step.conclusion}\n" in printed
-        assert "Every step ran as expected" in printed
+        assert printed.partition("Every step ran as expected")[0].count("\n") < 130
         assert "export KUBECONFIG=" in printed
         assert demo.poll() is None
         demo.send_signal(signal.SIGTERM)
@@ -103,14 +108,13 @@ def test_the_demo_shows_every_step_and_runs_until_a_signal_and_leaves_nothing_be
     assert_nothing_is_left(folder)
 
 
-def test_the_demo_shows_an_alert_a_proposal_and_its_outcome_in_chinese(
-    in_chinese: tuple[Path, subprocess.Popen[str]],
-) -> None:
+@pytest.mark.parametrize("option", OTHERS)
+def test_the_demo_in_chinese_and_the_one_with_all_chapters(others, option: str) -> None:
     """Every command and chat message is compared with what the story says."""
-    folder, demo = in_chinese
+    folder, demo = others[option]
     printed, _ = demo.communicate(timeout=240)
     assert demo.returncode == 0, printed
-    for number, step in enumerate(steps_zh_tw.STORY.steps, 1):
+    for number, step in enumerate(OTHERS[option].steps, 1):
         assert f"\n{number}. {step.title}\n" in printed
         assert f"\n✓ {step.conclusion}\n" in printed
     assert_nothing_is_left(folder)
@@ -147,13 +151,10 @@ def test_a_step_that_comes_out_otherwise_is_shown_and_ends_with_status_1(
     monkeypatch.setattr(command_line, "raise_on_signals", lambda: None)
     printed = CliRunner().invoke(command_line.app)
     assert printed.exit_code == 1
-    assert (
-        "This command had an unexpected result:\nkubectl --context=agent get replicasets"
-        in printed.output
-    )
+    assert "This command had an unexpected result:\nkubectl --context=agent apply" in printed.output
     assert "and printed:\nNo resources found in shop namespace." in printed.output
     assert "what the operator logged" in printed.output
-    assert "1. " not in printed.output
+    assert "2. " not in printed.output
 
 
 @pytest.mark.parametrize(
@@ -185,9 +186,9 @@ def test_a_long_line_of_output_can_be_copied(
 
 def test_the_tour_shows_every_step_and_command_of_the_demo() -> None:
     tour = (ROOT / "docs/getting-started/tour.md").read_text()
-    for number, step in enumerate(STEPS, 1):
+    for number, step in enumerate(STORY.steps, 1):
         assert f"\n## {number}. {step.title}\n" in tour
-    actions = [*INTRODUCTION, *(action for step in STEPS for action in step.actions)]
+    actions = [action for step in STORY.steps for action in step.actions]
     commands = [action.command for action in actions if isinstance(action, Run)]
     missing = [command for command in commands if f"$ {command}\n" not in tour]
     assert missing == []
