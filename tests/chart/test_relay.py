@@ -53,6 +53,7 @@ def settings_of(deployment: dict) -> tuple[dict[str, str], set[str]]:
     pod = deployment["spec"]["template"]["spec"]
     [container] = pod["containers"]
     volumes = {volume["name"] for volume in pod["volumes"]}
+    assert len(volumes) == len(pod["volumes"]) == len(container["volumeMounts"])
     assert volumes == {mount["name"] for mount in container["volumeMounts"]}
     env = {variable["name"]: variable["value"] for variable in container["env"]}
     del env["COUNTERSIGN_NOTIFICATIONS"]
@@ -80,6 +81,8 @@ def test_the_relay_inherits_the_proxy_and_public_certificates_but_no_secret(tmp_
 
     assert inherited("/etc/ca/ca.crt") == (proxy | {"SSL_CERT_FILE": "/etc/ca/ca.crt"}, {"ca"})
     assert inherited("/etc/keys/ca.crt") == (proxy, set())
+    again = {key: items[:1] for key, items in volumes.items()}
+    assert inherited("/etc/ca/ca.crt", **again) == inherited("/etc/ca/ca.crt")
     own = {
         "env": {"SSL_CERT_FILE": "/own/ca.crt", "HTTPS_PROXY": ""},
         "volumes": [{"name": "own", "configMap": {"name": "own"}}],

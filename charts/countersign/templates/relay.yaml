@@ -23,8 +23,8 @@
 {{- range $volume := $.Values.operator.volumes }}
 {{- if and $volume.configMap (eq $volume.name $mount.name) (hasPrefix (print (clean $mount.mountPath) "/") (print $ca "/")) }}
 {{- $_ := set $env "SSL_CERT_FILE" $ca }}
-{{- $volumes = append $volumes $volume }}
-{{- $mounts = append $mounts $mount }}
+{{- $volumes = append $volumes $volume | uniq }}
+{{- $mounts = append $mounts $mount | uniq }}
 {{- end }}
 {{- end }}
 {{- end }}

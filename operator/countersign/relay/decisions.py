@@ -38,6 +38,8 @@ from countersign.notifications.config import NotificationConfig
 from countersign.notifications.message import Notification
 from countersign.notifications.text.content import requester_line
 from countersign.notifications.text.layout import ChatMessage, heading
+from countersign.policy.assessment import Assessment
+from countersign.relay.consequences import consequences
 from countersign.text.untrusted import clip
 
 log = structlog.get_logger()
@@ -155,25 +157,26 @@ class DecisionRelay:
 
     async def _review(self, account: str, ticket: Ticket) -> Card:
         link, message = await self._link_of(account), await self._message(ticket)
-        limits = await self._check(message, link, ticket)
+        assessment = await self._check(message, link, ticket)
         user = clip(link.spec.user, _NAME_LIMIT)
-        if ticket.decision == "Deny":
+        if assessment is None:
             chat = self._heading(message, Phrase("Confirm your denial"))
             question = self._word(Phrase("Deny this request as {user}?").of(user=user))
             lines = (requester_line(message, self._bot.language).text,)
             return Card(replace(chat, lines=lines, prompt=question), (ticket,))
-        if (plan := whole_plan(message, self._bot)) is None:
+        notes = consequences(assessment, link, self._bot.language)
+        if (plan := whole_plan(message, self._bot, notes)) is None:
             raise _RejectedError(TOO_LONG, message)
         risk = self._bot.language.translate(f"risk {message.risk_level}")
         title = f"{self._word(Phrase('Confirm your approval'))} · {risk}"
         question = self._word(Phrase("Approve this plan as {user}?").of(user=user))
         chat = replace(plan, headline=title, prompt=question)
-        return Card(chat, (ticket,), needs_comment=limits.needs_comment)
+        return Card(chat, (ticket,), needs_comment=ChatLimits.of(assessment).needs_comment)
 
     async def _decide(self, account: str, ticket: Ticket, comment: str) -> Card:
         link, message = await self._link_of(account), await self._message(ticket)
-        limits = await self._check(message, link, ticket)
-        if ticket.decision == "Approve" and limits.needs_comment and not comment:
+        assessment = await self._check(message, link, ticket)
+        if assessment is not None and ChatLimits.of(assessment).needs_comment and not comment:
             raise _RejectedError(NEEDS_COMMENT, message)
         request, digest = message.approval_request, str(message.plan)
         person, relay = Person(link.spec.user, link.spec.groups), await self._client.who()
@@ -199,8 +202,13 @@ class DecisionRelay:
             raise _RejectedError(_CHANGED)
         return message
 
-    async def _check(self, message: Notification, link: ChatLink, ticket: Ticket) -> ChatLimits:
-        """Raises ``_RejectedError`` if the user cannot make this decision in chat."""
+    async def _check(
+        self, message: Notification, link: ChatLink, ticket: Ticket
+    ) -> Assessment | None:
+        """Raises ``_RejectedError`` if the user cannot make this decision in chat.
+
+        Returns the policies that an approval is subject to, and None for a denial.
+        """
         request, user, connection = (
             message.approval_request,
             link.spec.user,
@@ -221,8 +229,8 @@ class DecisionRelay:
                 Phrase("You already have an entry that is not from chat."), message
             )
         if ticket.decision == "Deny":
-            return ChatLimits()
-        limits = ChatLimits.of(await assessment_of(self._client, request, plan), is_open=True)
-        if (obstacle := limits.obstacle(message, self._bot)) is not None:
+            return None
+        assessment = await assessment_of(self._client, request, plan)
+        if (obstacle := ChatLimits.of(assessment).obstacle(message, self._bot)) is not None:
             raise _RejectedError(obstacle, message)
-        return limits
+        return assessment

@@ -65,7 +65,7 @@ def missing(request: ApprovalRequest, language: Language) -> Iterator[Phrase]:
     if status.approvers is not None:
         who = _anyone_of(status.approvers.users, status.approvers.groups, language)
         if who and who not in named:
-            yield Phrase("Approvers: {who}.").of(who=who)
+            yield Phrase("Approvers include {who}.").of(who=who)
 
 
 def _anyone_of(users: Iterable[str], groups: Iterable[str], language: Language) -> str:

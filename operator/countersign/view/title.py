@@ -11,7 +11,7 @@ from countersign.operations.model.plan import Plan, PlanStep
 from countersign.parsing.render import action_text
 from countersign.view.marks import severity
 
-_BOTH = 2
+_BOTH, _NAMED = 2, 3
 _SUPPORTING = ("Scale", "RestartRollout", "PauseRollout", "ResumeRollout", "CordonNode")
 """Operations that runbooks put around the step that they are about."""
 
@@ -62,7 +62,7 @@ def _plan_title(plan: Plan, language: Language) -> str:
     steps, titled = _changing(plan), titled_steps(plan)
     first = titled[0]
     if _are_alike(plan, steps):
-        names = joined([step.target.name for step in steps], language)
+        names = _first_names([step.target.name for step in steps], language)
         return language.word(first.operation.title(first.planned).of(name=names))
     text, count = step_title(first, language), len(steps) - len(titled)
     if len(titled) > 1:
@@ -72,6 +72,15 @@ def _plan_title(plan: Plan, language: Language) -> str:
     if plan.is_ordered:
         more = Phrase("{title} ({steps} steps)").of(steps=len(plan.steps))
     return language.word(more.of(title=text, count=count)) if count else text
+
+
+def _first_names(names: Sequence[str], language: Language) -> str:
+    """The steps name all objects, so a title need not."""
+    names = list(dict.fromkeys(names))
+    if len(names) <= _NAMED + 1:
+        return joined(names, language)
+    more = Phrase("{names} and {count} more")
+    return language.word(more.of(names=language.listed(names[:_NAMED]), count=len(names) - _NAMED))
 
 
 def joined(names: Sequence[str], language: Language) -> str:

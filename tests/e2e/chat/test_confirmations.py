@@ -72,6 +72,28 @@ def test_a_required_comment_is_required_in_slack_and_impossible_in_telegram(chat
         assert buttons(card).keys() == {"Deny"}
 
 
+def test_a_confirmation_has_the_whole_reason_and_what_policies_make_of_the_click(
+    chat: Chat,
+) -> None:
+    always = {"absolute": {"from": "2000-01-01T00:00:00Z", "to": "2999-01-01T00:00:00Z"}}
+    reason = f"{'It hangs. ' * 40}Wait for the DBA."
+    with chat.policy(freezeWindows=[{"name": "xmas", "overrideGroups": ["sre"], **always}]):
+        shown = words(chat.slack.click(ALICE, chat.ask("frozen", description=reason)["Approve"]))
+        assert reason in shown
+        assert re.search("Your approval overrides a freeze.*xmas", shown)
+        assert "still needs" not in shown
+    with chat.policy(**{"suspend": True, "from": [{"name": "DBA", "groups": ["dba"]}]}):
+        card = chat.message("frozen", "Suspended by policy chat")
+        shown = words(chat.slack.click(ALICE, buttons(card)["Approve"]))
+        assert "Suspended by policy chat" in shown
+        assert "not one of those that the request still needs" in shown
+
+
+def test_a_dry_run_has_a_message(chat: Chat) -> None:
+    chat.team.propose("dry", action=RESTART, dryRun=True)
+    assert buttons(chat.message("dry", "Planned only")) == {}
+
+
 def test_two_teams_approve_through_one_app_and_a_chat_grants_nothing(chat: Chat) -> None:
     slack, telegram, bank = chat.slack, chat.telegram, chat.bank
     eve = {"kind": "User", "name": "eve", "apiGroup": RBAC}
@@ -158,9 +180,13 @@ def test_a_user_confirms_the_account_renews_its_link_and_revokes_all(chat: Chat)
     chat.team.sign("renewed", user="bob")
     assert sorted(chat.team.ended("renewed")["approval"]["signers"]) == ["bob", "dave"]
 
+    approve = chat.ask("later", notBefore="2999-01-01T00:00:00Z")["Approve"]
+    slack.dialog(slack.submit("UDAVE", slack.click("UDAVE", approve)))
+    message = chat.message("later", "Held back")
     assert People(chat.team).run("dave", "unlink").out.count("Deleted the link") == 3
     assert accounts_of_dave(chat) == []
     assert chat.link_of("alice")
+    assert "no longer counts" in words(eventually(lambda: slack.replies(message), what="a reply"))
 
 
 def test_interrupting_the_command_voids_its_code(chat: Chat) -> None:

@@ -46,6 +46,8 @@ from countersign.timing.stopping import Stop, StoppedError, unless_stopped
 
 RETRY_AFTER = timedelta(seconds=30)
 """The delay after planning has failed, and after an internal error."""
+_LINK_CHECK = timedelta(seconds=30)
+"""Chat links are not watched, so a request that depends on one is decided again."""
 _APPROVERS_RETRY = timedelta(minutes=10)
 _PLAN_DELAY_SECONDS = 1.0
 """How long a plan waits for the names of approvers. Later they are written on their own."""
@@ -182,7 +184,9 @@ class ApprovalStage:
         unknown = bool(request.status.missing_signatures) and _lacks_approvers(approvers)
         retry_at = now + _APPROVERS_RETRY if unknown else None
         automatic = wait.assessment is not None and wait.assessment.may_be_automatic
-        return Transition(status, requeue_at=earliest((wait.until, retry_at)), automatic=automatic)
+        is_relayed = any(entry.chat_link for entry in request.spec.signatures)
+        again = earliest((wait.until, retry_at, now + _LINK_CHECK if is_relayed else None))
+        return Transition(status, requeue_at=again, automatic=automatic)
 
     def _reject(
         self,

@@ -146,6 +146,10 @@ def replies(
             yield from _reminders(chat, message, routes, language)
             again = Phrase("The plan has changed, or an approval no longer counts.")
             chat = replace(chat, outcome=language.word(again))
+        elif item.kind is NewsKind.EXPIRING:
+            chat = replace(
+                chat, lines=tuple(line.text for line in content.expiry(message, language))
+            )
         yield Reply(item.reply, Card(chat, mentions=mentions(routes, message)), item.due)
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
 from countersign.api.approval_request import ApprovalRequest
@@ -33,7 +34,7 @@ class ChatLimits:
     needs_comment: bool = False
 
     @classmethod
-    def of(cls, assessment: Assessment, *, is_open: bool) -> ChatLimits:
+    def of(cls, assessment: Assessment, *, is_open: bool = True) -> ChatLimits:
         needs_comment = any(policy.require.comment for policy in assessment.policies)
         return cls(is_open, assessment.barred_from_chat, needs_comment)
 
@@ -58,18 +59,24 @@ async def may(
     return await is_allowed(connection, permission, **subject)
 
 
-def whole_plan(message: Notification, bot: Bot) -> ChatMessage | None:
-    """Every step, change, safeguard and warning, with nothing cut; None if that is impossible."""
+def whole_plan(message: Notification, bot: Bot, notes: Iterable[str] = ()) -> ChatMessage | None:
+    """The reason and every step, change, safeguard and warning, with nothing cut.
+
+    None if that is impossible. ``notes`` follow the other lines.
+    """
     language, view = bot.language, message.view_in(bot.language)
     if not view.steps or _has_shortened_changes(message.approval_request):
         return None
     steps = (": ".join(filter(None, (step.label, step.summary))) for step in view.steps)
     lines = (
-        *content.purpose(message, view, language),
+        *content.effect(view, language),
+        content.requester_line(message, language, whole=True),
         *map(content.ChatLine, steps),
         *content.cautions(view),
         *content.sections(view, language),
+        *content.background(message, language),
         *content.conditions(message, language),
+        *map(content.ChatLine, notes),
     )
     chat = replace(
         heading(message, view, language, bot.form),

@@ -84,7 +84,11 @@ class Follower:
         self._changed[item["metadata"]["uid"]] = item
         self._wake.set()
 
-    gone = changed
+    def gone(self, item: JsonObject) -> None:
+        """The watch does not report the state in which it has ended, so each bot reads that."""
+        self.changed(item)
+        for queue in self._queues:
+            queue.add(Subject.of(item))
 
     def lost(self, error: ApiError) -> None:
         """Nothing is drawn from the watch, so there is no state to drop."""
@@ -96,7 +100,7 @@ class Follower:
             self._wake.clear()
             while self._changed:
                 item = self._changed.pop(next(iter(self._changed)))
-                subject = Subject(**{key: item["metadata"][key] for key in Subject.__match_args__})
+                subject = Subject.of(item)
                 queues = self._queues
                 try:
                     message = self._source.message(ApprovalRequest.model_validate(item))

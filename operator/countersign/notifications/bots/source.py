@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.connection import Call, Connection
-from countersign.cluster.interface import ObjectPath
+from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.errors import ApiError
 from countersign.notifications.bots.cards import present
 from countersign.notifications.bots.confirmation import ChatLimits, may
@@ -25,6 +25,11 @@ class Subject:
     uid: str
     namespace: str
     name: str
+
+    @classmethod
+    def of(cls, item: JsonObject) -> Subject:
+        metadata = item["metadata"]
+        return cls(metadata["uid"], metadata["namespace"], metadata["name"])
 
 
 @dataclass(frozen=True)

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from enum import IntEnum
 
 from countersign.api.approval_request_spec import BlastRadius
+from countersign.api.conditions import ConditionType
 from countersign.api.phase import MOVING, Phase
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
@@ -15,14 +16,15 @@ from countersign.notifications.protection import ProtectionNotification
 from countersign.notifications.summary import marks_of
 from countersign.operations.model.roles import EXECUTOR
 from countersign.operations.objects.secrets import without_secrets
-from countersign.text.untrusted import clip
+from countersign.schema.resources import SIGNATURES_MISSING
+from countersign.text.untrusted import clip, one_line
 from countersign.view.approvals import actor, counted_approvals
 from countersign.view.helped import undo_offer
 from countersign.view.model import ImpactRow, RequestView
 from countersign.view.steps import step_line
 
 _NAME_LIMIT, _ACTION_LIMIT, _REASON_LIMIT, _LIST_LIMIT = 120, 100, 200, 380
-_LISTED = 8
+_LISTED, _STATES = 8, 3
 
 
 class Priority(IntEnum):
@@ -75,33 +77,42 @@ def plan_lines(message: Notification, view: RequestView, language: Language) -> 
         worded = (language.word(phrase.of(text=text)) for text in texts if text)
         return (ChatLine(text, Priority.CONTEXT) for text in worded)
 
-    yield from purpose(message, view, language)
+    yield from effect(view, language)
+    yield requester_line(message, language)
     yield from _steps(view, language)
     yield from cautions(view)
     yield from sections(view, language)
-    yield from lines(Phrase("State when planned: {text}"), view.states)
+    yield from lines(Phrase("State when planned: {text}"), view.states[:_STATES])
+    if others := len(view.states[_STATES:]):
+        yield ChatLine(omitted(others, language), Priority.CONTEXT)
     yield from lines(Phrase("Risk: {text}"), view.risk_reasons)
     yield from lines(Phrase("Affects: {text}"), [_impact(view, language)])
     yield from conditions(message, language)
     if view.missing:
-        approvals = (_given_approvals(message, language), *view.missing)
-        yield ChatLine(f"👤 {language.sentences(approvals)}")
+        yield ChatLine(f"👤 {language.sentences(_approvals(message, view, language))}")
+    yield from expiry(message, language)
+
+
+def expiry(message: Notification, language: Language) -> Iterator[ChatLine]:
     if message.expires_at and asks_for_approval(message):
         expires = Phrase("Expires: {text}").of(text=language.time(message.expires_at))
         yield ChatLine(language.word(expires))
 
 
-def purpose(message: Notification, view: RequestView, language: Language) -> Iterator[ChatLine]:
-    """Yield what the plan does, who proposes it, and why."""
+def omitted(count: int, language: Language) -> str:
+    note = Phrase("… {count} more line is not shown.", "… {count} more lines are not shown.")
+    return language.word(note.of(count=count))
+
+
+def effect(view: RequestView, language: Language) -> Iterator[ChatLine]:
     if view.effect or view.undo:
         yield ChatLine(language.sentences((view.effect, view.undo)))
-    yield requester_line(message, language)
 
 
-def requester_line(message: Notification, language: Language) -> ChatLine:
+def requester_line(message: Notification, language: Language, *, whole: bool = False) -> ChatLine:
     name = clip(actor(message.proposer, message.request_namespace).short, _NAME_LIMIT)
     line = Phrase("Requested by {name}.")
-    if reason := _reason(message):
+    if reason := _reason(message, whole=whole):
         line = Phrase("Requested by {name}: “{reason}”")
     return ChatLine(language.word(line.of(name=name, reason=reason)))
 
@@ -128,12 +139,22 @@ def conditions(message: Notification, language: Language) -> Iterator[ChatLine]:
         yield ChatLine(language.word(start.of(time=language.time(spec.not_before))))
 
 
-def _given_approvals(message: Notification, language: Language) -> str:
-    """Who has approved so far. If some entries do not count, the status explains why."""
+def only_lacks_approvals(message: Notification) -> bool:
+    """Whether it asks for approval, and nothing else blocks it, such as an emergency stop."""
+    approved = message.approval_request.status.condition(ConditionType.APPROVED)
+    return asks_for_approval(message) and bool(approved and approved.reason == SIGNATURES_MISSING)
+
+
+def _approvals(message: Notification, view: RequestView, language: Language) -> tuple[str, ...]:
+    """Who has approved, and what is missing. If some entries do not count, the status says why."""
     request = message.approval_request
     if len(request.spec.signatures) == len(message.signers) == counted_approvals(request):
-        return approved_by(message, language)
-    return language.translate(message.message)
+        return approved_by(message, language), *view.missing
+    approved = request.status.condition(ConditionType.APPROVED)
+    is_counted = approved and approved.observed_generation == request.metadata.generation
+    if is_counted and only_lacks_approvals(message):
+        return (language.translate(message.message),)
+    return view.missing
 
 
 def approved_by(message: Notification, language: Language) -> str:
@@ -231,8 +252,9 @@ def _action(message: Notification) -> str:
     return message.action.replace("\n", " && " if spec.steps else "\n") if has_command else ""
 
 
-def _reason(message: Notification) -> str:
-    return clip(without_secrets(message.approval_request.spec.description), _REASON_LIMIT)
+def _reason(message: Notification, *, whole: bool = False) -> str:
+    reason = one_line(without_secrets(message.approval_request.spec.description))
+    return reason if whole else clip(reason, _REASON_LIMIT)
 
 
 def _measured(

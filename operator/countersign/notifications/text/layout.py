@@ -94,7 +94,7 @@ def heading(
 ) -> ChatMessage:
     """What has happened to which request in which cluster, and the link to it."""
     # While approvals are missing, the status only repeats the title and what is missing.
-    is_plain = content.asks_for_approval(message) and view.missing
+    is_plain = content.only_lacks_approvals(message)
     outcome = "" if is_plain else language.translate(message.error or message.message)
     return ChatMessage(
         headline=headline(message, language),
@@ -153,7 +153,7 @@ def _with_lines(
         )
         shown.append(f"⚠️ {language.word(note.of(count=warnings))}")
     if others:
-        shown.append(_omitted(others, language))
+        shown.append(content.omitted(others, language))
     return replace(chat, lines=tuple(shown))
 
 
@@ -161,7 +161,7 @@ def _diff(view: RequestView, room: int, language: Language, form: ChatFormat) ->
     lines = list(diff_lines(view))
     shown = _first(first_lines(lines), min(room, _DIFF_SIZE), form)
     omitted = len(lines) - len(shown)
-    return (*shown, _omitted(omitted, language)) if omitted else shown
+    return (*shown, content.omitted(omitted, language)) if omitted else shown
 
 
 def _first(lines: Sequence[str], room: int, form: ChatFormat) -> tuple[str, ...]:
@@ -171,11 +171,6 @@ def _first(lines: Sequence[str], room: int, form: ChatFormat) -> tuple[str, ...]
         if room < 0:
             return tuple(lines[:at])
     return tuple(lines)
-
-
-def _omitted(count: int, language: Language) -> str:
-    note = Phrase("… {count} more line is not shown.", "… {count} more lines are not shown.")
-    return language.word(note.of(count=count))
 
 
 def _small_print(details: Iterable[str], message_id: str, form: ChatFormat) -> str:

@@ -54,7 +54,7 @@ Conditions
   Planned   True    Planned
   Approved  False   SignaturesMissing
 
-Needs 1 approval. Approvers: group sre.
+Needs 1 approval. Approvers include group sre.
 To approve it: kubectl countersign approve scale-web -n shop -m COMMENT
 To see what it still needs: kubectl countersign explain scale-web -n shop
 """
@@ -72,7 +72,7 @@ def test_a_request_is_shown_with_everything_that_a_signer_needs() -> None:
 
 def test_proposers_are_told_who_can_approve_their_request() -> None:
     shown = plain(details(pending(), NOW, objection="you proposed it"))
-    assert "Approvers: group sre.\nYou cannot approve it: you proposed it.\n" in shown
+    assert "Approvers include group sre.\nYou cannot approve it: you proposed it.\n" in shown
 
 
 def test_a_rejection_is_shown_at_the_top_and_in_the_timeline() -> None:

@@ -71,7 +71,7 @@ def test_who_and_why_come_first_and_no_identifier_follows() -> None:
 
 
 def test_an_entry_that_does_not_count_is_not_shown_as_an_approval() -> None:
-    waiting = signed(planned(), signature("mallory", chat_link="x", recorded_by="relay"))
+    waiting = planned(signed(request(), signature("mallory", chat_link="x", recorded_by="relay")))
     ignored = changed(waiting, message="mallory's approval does not count.")
     text = text_of(card_of(message_of(ignored), BOT, ChatLimits()))
     assert "mallory's approval does not count." in text
