@@ -105,7 +105,7 @@ DIRECT_CHANGE: Final = Step(
             shows=("^Namespace shop is no longer protected",),
         ),
     ),
-    "The API server rejects it, even for an administrator, and shows how to propose it.",
+    "Even an administrator is rejected, and is shown how to propose the change.",
 )
 
 STORY: Final = Story(

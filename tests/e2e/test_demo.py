@@ -81,13 +81,17 @@ def no_cluster(*_: object) -> Generator[tuple[object, object]]:
 def test_the_demo_shows_every_step_and_runs_until_a_signal_and_leaves_nothing_behind(
     folder: Path, others: object
 ) -> None:
-    with subprocess.Popen(
-        [*DEMO, "--keep"],
-        stdout=subprocess.PIPE,
-        stderr=subprocess.PIPE,
-        text=True,
-        env=environment(folder),
-    ) as demo:
+    with (
+        subprocess.Popen(
+            [*DEMO, "--keep"],
+            stdout=subprocess.PIPE,
+            stderr=subprocess.PIPE,
+            text=True,
+            env=environment(folder),
+        ) as demo,
+        ExitStack() as stack,
+    ):
+        stack.callback(demo.terminate)  # After a failure, it would keep running.
         assert demo.stdout is not None
         assert demo.stderr is not None
         printed = ""

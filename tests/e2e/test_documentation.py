@@ -23,6 +23,7 @@ UNKNOWN_HERE = {
     "channels": "the file of notifications, or a part of it",
     "enabled": "the same",
     "bots": "the same",
+    "routes": "the same",
     "_metadata": "the manifest of a Slack app",
     "image": "values of the Helm chart",
     "extraObjects": "values of the Helm chart",
