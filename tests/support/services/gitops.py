@@ -150,6 +150,11 @@ class Application:
 
         def is_so(status: JsonObject) -> bool:
             operation = operation_of(status)
+            has_synced = operation.get("phase") == "Succeeded"
+            if has_synced and status.get("health", {}).get("status") == "Missing":
+                # It has compared before its cache had the new objects, and can wait minutes for
+                # its next periodic comparison.
+                self.refresh()
             return (
                 status["sync"]["status"] == "Synced"
                 and status["sync"]["revision"] == revision
