@@ -100,3 +100,8 @@ def test_the_relay_has_a_service_and_can_have_a_network_policy(tmp_path: Path) -
     assert policy["ingress"] == [{"from": peers, "ports": [{"port": "probes"}]}]
     assert policy["podSelector"]["matchLabels"].items() <= labels
     assert objects["Service"]["spec"]["selector"].items() <= labels
+
+
+def test_a_glob_is_not_accepted_as_a_namespace(tmp_path: Path) -> None:
+    with pytest.raises(RuntimeError, match=r"shop-\*"):
+        relay_objects(tmp_path, {}, namespaces={"shop-*": "medium"})

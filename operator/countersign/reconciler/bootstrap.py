@@ -104,13 +104,7 @@ async def assemble(settings: Settings) -> Parts:
         reconciler, status_writer, outbox, policy_cache, clock, sweep=sweep
     )
     incident_service = IncidentService(backends, policy_cache.approvals)
-    report, follower = None, None
-    if notifier is not None:
-        report = partial(_delivery_report, notifier)
-    if notifier is not None and notifier.config.bots:
-        cluster, policies = settings.cluster_name, policy_cache.context
-        source = RequestSource(notifier.config, cluster, connection, clock, policies)
-        follower = Follower(source, settings, notifier.health, meter)
+    report = None if notifier is None else partial(_delivery_report, notifier)
     return Parts(
         settings=settings,
         connection=connection,
@@ -132,7 +126,7 @@ async def assemble(settings: Settings) -> Parts:
         store=store,
         outbox=outbox,
         notifier=notifier,
-        follower=follower,
+        follower=_follower(settings, notifier, connection, clock, policy_cache, meter),
     )
 
 
@@ -144,6 +138,21 @@ def _notifier(
     return notifier_from(
         settings.notifications, clock, meter, language, cluster=settings.cluster_name
     )
+
+
+def _follower(
+    settings: Settings,
+    notifier: Notifier | None,
+    connection: Connection,
+    clock: Clock,
+    policies: PolicyCache,
+    meter: PrometheusMeter,
+) -> Follower | None:
+    if notifier is None or not notifier.config.bots:
+        return None
+    cluster = settings.cluster_name
+    source = RequestSource(notifier.config, cluster, connection, clock, policies.context)
+    return Follower(source, settings, notifier.health, meter)
 
 
 def _outbox(

@@ -19,6 +19,7 @@ from tests.support.objects.builders import (
     UID,
     after,
     finished,
+    operation,
     plan,
     plan_of,
     planned,
@@ -146,3 +147,14 @@ def test_every_reply_names_the_cluster_and_the_request() -> None:
 def test_a_route_without_a_reminder_mentions_users_in_what_it_matches() -> None:
     assert replies_to(finished(error="No."))["failed"].card.mentions == ("@failed",)
     assert mentions(CONFIG.routes, message_of(planned())) == ()
+
+
+def test_the_reminder_of_an_expiry_has_its_time() -> None:
+    reply = replies_to(planned(request(expires_after="2h")))["expiring"]
+    assert "Expires: 2026-03-01 15:00 CET" in text_of(reply.card)
+
+
+@pytest.mark.parametrize(("count", "end"), [(4, "w0, w1, w2 and w3 "), (14, "w2 and 11 more ")])
+def test_a_title_names_at_most_four_objects(count: int, end: str) -> None:
+    steps = (step(operation(name=f"w{n}", replicas=5), uid=f"u{n}") for n in range(count))
+    assert end in card_of(message_of(planned(made=plan_of(*steps))), BOT).text.subject
