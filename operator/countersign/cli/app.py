@@ -20,7 +20,7 @@ from pydantic_settings import SettingsError
 from countersign.cli import version_option
 from countersign.cli.manifests import manifests
 from countersign.cli.parse import parse_command
-from countersign.cli.pflag import PflagCommand
+from countersign.cli.pflag import PROGRAM_OPTIONS, PflagCommand
 from countersign.cli.plugin.commands import search as knowledge
 from countersign.cli.plugin.options import command
 from countersign.cli.plugin.output.screen import Screen
@@ -32,9 +32,8 @@ _UNPARSED = re.compile(r'error parsing value for field "(\w+)"')
 
 app = typer.Typer(
     name="countersign",
-    no_args_is_help=True,
-    pretty_exceptions_show_locals=False,
     help="Run and administer Countersign, which requires approval for changes to a cluster.",
+    **PROGRAM_OPTIONS,
 )
 app.callback()(version_option)
 

@@ -29,6 +29,15 @@ DEPENDS_ON = {
 """Options that have no effect without one of some others, in the commands that have those."""
 
 
+PROGRAM_OPTIONS: dict[str, Any] = {
+    "no_args_is_help": True,
+    "pretty_exceptions_enable": False,
+    "rich_markup_mode": None,
+    "context_settings": {"help_option_names": ["-h", "--help"], "max_content_width": 100},
+}
+"""Arguments of ``typer.Typer`` for plain help like kubectl's, and for plain tracebacks."""
+
+
 class PflagCommand(TyperCommand):
     """A command whose options can be written in every way that kubectl knows."""
 

@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 import typer.main
+from typer.testing import CliRunner
 
 from countersign.cli import app as operators
 from countersign.cli.pflag import DEPENDS_ON, PflagCommand
@@ -97,3 +98,13 @@ def test_the_help_of_an_option_agrees_with_its_declared_dependencies() -> None:
             assert declared[:1] == ([stated[1]] if stated else []), (command.name, name)
             seen |= {name} if declared else set()
     assert seen == set(DEPENDS_ON)
+
+
+def test_both_programs_print_plain_help_with_whole_summaries() -> None:
+    for program in (create_app(), operators.app):
+        result = CliRunner().invoke(program, ["-h"], env={"COLUMNS": "80"})
+        assert result.exit_code == 0
+        assert result.output.startswith("Usage: ")
+        summaries = result.output.partition("\nCommands:\n")[2].splitlines()
+        assert summaries
+        assert [line for line in summaries if line.endswith("...")] == []

@@ -17,7 +17,7 @@ import typer
 from typer.completion import get_completion_inspect_parameters
 
 from countersign.cli import version_option
-from countersign.cli.pflag import PflagCommand, PflagGroup
+from countersign.cli.pflag import PROGRAM_OPTIONS, PflagCommand, PflagGroup
 from countersign.cli.plugin.exits import MEANINGS, Exit, exit_status
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
@@ -70,11 +70,7 @@ def create_app(names: Iterable[str] = COMMANDS) -> typer.Typer:
     app = typer.Typer(
         name=PROGRAM,
         cls=PflagGroup,
-        no_args_is_help=True,
         add_completion=False,
-        pretty_exceptions_enable=False,
-        rich_markup_mode=None,
-        context_settings={"help_option_names": ["-h", "--help"], "max_content_width": 100},
         epilog=f"\b\nExit status:\n{_STATUSES}\n\n"
         "For the equivalent plain kubectl commands, see docs/guides/plugin.md.",
         help="Propose, approve and track changes to a Kubernetes cluster.\n\nResults go to "
@@ -83,6 +79,7 @@ def create_app(names: Iterable[str] = COMMANDS) -> typer.Typer:
         "credentials are never printed. Color is used only on a terminal, and not "
         "if NO_COLOR is set. On a narrow terminal, tables omit columns; -o wide and "
         "piped output have all of them.",
+        **PROGRAM_OPTIONS,
     )
     app.callback()(version_option)
     for name in names:

@@ -51,7 +51,7 @@ async def changes(
         ),
     ] = None,
 ) -> None:
-    """List the changes in a namespace that were made without a request.
+    """List the changes that were made without a request.
 
     \b
       kubectl countersign changes -n shop --since 7d
