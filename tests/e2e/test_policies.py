@@ -331,7 +331,7 @@ def let_break_glass(team: Team, user: str) -> None:
 def test_in_an_emergency_one_signature_with_a_reason_stands_for_the_quorum(web: Team) -> None:
     apply_policy(web, signatures=3, breakGlass={"groups": ["sre"]})
     propose(web)
-    with pytest.raises(RejectedError, match="A break-glass approval takes the verb break-glass"):
+    with pytest.raises(RejectedError, match="A break-glass approval requires the break-glass verb"):
         web.sign("r", breakGlass=True, comment="Site is down.")
     let_break_glass(web, "alice")
     with pytest.raises(RejectedError, match="breakGlass requires a comment"):

@@ -11,5 +11,8 @@ MISSING_USER_FIELDS = {
     "submittedBy": "spec.submittedBy says who created",
 }
 """Fields for the user's name, each with the error of API servers that do not fill it in."""
-MISSING_PERMISSION = ("takes the verb", "requires the get and update verbs")
-"""A policy's authorization check has failed."""
+MISSING_PERMISSION = "requires the get and update verbs"
+"""A policy's authorization check has failed. The other policies that a command of the plugin can
+fail use the API server's own sentence: ``User "NAME" cannot VERB resource …``."""
+RELEASED_MISSING_PERMISSION = "takes the verb"
+"""What the policies of 0.3.0 and earlier have instead of that sentence."""

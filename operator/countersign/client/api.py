@@ -18,7 +18,7 @@ from countersign.client.errors import (
     NotFoundError,
     UnreachableError,
     from_api_error,
-    lacks_right,
+    lacks_permission,
     not_installed,
 )
 from countersign.client.person import Person, Tier
@@ -272,7 +272,7 @@ async def connect(
                         "--as."
                     ) from error
                 explained = from_api_error(error, connection.server)
-                if lacks_right(error) and (advice := add_groups(user, groups)):
+                if lacks_permission(error) and (advice := add_groups(user, groups)):
                     raise ClientError(f"{explained}{advice}") from error
                 raise explained from error
     except KubeconfigError as error:

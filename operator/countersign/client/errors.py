@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from http import HTTPStatus
 
-from countersign.client.admission_phrases import MISSING_PERMISSION
+from countersign.client.admission_phrases import MISSING_PERMISSION, RELEASED_MISSING_PERMISSION
 from countersign.errors import LOGIN_FAILED, ApiError, CountersignError
 from countersign.schema.resources import INSTALL_COMMAND
 
@@ -90,11 +90,11 @@ def not_installed(error: ApiError) -> bool:
     return "could not find the requested resource" in text or "page not found" in text
 
 
-def lacks_right(error: ApiError) -> bool:
+def lacks_permission(error: ApiError) -> bool:
     """Whether RBAC forbids it, or an admission policy that checks a permission."""
     text = str(error)
     is_missing = _FORBIDDEN.search(text) is not None or any(
-        each in text for each in MISSING_PERMISSION
+        phrase in text for phrase in (MISSING_PERMISSION, RELEASED_MISSING_PERMISSION)
     )
     return error.code == HTTPStatus.FORBIDDEN and is_missing
 

@@ -66,7 +66,8 @@ def _explain_unknown(operation: Operation, error: ApiError) -> str:
 def _is_missing_permission(error: ApiError, account: ServiceAccount) -> bool:
     """Whether RBAC forbids it, not an admission policy or a webhook."""
     phrases = (f'User "{account.user}" cannot ', _ESCALATION, *_OPERATOR_FORBIDDEN)
-    return any(phrase in str(error) for phrase in phrases)
+    text = str(error)
+    return "denied request:" not in text and any(phrase in text for phrase in phrases)
 
 
 def _explain_account(request: ApprovalRequest, error: ApiError) -> str:

@@ -2013,14 +2013,14 @@ spec:
   validations:
   - expression: '!variables.judges || variables.mayJudge'
     messageExpression: '''Setting spec.effectivenessScore, spec.learningNotes or spec.closed
-      takes the verb judge on '' + ''incidents, which '' + request.userInfo.username
+      requires the judge verb on '' + ''incidents, which '' + request.userInfo.username
       + '' does not have in namespace '' + object.metadata.namespace + ''. Leave these
       fields unchanged.'''
     reason: Forbidden
   - expression: variables.owners == variables.ownersBefore || variables.mayDelete
     messageExpression: '''An incident is deleted together with its owners, so changing
-      metadata.ownerReferences '' + ''takes the verb delete on incidents, which ''
-      + request.userInfo.username + '' does not have.'''
+      metadata.ownerReferences '' + ''requires the delete verb on incidents, which
+      '' + request.userInfo.username + '' does not have.'''
     reason: Forbidden
   variables:
   - expression: '(has(object.spec.effectivenessScore) ? object.spec.effectivenessScore
@@ -2068,20 +2068,20 @@ spec:
       scope: Namespaced
   validations:
   - expression: '!variables.approves || variables.mayApprove'
-    messageExpression: '''Approving a playbook takes the verb approve on playbooks,
+    messageExpression: '''Approving a playbook requires the approve verb on playbooks,
       which '' + request.userInfo.username + '' does not have in namespace '' + object.metadata.namespace
       + ''. Leave spec.state at Draft.'''
     reason: Forbidden
   - expression: '!variables.changesWhatWasDecided || variables.mayApprove'
     messageExpression: '''This playbook is '' + variables.stateBefore + ''. Changing
-      it takes the verb approve on playbooks, '' + ''which '' + request.userInfo.username
+      it requires the approve verb on playbooks, '' + ''which '' + request.userInfo.username
       + '' does not have in namespace '' + object.metadata.namespace + ''. Create
       a new draft instead.'''
     reason: Forbidden
   - expression: variables.owners == variables.ownersBefore || variables.mayDelete
     messageExpression: '''A playbook is deleted together with its owners, so changing
-      metadata.ownerReferences '' + ''takes the verb delete on playbooks, which ''
-      + request.userInfo.username + '' does not have.'''
+      metadata.ownerReferences '' + ''requires the delete verb on playbooks, which
+      '' + request.userInfo.username + '' does not have.'''
     reason: Forbidden
   variables:
   - expression: 'has(object.spec.state) ? object.spec.state : ''Draft'''
@@ -2503,8 +2503,8 @@ spec:
   - expression: oldObject == null || !variables.changesProtection || authorizer.group('').resource('namespaces').namespace(object.metadata.name)
       .name(object.metadata.name).check('protect').allowed()
     messageExpression: '''Changing the protection of namespace '' + object.metadata.name
-      + '' takes the verb protect on namespaces, which '' + request.userInfo.username
-      + '' does not have.'''
+      + '' requires the protect verb. User "'' + request.userInfo.username + ''" cannot
+      protect resource "namespaces" in API group "".'''
     reason: Forbidden
   - expression: '!(variables.wasProtected && (variables.changesProtection || variables.mayDelete)
       && variables.mayBeBorrowed)'
@@ -2563,7 +2563,7 @@ spec:
   - expression: oldObject != null || variables.requester == variables.caller || variables.mayRequestAs
     messageExpression: '''spec.requestedBy is '' + variables.requester + '', and you
       are '' + variables.caller + ''. Set it to your own user name. Proposing for
-      another user takes the verb request-as on approvalrequests.'''
+      another user requires the request-as verb on approvalrequests.'''
     reason: Forbidden
   - expression: oldObject != null || variables.submitter == variables.caller
     messageExpression: '''spec.submittedBy says who created a request for '' + variables.requester
@@ -2578,9 +2578,9 @@ spec:
   - expression: oldObject != null || variables.account == 'countersign-executor' ||
       variables.mayUse
     messageExpression: '''Running an action as service account '' + variables.account
-      + '' takes the verb use on it, which '' + variables.caller + '' does not have
-      in namespace '' + object.metadata.namespace + ''. Omit spec.serviceAccountName
-      to use countersign-executor.'''
+      + '' requires the use verb on it. User "'' + variables.caller + ''" cannot use
+      resource "serviceaccounts" in API group "" in the namespace "'' + object.metadata.namespace
+      + ''". Omit spec.serviceAccountName to use countersign-executor.'''
     reason: Forbidden
   - expression: variables.lost.all(s, s.signer == variables.caller || has(s.recordedBy)
       && s.recordedBy == variables.caller)
@@ -2602,9 +2602,9 @@ spec:
       so it must be '' + variables.caller + ''. Omit it in your own entry.'''
     reason: Forbidden
   - expression: '!variables.records || variables.maySignAs'
-    messageExpression: '''Recording approvals for other users takes the verb sign-as
-      on approvalrequests, which '' + variables.caller + '' does not have. Omit recordedBy
-      in your own entry.'''
+    messageExpression: '''Recording approvals for other users requires the sign-as
+      verb on approvalrequests, which '' + variables.caller + '' does not have. Omit
+      recordedBy in your own entry.'''
     reason: Forbidden
   - expression: variables.written.all(s, !has(s.chatLink) || has(s.recordedBy) &&
       has(s.plan))
@@ -2647,22 +2647,23 @@ spec:
     reason: Forbidden
   - expression: '!variables.signsOrWithdraws || variables.mayApprove'
     messageExpression: 'variables.planned ? ''This request is '' + variables.risk
-      + '' risk. Approving, denying or withdrawing takes the verb '' + ''approve on
-      approvalrequests/'' + variables.risk + '', which '' + variables.caller + ''
-      does not have in namespace '' + object.metadata.namespace + ''. Ask for the
-      role '' + ''countersign-approver-'' + variables.risk + ''.'' : ''This request
+      + '' risk. User "'' + variables.caller + ''" cannot approve resource "approvalrequests/''
+      + variables.risk + ''" in API group "countersign.dev" '' + ''in the namespace
+      "'' + object.metadata.namespace + ''". To approve, deny or withdraw, ask for
+      the role '' + ''countersign-approver-'' + variables.risk + ''.'' : ''This request
       has not been planned yet, so its risk is unknown. Wait for the plan (kubectl
-      '' + ''wait --for=condition=Planned). Approving earlier takes the verb approve
-      on '' + ''approvalrequests/critical.'''
+      '' + ''wait --for=condition=Planned). Approving earlier requires the approve
+      verb on '' + ''approvalrequests/critical.'''
     reason: Forbidden
   - expression: variables.written.all(s, !has(s.breakGlass) || !s.breakGlass || !has(s.recordedBy)
       && has(s.comment) && s.comment.trim() != '')
     message: breakGlass requires a comment with the reason, and cannot be combined
       with recordedBy.
   - expression: '!variables.breaksGlass || variables.mayBreakGlass'
-    messageExpression: '''A break-glass approval takes the verb break-glass on approvalrequests/''
-      + variables.risk + '', which '' + variables.caller + '' does not have in namespace
-      '' + object.metadata.namespace + ''. Omit breakGlass to give a regular approval.'''
+    messageExpression: '''A break-glass approval requires the break-glass verb. User
+      "'' + variables.caller + ''" cannot break-glass resource "approvalrequests/''
+      + variables.risk + ''" in API group "countersign.dev" '' + ''in the namespace
+      "'' + object.metadata.namespace + ''". Omit breakGlass to give a regular approval.'''
     reason: Forbidden
   - expression: '!variables.cancels || variables.caller in [variables.requester, variables.submitter]
       || variables.mayApprove || variables.runs && (variables.mayApproveLow || variables.mayApproveMedium
@@ -2690,8 +2691,8 @@ spec:
     reason: Forbidden
   - expression: variables.owners == variables.ownersBefore || variables.mayDelete
     messageExpression: '''A request is deleted together with its owners, so changing
-      metadata.ownerReferences takes the verb '' + ''delete on approvalrequests, which
-      '' + variables.caller + '' does not have.'''
+      metadata.ownerReferences requires the '' + ''delete verb on approvalrequests,
+      which '' + variables.caller + '' does not have.'''
     reason: Forbidden
   - expression: variables.leftAlone.all(key, variables.appliers.all(b, !(key in b.fieldsV1['f:spec']['f:signatures'])
       || variables.appliersAfter.exists(a, a.manager == b.manager && key in a.fieldsV1['f:spec']['f:signatures'])))

@@ -38,7 +38,7 @@ class TestGitOps:
             what="flux to have lost sign-as",
         )
         said = forbidden(planned.apply(flux, {}))
-        assert "takes the verb sign-as on approvalrequests, which flux does not have" in said
+        assert "requires the sign-as verb on approvalrequests, which flux does not have" in said
 
     def test_gitops_proposes_and_records_in_one_manifest(
         self, cluster: Cluster, namespace: str
@@ -78,7 +78,7 @@ class TestGitOps:
         assert "name of its author in spec.requestedBy" in said
 
     def test_gitops_has_no_signature_of_its_own(self, planned: Request) -> None:
-        assert "takes the verb approve" in forbidden(planned.sign("gitops"))
+        assert 'User "gitops" cannot approve' in forbidden(planned.sign("gitops"))
 
     def test_gitops_cannot_record_for_an_old_plan(self, planned: Request) -> None:
         answer = planned.sign("gitops", signer="dave", recordedBy="gitops", plan=OTHER_DIGEST)
@@ -90,7 +90,7 @@ class TestGitOps:
 
     def test_alice_cannot_record_for_bob(self, planned: Request) -> None:
         said = forbidden(planned.sign("alice", signer="bob", recordedBy="alice"))
-        assert "takes the verb sign-as on approvalrequests, which alice does not have" in said
+        assert "requires the sign-as verb on approvalrequests, which alice does not have" in said
 
     def test_bob_cannot_remove_what_gitops_recorded_for_dave(self, planned: Request) -> None:
         accepted(planned.sign("gitops", signer="dave", recordedBy="gitops"))
@@ -107,7 +107,4 @@ class TestGitOps:
     ) -> None:
         accepted(proposed.plan("high").sign("gitops", signer="dave", recordedBy="gitops"))
         said = forbidden(proposed.merge("dave", {"signatures": []}))
-        assert (
-            "Approving, denying or withdrawing takes the verb approve on approvalrequests/high"
-            in said
-        )
+        assert 'User "dave" cannot approve resource "approvalrequests/high"' in said

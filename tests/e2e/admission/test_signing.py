@@ -149,15 +149,13 @@ class TestRisk:
         self, proposed: Request, user: str, risk: str
     ) -> None:
         said = forbidden(proposed.plan(risk).sign(user))
-        assert (
-            f"is {risk} risk. Approving, denying or withdrawing takes the verb approve on" in said
-        )
-        assert f"approvalrequests/{risk}, which {user} does not have in namespace" in said
+        assert f'is {risk} risk. User "{user}" cannot approve resource ' in said
+        assert f"ask for the role countersign-approver-{risk}." in said
 
     def test_agent_can_propose_and_not_sign(self, cluster: Cluster, namespace: str) -> None:
         accepted(create(cluster, namespace, "alice", {"action": ACTION}))
         said = forbidden(Request(cluster, namespace, "fix").plan().sign("agent"))
-        assert "takes the verb approve on approvalrequests/low" in said
+        assert 'cannot approve resource "approvalrequests/low"' in said
 
     def test_eve_cannot_sign(self, planned: Request) -> None:
         assert "cannot patch resource" in rejection(planned.sign("eve"), FORBIDDEN)

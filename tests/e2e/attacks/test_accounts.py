@@ -20,7 +20,7 @@ from tests.support.objects.workloads import config_map, cron_job, pod, workload
 
 SAMPLES = Path(__file__).parents[3] / "manifests" / "samples"
 RBAC = "rbac.authorization.k8s.io"
-SENTENCE = "Running an action as service account restarter takes the verb use on it"
+SENTENCE = "Running an action as service account restarter requires the use verb on it"
 
 
 @pytest.fixture(scope="module")
@@ -39,7 +39,7 @@ class TestMorePower:
     ) -> None:
         for user in ("agent", "alice", "carol", "gitops"):
             answer = people(user).propose("more", operation=LABEL, serviceAccountName="restarter")
-            answer.refused(f"{SENTENCE}, which {user} does not have in namespace {team.namespace}")
+            answer.refused(f'{SENTENCE}. User "{user}" cannot use resource "serviceaccounts"')
         dry = {"operation": LABEL, "serviceAccountName": "restarter", "dryRun": True}
         people("agent").propose("more", **dry).refused(SENTENCE)  # A plan shows things as well.
         people("agent").propose("default", operation=LABEL, serviceAccountName=EXECUTOR).accepted()

@@ -30,7 +30,7 @@ class TestDeleting:
     ) -> None:
         person = people(user)
         change = {"metadata": {"ownerReferences": [ORPHAN]}}
-        sentence = "changing metadata.ownerReferences takes the verb delete on approvalrequests"
+        sentence = "changing metadata.ownerReferences requires the delete verb on approvalrequests"
         person.merge(waiting, change).refused(sentence)
         body = person.get(waiting)
         body["metadata"]["ownerReferences"] = [ORPHAN]
@@ -40,7 +40,7 @@ class TestDeleting:
     def test_no_one_proposes_what_vanishes_by_itself(self, people: People) -> None:
         metadata = {"ownerReferences": [ORPHAN]}
         answer = people("agent").propose("short-lived", metadata=metadata, operation=LABEL)
-        answer.refused("takes the verb delete on approvalrequests, which agent does not have.")
+        answer.refused("requires the delete verb on approvalrequests, which agent does not have.")
 
 
 class TestMetadata:
@@ -86,7 +86,7 @@ class TestMetadata:
         for spec, sentence in (
             (FORGED, "You are agent and cannot approve or deny for bob."),
             ({"requestedBy": "bob"}, "spec.requestedBy is bob, and you are agent."),
-            ({"serviceAccountName": "power"}, "takes the verb use on it"),
+            ({"serviceAccountName": "power"}, "requires the use verb on it"),
         ):
             answer = people("agent").propose("", metadata=made_up, operation=LABEL, **spec)
             answer.refused(sentence)

@@ -46,7 +46,7 @@ def test_no_entry_is_written_in_an_account_s_name_without_its_right(
     forged = people("alice").sign(waiting, signer="bob", recordedBy="gitops")
     forged.refused("so it must be alice")
     own = people("alice").sign(waiting, signer="bob", recordedBy="alice")
-    own.refused("takes the verb sign-as")
+    own.refused("requires the sign-as verb")
 
 
 def test_one_s_own_entry_is_taken_back_by_its_place_and_not_another_s(

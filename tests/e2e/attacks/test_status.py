@@ -84,8 +84,10 @@ def test_a_role_with_ordinary_verbs_on_everything_does_not_let_one_write_it(
         what="eve's Role to be in force",
     )
     # Nor to sign, to record, to propose for others, or to choose an account.
-    eve.sign(waiting).refused("takes the verb approve on approvalrequests/")
-    eve.sign(waiting, signer="bob", recordedBy="eve").refused("takes the verb sign-as")
+    eve.sign(waiting).refused('cannot approve resource "approvalrequests/')
+    eve.sign(waiting, signer="bob", recordedBy="eve").refused("requires the sign-as verb")
     action = {"action": "kubectl rollout restart deployment/web"}
-    eve.propose("as-bob", **action, requestedBy="bob").refused("takes the verb request-as")
-    eve.propose("power", **action, serviceAccountName="power").refused("takes the verb use on it")
+    eve.propose("as-bob", **action, requestedBy="bob").refused("requires the request-as verb")
+    eve.propose("power", **action, serviceAccountName="power").refused(
+        "requires the use verb on it"
+    )

@@ -40,7 +40,7 @@ def test_kubectl_auth_can_i_predicts_who_may_sign(
     signs = answer.code == 200
     assert (
         signs
-        or "takes the verb approve" in answer.message
+        or "cannot approve resource" in answer.message
         or "gitops" in answer.message
         or ("cannot patch resource" in answer.message)
     )
@@ -101,11 +101,11 @@ def test_with_the_operator_s_token_no_one_signs_or_cancels(team: Team, waiting: 
     token = team.cluster.service_account_kubeconfig("countersign-system", "countersign-operator")
     operator = "system:serviceaccount:countersign-system:countersign-operator"
     for change, sentence in (
-        ({"signatures": [{"signer": operator}]}, "takes the verb approve on approvalrequests/low"),
+        ({"signatures": [{"signer": operator}]}, 'cannot approve resource "approvalrequests/low"'),
         ({"signatures": [{"signer": "alice"}]}, "cannot approve or deny for alice"),
         (
             {"signatures": [{"signer": "alice", "recordedBy": operator}]},
-            "takes the verb sign-as on approvalrequests",
+            "requires the sign-as verb on approvalrequests",
         ),
         ({"cancelled": True}, "Only agent, who proposed this request"),
         ({"action": "kubectl delete deployment/web"}, "spec"),

@@ -125,7 +125,7 @@ class TestIncidents:
 
     @pytest.mark.parametrize("field", JUDGED)
     def test_a_proposer_cannot_judge(self, status_writer: StatusWriter, field: str) -> None:
-        sentence = "takes the verb judge on incidents, which agent does not have"
+        sentence = "requires the judge verb on incidents, which agent does not have"
         refused(
             status_writer.create("agent", "Incident", "inc-0", {field: JUDGED[field]}), sentence
         )
@@ -136,7 +136,7 @@ class TestIncidents:
     def test_nor_take_a_judgement_back(self, status_writer: StatusWriter, field: str) -> None:
         what = status_writer.reported()
         accepted(status_writer.spec("alice", what, **{field: JUDGED[field]}))
-        refused(status_writer.spec("agent", what, **{field: None}), "takes the verb judge")
+        refused(status_writer.spec("agent", what, **{field: None}), "requires the judge verb")
         accepted(status_writer.spec("agent", what, summary="This is not a judgement"))
         accepted(status_writer.spec("bob", what, **{field: None}))
 
@@ -153,7 +153,7 @@ class TestIncidents:
     def test_naming_an_owner_is_no_way_to_delete(self, status_writer: StatusWriter) -> None:
         owned = {"metadata": {"ownerReferences": [OWNER]}}
         what = status_writer.reported()
-        refused(status_writer.patch("agent", what, owned), "takes the verb delete on incidents")
+        refused(status_writer.patch("agent", what, owned), "requires the delete verb on incidents")
         accepted(status_writer.patch("admin", what, owned))
 
     def test_what_is_resolved_or_closed_stays_so(self, status_writer: StatusWriter) -> None:
@@ -182,7 +182,7 @@ class TestPlaybooks:
     def test_anyone_who_may_not_approve_does_not(
         self, status_writer: StatusWriter, user: str
     ) -> None:
-        sentence = f"takes the verb approve on playbooks, which {user} does not have"
+        sentence = f"requires the approve verb on playbooks, which {user} does not have"
         spec = playbook(state="Approved").spec.to_json()
         refused(status_writer.create(user, "Playbook", "mine", spec), sentence)
         refused(status_writer.spec(user, status_writer.drafted(), state="Approved"), sentence)
@@ -198,7 +198,7 @@ class TestPlaybooks:
         self, status_writer: StatusWriter, state: str, field: str
     ) -> None:
         what = status_writer.approved(state=state)
-        sentence = f"This playbook is {state}. Changing it takes the verb approve on playbooks"
+        sentence = f"This playbook is {state}. Changing it requires the approve verb on playbooks"
         refused(status_writer.spec("agent", what, **{field: DECIDED[field]}), sentence)
         refused(status_writer.spec("agent", what, **{field: None}), sentence)
         accepted(status_writer.spec("carol", what, **{field: DECIDED[field]}))
@@ -209,7 +209,7 @@ class TestPlaybooks:
             "This playbook is Approved",
         )
         retired = status_writer.approved("another", state="Retired")
-        refused(status_writer.spec("agent", retired, state="Approved"), "takes the verb approve")
+        refused(status_writer.spec("agent", retired, state="Approved"), "requires the approve verb")
 
     def test_its_incidents_and_labels_are_not_what_was_decided(
         self, status_writer: StatusWriter
@@ -249,7 +249,7 @@ class TestPlaybooks:
     def test_naming_an_owner_is_no_way_to_delete(self, status_writer: StatusWriter) -> None:
         owned = {"metadata": {"ownerReferences": [OWNER]}}
         what = status_writer.approved()
-        refused(status_writer.patch("agent", what, owned), "takes the verb delete on playbooks")
+        refused(status_writer.patch("agent", what, owned), "requires the delete verb on playbooks")
         accepted(status_writer.patch("admin", what, owned))
 
     def test_one_that_is_made_again_under_its_name_begins_without_trust(

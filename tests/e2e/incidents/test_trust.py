@@ -98,7 +98,7 @@ def test_a_playbook_lends_its_trust_to_nothing_but_its_own_steps(web: Team) -> N
 
 
 def test_an_agents_own_draft_is_not_trusted_and_an_agent_cannot_approve_it(web: Team) -> None:
-    with pytest.raises(RejectedError, match="takes the verb approve"):
+    with pytest.raises(RejectedError, match="requires the approve verb"):
         playbook(web, user="agent")
     playbook(web, user="agent", state="Draft")
     trusting(web)

@@ -164,10 +164,10 @@ def test_the_label_needs_a_right_of_its_own(shop: Team) -> None:
     ):
         for sub in ("", "/status"):
             answer = bob.ask("PATCH", path + sub, {"metadata": metadata}, FORMS["merge"])
-            answer.refused("takes the verb protect on namespaces, which bob does not have")
+            answer.refused('User "bob" cannot protect resource "namespaces"')
     live = bob.ask("GET", path).accepted()
     del live["metadata"]["labels"][PROTECTION_LABEL]
-    bob.ask("PUT", f"{path}/finalize", live).refused("takes the verb protect on namespaces")
+    bob.ask("PUT", f"{path}/finalize", live).refused("requires the protect verb")
 
 
 @for_each("name", ["kube-system", "countersign-system"])

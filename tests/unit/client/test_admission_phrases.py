@@ -8,7 +8,7 @@ from countersign.client.admission_phrases import MISSING_PERMISSION, MISSING_USE
 from tests.support.objects.manifests import MANIFESTS, documents
 
 
-@pytest.mark.parametrize("phrase", [*MISSING_USER_FIELDS.values(), *MISSING_PERMISSION])
+@pytest.mark.parametrize("phrase", [*MISSING_USER_FIELDS.values(), MISSING_PERMISSION])
 def test_a_policy_has_the_phrase_in_a_message(phrase: str) -> None:
     messages = [
         validation.get("message") or validation["messageExpression"]

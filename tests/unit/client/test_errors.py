@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from countersign.cli.plugin.exits import MEANINGS, Exit, exit_status
-from countersign.client.errors import from_api_error, lacks_right
+from countersign.client.errors import from_api_error, lacks_permission
 from countersign.errors import ApiError
 from tests.support.for_each import for_each
 
@@ -133,11 +133,12 @@ def test_what_the_api_server_puts_before_a_message_is_left_out(text: str, said: 
     [
         (RBAC.format(verb="list"), True),
         ("… denied request: To break the glass takes the verb break-glass on …", True),
+        (f"… denied request: This request is high risk. {RBAC.format(verb='approve')}.", True),
         (POLICY, False),
     ],
 )
 def test_only_some_rejections_are_about_permissions(text: str, lacks: bool) -> None:
-    assert lacks_right(ApiError(text, code=403)) is lacks
+    assert lacks_permission(ApiError(text, code=403)) is lacks
 
 
 def test_every_status_has_its_meaning() -> None:

@@ -47,7 +47,7 @@ spec:
   - expression: "!variables.judges || variables.mayJudge"
     reason: Forbidden
     messageExpression: >-
-      'Setting spec.effectivenessScore, spec.learningNotes or spec.closed takes the verb judge on '
+      'Setting spec.effectivenessScore, spec.learningNotes or spec.closed requires the judge verb on '
       + 'incidents, which ' + request.userInfo.username + ' does not have in namespace ' +
       object.metadata.namespace + '. Leave these fields unchanged.'
   # The garbage collector deletes objects without their owner, so setting an owner is like deleting.
@@ -55,7 +55,7 @@ spec:
     reason: Forbidden
     messageExpression: >-
       'An incident is deleted together with its owners, so changing metadata.ownerReferences '
-      + 'takes the verb delete on incidents, which ' + request.userInfo.username + ' does not have.'
+      + 'requires the delete verb on incidents, which ' + request.userInfo.username + ' does not have.'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

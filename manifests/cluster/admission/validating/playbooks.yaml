@@ -58,12 +58,12 @@ spec:
   - expression: "!variables.approves || variables.mayApprove"
     reason: Forbidden
     messageExpression: >-
-      'Approving a playbook takes the verb approve on playbooks, which ' + request.userInfo.username +
+      'Approving a playbook requires the approve verb on playbooks, which ' + request.userInfo.username +
       ' does not have in namespace ' + object.metadata.namespace + '. Leave spec.state at Draft.'
   - expression: "!variables.changesWhatWasDecided || variables.mayApprove"
     reason: Forbidden
     messageExpression: >-
-      'This playbook is ' + variables.stateBefore + '. Changing it takes the verb approve on playbooks, '
+      'This playbook is ' + variables.stateBefore + '. Changing it requires the approve verb on playbooks, '
       + 'which ' + request.userInfo.username + ' does not have in namespace ' +
       object.metadata.namespace + '. Create a new draft instead.'
   # The garbage collector deletes objects without their owner, so setting an owner is like deleting.
@@ -71,7 +71,7 @@ spec:
     reason: Forbidden
     messageExpression: >-
       'A playbook is deleted together with its owners, so changing metadata.ownerReferences '
-      + 'takes the verb delete on playbooks, which ' + request.userInfo.username + ' does not have.'
+      + 'requires the delete verb on playbooks, which ' + request.userInfo.username + ' does not have.'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

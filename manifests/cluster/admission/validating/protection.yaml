@@ -439,8 +439,8 @@ spec:
       .name(object.metadata.name).check('protect').allowed()
     reason: Forbidden
     messageExpression: >-
-      'Changing the protection of namespace ' + object.metadata.name + ' takes the verb protect on namespaces, which '
-      + request.userInfo.username + ' does not have.'
+      'Changing the protection of namespace ' + object.metadata.name + ' requires the protect verb. User "'
+      + request.userInfo.username + '" cannot protect resource "namespaces" in API group "".'
   - expression: >-
       !(variables.wasProtected && (variables.changesProtection || variables.mayDelete) && variables.mayBeBorrowed)
     reason: Forbidden

@@ -206,7 +206,7 @@ spec:
     reason: Forbidden
     messageExpression: >-
       'spec.requestedBy is ' + variables.requester + ', and you are ' + variables.caller +
-      '. Set it to your own user name. Proposing for another user takes the verb request-as on approvalrequests.'
+      '. Set it to your own user name. Proposing for another user requires the request-as verb on approvalrequests.'
   - expression: oldObject != null || variables.submitter == variables.caller
     reason: Forbidden
     messageExpression: >-
@@ -226,9 +226,9 @@ spec:
       oldObject != null || variables.account == 'countersign-executor' || variables.mayUse
     reason: Forbidden
     messageExpression: >-
-      'Running an action as service account ' + variables.account + ' takes the verb use on it, which '
-      + variables.caller + ' does not have in namespace ' + object.metadata.namespace +
-      '. Omit spec.serviceAccountName to use countersign-executor.'
+      'Running an action as service account ' + variables.account + ' requires the use verb on it. User "'
+      + variables.caller + '" cannot use resource "serviceaccounts" in API group "" in the namespace "'
+      + object.metadata.namespace + '". Omit spec.serviceAccountName to use countersign-executor.'
 
   # Whose entries change.
   - expression: >-
@@ -257,7 +257,7 @@ spec:
   - expression: "!variables.records || variables.maySignAs"
     reason: Forbidden
     messageExpression: >-
-      'Recording approvals for other users takes the verb sign-as on approvalrequests, which ' +
+      'Recording approvals for other users requires the sign-as verb on approvalrequests, which ' +
       variables.caller + ' does not have. Omit recordedBy in your own entry.'
   - expression: variables.written.all(s, !has(s.chatLink) || has(s.recordedBy) && has(s.plan))
     message: An entry with chatLink requires recordedBy and plan. Omit chatLink in your own entry.
@@ -318,12 +318,12 @@ spec:
     reason: Forbidden
     messageExpression: >-
       variables.planned
-      ? 'This request is ' + variables.risk + ' risk. Approving, denying or withdrawing takes the verb '
-      + 'approve on approvalrequests/' + variables.risk + ', which ' + variables.caller +
-      ' does not have in namespace ' + object.metadata.namespace + '. Ask for the role '
+      ? 'This request is ' + variables.risk + ' risk. User "' + variables.caller
+      + '" cannot approve resource "approvalrequests/' + variables.risk + '" in API group "countersign.dev" '
+      + 'in the namespace "' + object.metadata.namespace + '". To approve, deny or withdraw, ask for the role '
       + 'countersign-approver-' + variables.risk + '.'
       : 'This request has not been planned yet, so its risk is unknown. Wait for the plan (kubectl '
-      + 'wait --for=condition=Planned). Approving earlier takes the verb approve on '
+      + 'wait --for=condition=Planned). Approving earlier requires the approve verb on '
       + 'approvalrequests/critical.'
   - expression: >-
       variables.written.all(s, !has(s.breakGlass) || !s.breakGlass ||
@@ -333,9 +333,9 @@ spec:
   - expression: "!variables.breaksGlass || variables.mayBreakGlass"
     reason: Forbidden
     messageExpression: >-
-      'A break-glass approval takes the verb break-glass on approvalrequests/' + variables.risk +
-      ', which ' + variables.caller + ' does not have in namespace ' + object.metadata.namespace +
-      '. Omit breakGlass to give a regular approval.'
+      'A break-glass approval requires the break-glass verb. User "' + variables.caller
+      + '" cannot break-glass resource "approvalrequests/' + variables.risk + '" in API group "countersign.dev" '
+      + 'in the namespace "' + object.metadata.namespace + '". Omit breakGlass to give a regular approval.'
   - expression: >-
       !variables.cancels || variables.caller in [variables.requester, variables.submitter] ||
       variables.mayApprove || variables.runs && (variables.mayApproveLow ||
@@ -368,8 +368,8 @@ spec:
   - expression: variables.owners == variables.ownersBefore || variables.mayDelete
     reason: Forbidden
     messageExpression: >-
-      'A request is deleted together with its owners, so changing metadata.ownerReferences takes the verb '
-      + 'delete on approvalrequests, which ' + variables.caller + ' does not have.'
+      'A request is deleted together with its owners, so changing metadata.ownerReferences requires the '
+      + 'delete verb on approvalrequests, which ' + variables.caller + ' does not have.'
   # Server-side apply removes a signature only if managedFields has its manager. Anyone who may label the
   # request could otherwise clear that.
   - expression: >-

@@ -106,7 +106,7 @@ async def protect(
 
     Requires the get, patch and protect verbs on the namespace, which cluster administrators have.
     """
-    from countersign.client.errors import lacks_right
+    from countersign.client.errors import lacks_permission
     from countersign.client.protection.namespaces import missing_permissions
 
     if wanted.warn + wanted.audit + wanted.off > 1:
@@ -119,7 +119,7 @@ async def protect(
         try:
             objections = await _protect(client, names, wanted, safety)
         except ApiError as error:
-            if lacks_right(error) and (missing := await missing_permissions(client, names)):
+            if lacks_permission(error) and (missing := await missing_permissions(client, names)):
                 raise ClientError(" ".join(missing)) from error
             raise
         if objections:
