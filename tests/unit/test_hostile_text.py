@@ -1,6 +1,6 @@
-"""Whatever the shape of a text that strangers write, reading it takes little time.
+"""Untrusted text of any shape is parsed quickly.
 
-One thread serves the whole cluster: what takes one text long stops everybody's requests.
+One thread serves the whole cluster, so one slow text would block all requests.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ from tests.support.objects.builders import request
 
 LENGTH = MANIFEST_LIMIT // 4
 SECONDS = 0.4
-"""Of the processor. The slowest takes a sixth of it; in quadratic time it would be seconds."""
+"""CPU time. The slowest case takes a sixth of it; a quadratic parser would take seconds."""
 
 FRAGMENTS = (
     "a",

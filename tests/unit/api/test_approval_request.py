@@ -1,4 +1,4 @@
-"""The ApprovalRequest: its phases, and what of it can be changed."""
+"""The ApprovalRequest: its phases and its mutable fields."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ PAIRS = list(itertools.product(Phase, Phase))
 
 
 def _rule_in_python() -> Any:
-    """The CRD's own rule, its few words of CEL read as Python."""
+    """Evaluate the CRD's CEL rule as Python."""
     schema = ApprovalRequestStatus.model_json_schema(by_alias=True)["properties"]["phase"]
     [rule] = schema["x-kubernetes-validations"]
     text = rule["rule"].replace("oldSelf", "old").replace("self", "new")
@@ -89,7 +89,7 @@ def test_only_signatures_the_cancellation_and_the_end_of_a_hold_can_be_changed()
     }
     assert frozen == set(fields) - mutable
     assert len(frozen) >= 15
-    # That rule does not hold for a field that appears or goes, as only one without a default can.
+    # That rule does not cover adding or removing a field, which is possible only without a default.
     [rule] = [r["rule"] for r in spec["x-kubernetes-validations"] if "messageExpression" in r]
     watched = re.findall(r"has\(self\.(\w+)\) != has\(oldSelf\.\1\)", rule)
     assert watched == [

@@ -1,4 +1,4 @@
-"""Moments, and what all models share."""
+"""Timestamps, and what all models share."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def test_a_time_is_read_into_utc_and_one_without_a_zone_is_taken_as_utc() -> Non
     ],
 )
 def test_a_time_that_no_calendar_has_in_utc_is_the_nearest_one(text: str, read: str) -> None:
-    """The API server takes it for a time, so requests can have it."""
+    """The API server accepts it as a time, so requests can contain it."""
     spec = ApprovalRequestSpec.model_validate({"action": "x", "notBefore": text})
     assert spec.not_before is not None
     assert spec.not_before.isoformat().startswith(read)

@@ -18,7 +18,7 @@ KINDS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Pod", "Node", 
 
 
 def one_of(type_: str) -> dict[str, Any]:
-    """The least that has to be said of an operation, without its target."""
+    """The minimal fields of an operation, without its target."""
     of = OPERATIONS[type_]
     parameters = of.example if of.requires_parameters() else {}
     return {"type": type_, **({of.field(): parameters} if parameters else {})}

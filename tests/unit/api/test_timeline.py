@@ -1,4 +1,4 @@
-"""The latest things that happened."""
+"""The timeline of recent events."""
 
 from __future__ import annotations
 

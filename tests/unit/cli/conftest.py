@@ -1,4 +1,4 @@
-"""What keeps tests of commands quick, and an API server for them."""
+"""Fixtures that keep command tests fast, and an API server for them."""
 
 from __future__ import annotations
 
@@ -21,9 +21,9 @@ typer.main.get_command = functools.cache(typer.main.get_command)
 
 @pytest.fixture
 def api(plain_http: None, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[StoringApi]:
-    """What the current kubeconfig names; the user is alice, and the namespace shop.
+    """The API server of the current kubeconfig, with user alice and namespace shop.
 
-    There is no kubectl to ask it through, which would take longer than most tests.
+    kubectl is not on PATH, because connecting through it would take longer than most tests.
     """
     monkeypatch.setenv("PATH", "")
     api = StoringApi()
@@ -46,7 +46,7 @@ def at_terminal(monkeypatch: pytest.MonkeyPatch) -> Callable[..., tuple[int, str
 
 @pytest.fixture
 def progress(monkeypatch: pytest.MonkeyPatch) -> list[str]:
-    """What would be shown of a wait, if it took long."""
+    """The progress messages that a long wait would show."""
     shown: list[str] = []
 
     @contextmanager

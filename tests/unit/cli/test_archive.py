@@ -1,4 +1,4 @@
-"""``countersign archive``: what it refuses, and what it leaves."""
+"""``countersign archive``: what it rejects, and what it keeps."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from tests.support.objects.builders import item
 
 
 def archive(*options: str) -> tuple[int, str]:
-    """The status, and all that is said."""
+    """Return the exit status and all output."""
     environment = {"COUNTERSIGN_WATCH_NAMESPACES": '["shop"]'}
     result = CliRunner().invoke(app, ["archive", "--older-than", *options], env=environment)
     return result.exit_code, result.output

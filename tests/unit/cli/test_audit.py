@@ -47,14 +47,14 @@ PLANNED = event(0, "plan")
 @for_each(
     ("timeline", "signed_at"),
     [
-        # One after the other; each event names all who have signed so far.
+        # Approvals arrive in turn; each event names all approvers so far.
         ([PLANNED, event(1, "sign", "alice"), event(5, "sign", "alice, bob")], "12:01 12:05"),
-        # The plan went stale, and alice signed the new one.
+        # The plan became stale, and alice approved the new one.
         (
             [PLANNED, event(1, "sign", "alice"), event(2, "plan"), event(6, "sign", "alice, bob")],
             "12:06 12:06",
         ),
-        # She withdrew, and signed again.
+        # She withdrew her approval, and approved again.
         (
             [PLANNED, event(1, "sign", "alice"), event(2, "sign"), event(7, "sign", "alice, bob")],
             "12:07 12:07",

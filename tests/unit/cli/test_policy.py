@@ -1,4 +1,4 @@
-"""``policy test``: the file that it takes, and what it says at 80 columns."""
+"""``policy test``: its input file, and its output at 80 columns."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def file(tmp_path: Path) -> Path:
 
 
 def past(name: str, phase: str = "Succeeded", **status: Any) -> dict[str, Any]:
-    """A request that somebody has signed."""
+    """A request that a user has approved."""
     made = item(name=name, phase=phase, metadata={"uid": name})
     made["status"]["plan"]["steps"] = [plan_step(name)]
     ended = {"type": "Finished", "status": "True", "reason": phase}
@@ -59,7 +59,7 @@ def said(capsys: pytest.CaptureFixture[str], *words: str) -> str:
     return capsys.readouterr().out
 
 
-# --- What it says ---------------------------------------------------------------------------------
+# --- Output ---------------------------------------------------------------------------------------
 
 
 def test_each_question_has_a_count_and_a_short_list(

@@ -1,4 +1,4 @@
-"""``search``: which entry is meant, how it is shown, and what is said where there is none."""
+"""``search``: which entry is selected, how it is shown, and the output if there is none."""
 
 from __future__ import annotations
 
@@ -70,7 +70,7 @@ def colourful(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     return
 
 
-# --- Which one is meant ---------------------------------------------------------------------------
+# --- Selecting an entry ---------------------------------------------------------------------------
 
 
 @for_each("name", [IDS[0], "3f2a9c1e", "3F2A", "shop/web"])
@@ -256,7 +256,7 @@ async def test_entries_cannot_send_escape_sequences_to_a_terminal(
         assert "[bold]x[/bold]:bomb:" in out
 
 
-# --- Where there is nothing -----------------------------------------------------------------------
+# --- Empty results --------------------------------------------------------------------------------
 
 
 async def test_an_empty_result_has_status_1_and_a_hint() -> None:

@@ -1,4 +1,4 @@
-"""``ui`` and ``mcp``, which serve until they are told to end."""
+"""``ui`` and ``mcp``, which serve until they are stopped."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from tests.support.for_each import for_each
 
 @pytest.fixture
 def sigterm() -> Iterator[None]:
-    """What SIGTERM does afterwards is what it did before."""
+    """Restore the SIGTERM handler after the test."""
     before = signal.getsignal(signal.SIGTERM)
     yield
     signal.signal(signal.SIGTERM, before)
@@ -59,7 +59,7 @@ def test_a_port_that_is_taken_is_rejected_in_one_line(capsys: pytest.CaptureFixt
 
 
 class Interrupted(io.StringIO):
-    """Standard error, where somebody presses Ctrl-C as soon as something is written."""
+    """Standard error, where the user presses Ctrl-C as soon as something is written."""
 
     def write(self, text: str) -> int:
         signal.raise_signal(signal.SIGINT)

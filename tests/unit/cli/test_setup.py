@@ -1,4 +1,4 @@
-"""``setup``: the executing account of a namespace, and its roles."""
+"""``setup``: the executor service account of a namespace, and its roles."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""``approve``, ``deny``, ``withdraw`` and ``cancel``: what is asked, what is sent, what is said."""
+"""``approve``, ``deny``, ``withdraw`` and ``cancel``: prompts, API requests and output."""
 
 from __future__ import annotations
 

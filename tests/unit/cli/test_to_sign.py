@@ -1,4 +1,4 @@
-"""What the user can sign, and that nobody is asked to sign anything else."""
+"""What the user can approve. No one is asked to approve anything else."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ REQUESTS = f"{GROUP}/namespaces/shop/approvalrequests"
 
 
 def lacking(name: str, *groups: str) -> dict[str, Any]:
-    """A request that lacks a signature of somebody of these groups; without groups, of anybody."""
+    """A request that needs approval from one of these groups; without groups, from anyone."""
     one = {"count": 1, "what": "any approver"}
     if groups:
         one = {"count": 1, "what": "owner", "policy": "p", "groups": list(groups)}

@@ -1,4 +1,4 @@
-"""``wait``: how it ends, and what is said meanwhile."""
+"""``wait``: how it ends, and what it prints while it waits."""
 
 from __future__ import annotations
 

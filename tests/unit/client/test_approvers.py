@@ -1,4 +1,4 @@
-"""Whether a person's signature would count, and which requests it would count for."""
+"""Whether a user's approval would count, and for which requests."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ ROLLBACK = {
 
 
 def missing(*groups: str) -> dict[str, Any]:
-    """A status: a policy wants somebody of these groups."""
+    """A status in which a policy requires an approver from these groups."""
     threshold = {"count": 1, "what": "owner", "policy": "prod", "groups": list(groups)}
     return {"missingSignatures": [threshold]}
 

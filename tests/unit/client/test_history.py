@@ -11,7 +11,7 @@ from tests.support.objects.builders import NOW, item
 
 
 def ended(days: int, **parts: Any) -> dict[str, Any]:
-    """A request that was denied at once, so many days ago."""
+    """A request that was denied immediately, the given number of days ago."""
     name = f"r{days}"
     metadata = {"uid": name, "creationTimestamp": day(days).isoformat()}
     return item(name=name, phase="Denied", metadata=metadata, **parts)

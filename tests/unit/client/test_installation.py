@@ -1,4 +1,4 @@
-"""Whether Countersign works in a cluster: what no test cluster is like."""
+"""Whether Countersign works in a cluster, for conditions that no test cluster has."""
 
 from __future__ import annotations
 
@@ -102,7 +102,7 @@ def renewed(seconds: int) -> dict[str, Any]:
 
 
 def agents_in(*namespaces: str) -> Any:
-    """Service accounts of agents, and none that executes."""
+    """Service accounts of agents, without an executor service account."""
     return lambda call: named(*namespaces) if "labelSelector" in dict(call.query) else named()
 
 

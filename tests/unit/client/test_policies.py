@@ -1,4 +1,4 @@
-"""What `explain` reads, and what it says where it may not."""
+"""What `explain` reads, and what it reports if it lacks permission."""
 
 from __future__ import annotations
 

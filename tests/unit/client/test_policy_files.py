@@ -1,4 +1,4 @@
-"""Policies in a file, which the API server would take or refuse."""
+"""Policy files, validated as the API server would validate them."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ VALUES = (
 
 
 def rejection(body: Any) -> str:
-    """Why it is refused; empty if it is taken."""
+    """Return why it is rejected, or an empty string if it is accepted."""
     try:
         policies_of(json.dumps(body))
     except ClientError as error:

@@ -263,7 +263,7 @@ def several(*steps: dict[str, Any], results: list[dict[str, Any]]) -> Any:
 
 
 def done(name: str, *, changed: bool = True) -> dict[str, Any]:
-    """What came of a step."""
+    """The result of a step."""
     outcome = "Succeeded" if changed else "NotRun"
     return {"target": f"Deployment/{name}", "outcome": outcome, "changed": changed}
 

@@ -1,4 +1,4 @@
-"""What policies would have changed for past requests, told from what those keep."""
+"""What policies would have changed for past requests, based on their stored data."""
 
 from __future__ import annotations
 
@@ -257,7 +257,7 @@ async def test_a_freeze_window_holds_up_what_was_approved_in_it() -> None:
 
 
 async def test_a_limit_counts_what_the_policy_would_have_approved() -> None:
-    """All were signed before there would have been room again."""
+    """All were approved before the limit would have allowed another one."""
     some = [past(f"r{number}", minutes=DAY - number, took=50) for number in range(5)]
     found = await replayed(*some, autoApprove={**AUTOMATIC, "limitPerHour": 2})
     assert sorted(names(found.without_people)) == ["r0", "r1"]
@@ -341,7 +341,7 @@ async def test_policies_of_the_cluster_take_part_unless_they_are_replaced() -> N
 
 
 async def test_what_a_replaced_policy_was_about_is_replayed_as_well() -> None:
-    """The policy does not match it any more, so nothing asks for people."""
+    """The policy no longer matches it, so nothing requires manual approval."""
     present = (policy_body("p", signatures=2), policy_body("other", autoApprove=AUTOMATIC))
     found = await replayed(past(), present=present, match={"targetNames": ["x"]}, signatures=2)
     assert names(found.without_people) == ["r"]

@@ -37,7 +37,7 @@ class Cluster:
             self.server.put(each)
 
     async def archive(self, result: RetentionReport | None = None) -> RetentionReport:
-        """What a job of its own does."""
+        """Archive the requests as a separate job would."""
         archive, result = FileArchive(self.path), result or RetentionReport()
         connection: Any = self.server
         retention = Retention(connection, FakeClock(NOW), archive, timedelta(days=90))

@@ -1,4 +1,4 @@
-"""How far a request has got, and waiting for it."""
+"""The progress of a request, and waiting for it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Commands in containers, over real WebSockets: streams, exit statuses, refusals, broken lines."""
+"""Commands in containers, over real WebSockets: streams, exit statuses, errors, disconnects."""
 
 from __future__ import annotations
 

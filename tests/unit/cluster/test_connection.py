@@ -1,4 +1,4 @@
-"""One request to the API server after another: what is sent, and what its answers become."""
+"""Single requests to the API server: what is sent, and how responses are handled."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ async def rejection(connection: Connection, call: Call = GET) -> ApiError:
 async def error_of(
     code: int, body: Any, headers: dict[str, str] | None = None, call: Call = GET
 ) -> ApiError:
-    """What an answer becomes."""
+    """Return the error that a response causes."""
     async with RawHandler() as handler, Server(handler):
         handler[f"get {PATH}"] << code << body << kmock_module.headers(headers or {})
         connection = HttpsConnection(configuration(str(handler.url).rstrip("/")), timeout=5)
@@ -142,7 +142,7 @@ async def test_a_request_is_sent_once_whatever_the_answer(
 
 
 class _Busy(Connection):
-    """An API server that refuses the first requests with a ``Status``."""
+    """An API server that rejects the first requests with a ``Status``."""
 
     def __init__(self, status: dict[str, Any], times: int) -> None:
         super().__init__(timeout=5, patience=10)
@@ -177,7 +177,7 @@ NEW_CRD = (
         ({"code": 503, "message": NEW_CRD}, 5, 5, 200),
         ({"code": 503, "message": NEW_CRD}, 11, 10, 503),
         ({"code": 422, "message": NEW_CRD}, 1, 0, 422),
-        ({"code": 503, "message": "upstream reset"}, 1, 0, 503),  # It may have been carried out.
+        ({"code": 503, "message": "upstream reset"}, 1, 0, 503),  # It may have been executed.
     ],
 )
 def test_anyone_who_does_not_repeat_requests_waits_a_while_until_the_server_takes_them(
@@ -223,7 +223,7 @@ async def test_of_many_requests_at_once_few_are_under_way_and_no_watch_waits_for
     await connection.close()
 
 
-# --- What its answers become ----------------------------------------------------------------------
+# --- Responses ------------------------------------------------------------------------------------
 
 
 async def test_a_rejection_keeps_the_servers_words(

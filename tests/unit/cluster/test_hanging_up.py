@@ -21,19 +21,19 @@ _PIECE = 1 << 16
 
 @dataclass
 class Line:
-    """``silent``: nothing of what the server says comes through any more."""
+    """A TCP proxy. With ``silent``, it no longer forwards anything from the server."""
 
     server_port: int
     silent: bool = False
     port: int = 0
     pieces: int = 0
-    """That have been passed on, either way."""
+    """The number of chunks forwarded in either direction."""
     callers: dict[asyncio.Task[None], asyncio.StreamWriter] = field(default_factory=dict)
-    """Connections that whoever called has not hung up."""
+    """Connections that the client has not closed."""
     _changed: asyncio.Condition = field(default_factory=asyncio.Condition)
 
     async def until(self, holds: Callable[[], bool]) -> None:
-        """Wait for something to be true of it."""
+        """Wait until a condition holds."""
         async with asyncio.timeout(60), self._changed:
             await self._changed.wait_for(holds)
 
@@ -98,7 +98,7 @@ async def answer(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> 
 
 @dataclass
 class Ways:
-    """Connections by way of a line."""
+    """Connections through a ``Line`` proxy."""
 
     authority: Path
     line: Line

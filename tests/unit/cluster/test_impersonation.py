@@ -32,7 +32,7 @@ def impersonated(kmock: RawHandler) -> list[str | None]:
     return [sent.headers.get("Impersonate-User") for sent in kmock]
 
 
-# --- Whom actions run as --------------------------------------------------------------------------
+# --- The identity that actions run as -------------------------------------------------------------
 
 WRITES: dict[str, Callable[[KubernetesApi], Awaitable[object]]] = {
     "a patch": lambda api: api.patch(WEB, {}),
@@ -64,7 +64,7 @@ async def test_an_account_allows_the_operations_of_its_annotation_and_no_others(
     kmock[ACCOUNT] << {**THERE, "metadata": {"annotations": annotations}}
     with nullcontext() if ALLOWED[allowed] else pytest.raises(NotAllowedError, match="not Scale"):
         await replace(api, account=replace(EXECUTOR, operation="Scale")).check_account()
-    with pytest.raises(NotAllowedError):  # What is done is not known.
+    with pytest.raises(NotAllowedError):  # The operation is unknown.
         await api.check_account()
 
 

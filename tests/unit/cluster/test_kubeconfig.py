@@ -1,4 +1,4 @@
-"""Whom a kubeconfig makes one, and that its secrets are never shown."""
+"""The identity that a kubeconfig provides. Its secrets are never shown."""
 
 from __future__ import annotations
 
@@ -226,7 +226,7 @@ async def test_the_token_of_an_auth_provider_is_used_until_it_expires(
 
 
 async def test_an_expired_token_is_replaced_before_the_next_request(tmp_path: Path) -> None:
-    """As those of most clouds do while somebody waits."""
+    """The tokens of most cloud providers can expire while a user waits."""
     tokens = tmp_path / "tokens"
     answer = {
         "apiVersion": "client.authentication.k8s.io/v1",

@@ -1,4 +1,4 @@
-"""One active replica, by a Lease; in a time that jumps."""
+"""Leader election with a Lease, in virtual time."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ class FakeLease(KubernetesLease):
         self.path = ObjectPath("coordination.k8s.io/v1", "leases", "system", "operator")
 
     def put(self, spec: JsonObject) -> None:
-        """Somebody writes it."""
+        """Write the Lease as another client would."""
         if self.path in self.server.objects:
             self.server.change(self.path, lambda live: live.update(spec=spec))
             return
@@ -69,7 +69,7 @@ async def for_ever() -> None:
     await asyncio.Event().wait()
 
 
-# --- Taking ---------------------------------------------------------------------------------------
+# --- Acquiring ------------------------------------------------------------------------------------
 
 
 @in_virtual_time
@@ -207,7 +207,7 @@ async def test_an_api_server_that_is_down_is_asked_again() -> None:
     assert now() == pytest.approx(6 * 2.0)
 
 
-# --- Keeping --------------------------------------------------------------------------------------
+# --- Renewing -------------------------------------------------------------------------------------
 
 
 class Held:
@@ -329,7 +329,7 @@ async def test_a_conflict_whose_write_was_ours_is_no_loss() -> None:
 @in_virtual_time
 async def test_a_conflict_that_cannot_be_looked_into_is_no_loss_yet() -> None:
     held = await Held.start()
-    held.leases.put(SOMEBODY | {"holderIdentity": "me"})  # Somebody has annotated it, say.
+    held.leases.put(SOMEBODY | {"holderIdentity": "me"})  # For example, it was annotated.
     held.leases.fail("get", unavailable())
     await asyncio.sleep(100)
     assert not held.keeping.done()
@@ -370,7 +370,7 @@ class _WithoutFaults:
             self._server.faults = faults
 
 
-# --- Giving back ----------------------------------------------------------------------------------
+# --- Releasing ------------------------------------------------------------------------------------
 
 
 @in_virtual_time

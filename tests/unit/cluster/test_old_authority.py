@@ -1,4 +1,7 @@
-"""Old clusters keep a certificate authority without key identifiers, which Python refuses since 3.13."""
+"""Old clusters keep a certificate authority without key identifiers.
+
+Python rejects these since version 3.13.
+"""
 
 from __future__ import annotations
 
@@ -24,7 +27,7 @@ async def version(_: web.Request) -> web.Response:
 
 @pytest.fixture
 async def kubeconfig(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Path]:
-    """Of an old cluster's API server, read by a Python that is as strict as 3.13."""
+    """A kubeconfig for an old cluster, read by a Python that is as strict as 3.13."""
     ca, tls = old_authority(tmp_path, monkeypatch)
     file = tmp_path / "kubeconfig"
     monkeypatch.setenv("KUBECONFIG", str(file))

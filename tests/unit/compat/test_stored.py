@@ -63,7 +63,7 @@ def test_every_field_of_an_object_is_read(name: str) -> None:
 
 @for_each("name", names("ApprovalRequest"))
 def test_what_users_have_approved_is_read_as_it_was_written(name: str) -> None:
-    """How an execution compares it with what it would do: ``operations/test_plans.py``."""
+    """``operations/test_plans.py`` tests how an execution compares stored plans."""
     plan = ApprovalRequest.model_validate(STORED[name]).status.plan
     read = plan.to_json()["steps"] if plan is not None else []
     written = STORED[name].get("status", {}).get("plan", {}).get("steps", [])

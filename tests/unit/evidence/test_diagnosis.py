@@ -264,7 +264,7 @@ async def test_events_are_sorted_by_any_of_their_times() -> None:
     assert await diagnosis_of(cluster) == "pod web-1: Failed: modern"
 
 
-# --- Other things than workloads ------------------------------------------------------------------
+# --- Other kinds than workloads -------------------------------------------------------------------
 
 
 async def test_a_drain_names_the_pods_that_are_left() -> None:

@@ -1,4 +1,4 @@
-"""Some minutes after an execution: whether somebody has changed back what a plan has warned of."""
+"""Some minutes after an execution: whether a change was reverted, as its plan warned."""
 
 from __future__ import annotations
 

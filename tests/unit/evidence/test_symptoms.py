@@ -1,4 +1,4 @@
-"""What the status of a pod says about its problem."""
+"""What the status of a pod shows about its problem."""
 
 from __future__ import annotations
 

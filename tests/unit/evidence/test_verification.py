@@ -41,7 +41,7 @@ async def test_a_rollout_is_watched_until_it_is_complete() -> None:
     assert harness.cluster.calls == ["patch", "watch"]
     assert harness.clock.now() == after(1.5)
     await harness.pass_time(60)
-    [status] = harness.status_writer.saved  # It was over before it was worth an announcement.
+    [status] = harness.status_writer.saved  # It ended too soon to report progress.
     assert status.phase is Phase.SUCCEEDED
 
 

@@ -1,4 +1,4 @@
-"""The catalogue of translations has every text that people can meet, and no other."""
+"""The catalog of translations has every text that users can see, and no other."""
 
 from __future__ import annotations
 
@@ -65,7 +65,7 @@ READ_ELSEWHERE = {
     "operations/model/operation.py",  # These are errors of the API server's validation.
     "operations/model/operation_schema.py",
     "operations/model/target.py",
-    "parsing/plain_language/examples.py",  # These are words of people, and commands.
+    "parsing/plain_language/examples.py",  # These are user input and commands.
     "parsing/prose.py",
     "parsing/render.py",
     "parsing/plain_language/words.py",
@@ -120,7 +120,7 @@ PHRASE = re.compile(r"\b(?:[A-Za-z'-]+ )*[a-z'-]+ [a-z'-]+(?: [A-Za-z'-]+)*")
 
 
 class Texts(ast.NodeVisitor):
-    """Collects the texts in a module, except for documentation, types, logs and rights."""
+    """Collects the texts in a module, except for documentation, types, logs and permissions."""
 
     def __init__(self, file: Path) -> None:
         self.found: list[str] = []

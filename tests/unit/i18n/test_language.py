@@ -85,7 +85,7 @@ TEXTS = [text for text, _ in read_texts("stored")]
 @examples(300)
 @given(st.lists(st.sampled_from(TEXTS), min_size=1, max_size=6), st.sampled_from([" ", "; ", ": "]))
 def test_a_translation_has_everything_that_the_original_names(texts: list[str], glue: str) -> None:
-    """Also if somebody has written it to look like a text of the operator."""
+    """This also holds for user text that looks like a text of the operator."""
     numbers = iter(range(100, 1000))
     looks = {"object": "Pod x/{}", "image": "x:{}", "count": "{}", "time": "2026-03-01T12:00:00Z"}
 

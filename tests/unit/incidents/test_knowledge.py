@@ -61,7 +61,7 @@ def failure_of(message: str, action: str = RESTART_WEB, **spec: Any) -> Knowledg
 
 
 def approved_by(second: str) -> ApprovalRequest:
-    """By alice and somebody else."""
+    """A request that alice and another user approved."""
     of = approved()
     assert of.status.approval is not None
     approval = of.status.approval.model_copy(update={"signers": ("alice", second)})

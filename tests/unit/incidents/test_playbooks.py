@@ -50,7 +50,7 @@ def found(*of: Operation, name: str = "restart-web", **spec: Any) -> tuple[str, 
     return drawn
 
 
-# --- What is drawn --------------------------------------------------------------------------------
+# --- Creating a draft -----------------------------------------------------------------------------
 
 
 def test_a_repair_creates_a_draft_with_its_operations() -> None:
@@ -86,7 +86,7 @@ def test_only_the_best_rating_approves_a_playbook_at_once() -> None:
 
 
 def test_a_rating_does_not_count_for_later_repairs() -> None:
-    # Whoever may propose could otherwise have anything approved by naming an incident of others'.
+    # Otherwise, a requester could get anything approved by naming another user's incident.
     first = approved(request(uid="first"), plan_of(step(RESTART)))
     later = approved(request(uid="later"), plan_of(step(operation(replicas=50))))
     judged = repaired(first, effectiveness_score=5)

@@ -1,4 +1,4 @@
-"""An incident from when it is created until people close it."""
+"""An incident from its creation until users close it."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ KEY = anomaly_key(incident().spec)
 
 
 class CountingStore(MemoryStore):
-    """A store that can be down, and says how often it was asked."""
+    """A store that can be down, and counts its calls."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -251,11 +251,11 @@ async def test_a_rating_updates_the_knowledge_entry() -> None:
     assert found.anomaly is not None
 
 
-# --- A repair that is praised after its request has ended -----------------------------------------
+# --- A repair that is rated after its request has ended -------------------------------------------
 
 
 async def repaired_and_praised(**changed: Any) -> Incidents:
-    """A request has ended, and left a draft; then people give the repair a 5."""
+    """A request has ended and left a draft; then a user rates the repair 5."""
     harness = ReconcilerHarness(
         clock=LoopClock(), action=RESTART_WEB, verify={"enabled": False}, incident="inc-2031"
     )

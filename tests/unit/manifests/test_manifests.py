@@ -66,7 +66,7 @@ def test_every_policy_is_bound_and_fails_closed_unless_it_only_warns() -> None:
     for policy in policies:
         name, spec = policy["metadata"]["name"], policy["spec"]
         binding = bindings[f"{policy['kind']}Binding", name]
-        # People choose where namespaces are protected, and how.
+        # Users choose which namespaces are protected, and how.
         chosen = name == "countersign-protection"
         is_hold = name in ("countersign-hold", "countersign-hold-copies")  # If they fail, Git wins.
         assert chosen or is_hold or "matchResources" not in binding, f"{name}: it has no exception"
@@ -113,7 +113,7 @@ def test_whatever_of_a_playbook_can_be_changed_is_what_was_decided_but_its_incid
 
 
 def test_the_operator_is_given_the_time_that_its_orderly_end_may_take() -> None:
-    """To end what is under way, Kopf, the last notifications, and their results."""
+    """The period covers running work, Kopf, the last notifications, and their results."""
     [deployment] = [
         each
         for each in documents(MANIFESTS / "operator" / "deployment.yaml")

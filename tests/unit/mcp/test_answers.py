@@ -1,4 +1,4 @@
-"""What agents are told about a request."""
+"""What agents see of a request."""
 
 from __future__ import annotations
 

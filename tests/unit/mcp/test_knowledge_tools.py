@@ -11,7 +11,7 @@ from tests.support.objects.builders import incident, playbook
 
 
 async def names(server: Server, **arguments: str) -> list[str]:
-    """The playbooks that an agent is told."""
+    """The names of the playbooks that an agent receives."""
 
     async def client_of(_: Any) -> Client:
         return server.client

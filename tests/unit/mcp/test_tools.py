@@ -286,7 +286,7 @@ async def test_open_or_finished_requests_are_listed_by_their_words() -> None:
 
 @pytest.mark.parametrize("mode", ["auto", "legacy"])
 async def test_the_human_is_offered_the_page_once(mode: str) -> None:
-    """In both ways that the protocol has had for it."""
+    """This holds for both mechanisms that the protocol has had for it."""
     offered: asyncio.Queue[ElicitRequestParams] = asyncio.Queue()
 
     async def open_page(_: object, params: ElicitRequestParams) -> ElicitResult:

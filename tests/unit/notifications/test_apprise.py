@@ -251,7 +251,7 @@ async def test_discord_s_plugin_finds_no_one_to_mention(monkeypatch: pytest.Monk
             pager = Pager(
                 monkeypatch, f"discord://{'1' * 18}/{'s3cr3t' * 5}?format=markdown&cto=30&rto=30"
             )
-            if text is None:  # What is guarded against is there.
+            if text is None:  # Control case: without the guard, there is a mention.
                 monkeypatch.setattr(
                     "countersign.notifications.channels.apprise.plain_text",
                     lambda *_: HOSTILE,

@@ -1,4 +1,4 @@
-"""From the file of settings to a courier, or to a sentence."""
+"""Building a notifier from the settings file, or reporting why it is invalid."""
 
 from __future__ import annotations
 
@@ -63,7 +63,7 @@ def test_a_missing_file_is_reported(tmp_path: Path) -> None:
 
 @pytest.fixture
 def senseless(file: Path) -> Path:
-    """A file of settings that is refused."""
+    """A settings file that is rejected."""
     file.write_text("channels: {}", "utf-8")
     return file
 

@@ -65,7 +65,7 @@ def _surroundings(monkeypatch: pytest.MonkeyPatch, plain_http: None) -> Iterator
 
 
 class Delivery:
-    """A notifier with real channels; time between attempts passes at once and is recorded."""
+    """A notifier with real channels; delays between attempts are skipped and recorded."""
 
     def __init__(
         self,
@@ -118,7 +118,7 @@ class Delivery:
             return list(await asyncio.gather(*ends))
 
     async def deliver(self, *messages: Notification) -> None:
-        """The same, and then it is over."""
+        """Settle the messages, and then drain the notifier."""
         self.settled += await self.settle(*messages)
         await self.notifier.drain(20)
 
@@ -276,7 +276,7 @@ async def test_a_secret_that_is_gone_for_a_while_is_waited_for(
     assert delivery.results() == ["retried", "delivered"]
 
 
-# --- One message, each channel for itself ---------------------------------------------------------
+# --- Channels are independent ---------------------------------------------------------------------
 
 
 async def test_a_repeated_notification_is_sent_once(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -329,7 +329,7 @@ async def test_a_channel_that_was_down_for_an_hour_gets_everything_once_it_is_ba
     assert delivery.results().count("delivered") == 9
     assert 3600 <= delivery.elapsed <= 3600 + LONGEST_PAUSE
     ids = [each.body.decode().split("uid/")[1][0] for each in receiver.received[-9:]]
-    assert sorted(ids[1:]) == ids[1:]  # The one that found it back is out of its turn.
+    assert sorted(ids[1:]) == ids[1:]  # The first one after the outage is out of order.
     assert set(ids) == set("012345678")
 
 
@@ -418,7 +418,7 @@ async def test_a_notifier_that_stops_sends_what_waits_for_a_retry_at_once_and_re
     assert settled == []
 
 
-# --- Who waits to hear what came of it ------------------------------------------------------------
+# --- Delivery callbacks ---------------------------------------------------------------------------
 
 
 async def test_a_message_is_settled_when_each_channel_has_sent_it_or_given_up(

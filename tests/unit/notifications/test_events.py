@@ -1,4 +1,4 @@
-"""Events: what people read in ``kubectl get events``."""
+"""Events: what users read in ``kubectl get events``."""
 
 from __future__ import annotations
 

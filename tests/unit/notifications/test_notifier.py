@@ -1,4 +1,4 @@
-"""The notifier: messages that a channel refuses, and reminders."""
+"""The notifier: messages that a channel rejects, and reminders."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ async def test_a_message_that_always_fails_is_given_up_although_others_are_deliv
     now, others = 0.0, 0
 
     async def sleep(seconds: float) -> None:
-        """While it passes, another message comes."""
+        """Another message arrives during each delay."""
         nonlocal now, others
         now, others = now + seconds, others + 1
         notifier.notify(message(id=f"good/{others}"))

@@ -1,4 +1,4 @@
-"""Messages that the notifier does not take, and reminders that nobody needs any more."""
+"""Messages that the notifier does not accept, and reminders that are no longer needed."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""DeleteResource says what goes, is asked again when that changes, and cannot be undone."""
+"""DeleteResource lists what it deletes, needs a new approval if that changes, and has no undo."""
 
 from __future__ import annotations
 

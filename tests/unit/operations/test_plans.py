@@ -1,9 +1,10 @@
-"""Plans that people have signed stay valid, whichever version has made them.
+"""Plans that users have approved stay valid, whichever version has made them.
 
-``plans.json`` has one of everything that plans can say. Rows can be added, but not changed: requests
-that are open during an upgrade would be planned and signed again. Write ``operation`` and ``objects``
-of a new row; the test that fails then prints the rest. ``changes`` were written by version
-0.1.0 (format 1), ``effect`` by the first version with format 2. If new plans have to differ, put them
+``plans.json`` has one of everything that plans can contain. Rows can be added, but not changed:
+requests that are open during an upgrade would be planned and approved again. Write ``operation``
+and ``objects`` of a new row; the test that fails then prints the rest. ``changes`` were written by
+version 0.1.0 (format 1), ``effect`` by the first version with format 2. If new plans have to
+differ, put them
 into ``now``; the stored ones must still be executed.
 """
 

@@ -1,4 +1,4 @@
-"""RestartRollout: what it changes, and what it refuses."""
+"""RestartRollout: what it changes, and what it rejects."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""RollbackRollout: which revision is meant, and what people sign."""
+"""RollbackRollout: which revision is selected, and what users approve."""
 
 from __future__ import annotations
 
@@ -182,7 +182,7 @@ def test_a_rollback_undoes_a_change_of_a_pod_template(kind: str, field: str, und
     assert rollback_of(step) == (rolling_back(kind) if undoes else None)
 
 
-# --- What is signed -------------------------------------------------------------------------------
+# --- What is approved -----------------------------------------------------------------------------
 
 
 @for_each("kind", KINDS)

@@ -1,4 +1,4 @@
-"""RunJob makes one Job a request, finds it again after a crash, and shows what it has written."""
+"""RunJob creates one Job per request, finds it again after a crash, and shows its log."""
 
 from __future__ import annotations
 
@@ -127,7 +127,7 @@ async def test_a_missing_right_is_passed_on() -> None:
         await harness.plan()
 
 
-# --- Carrying out ---------------------------------------------------------------------------------
+# --- Execution ------------------------------------------------------------------------------------
 
 
 async def test_the_job_is_what_kubectl_would_make_of_the_cron_job() -> None:
@@ -321,7 +321,7 @@ async def test_only_the_job_of_this_request_is_a_trace_of_it() -> None:
     assert await harness.trace(harness.step, replace(STAMPED, request_uid="other")) is Trace.NONE
 
 
-# --- Its end --------------------------------------------------------------------------------------
+# --- Completion -----------------------------------------------------------------------------------
 
 
 async def test_only_a_job_that_runs_is_suspended_to_stop_it() -> None:

@@ -1,4 +1,4 @@
-"""Scale: what it changes, and what it refuses."""
+"""Scale: what it changes, and what it rejects."""
 
 from __future__ import annotations
 

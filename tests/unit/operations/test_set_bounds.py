@@ -1,4 +1,4 @@
-"""SetBounds: what it changes, and what it refuses."""
+"""SetBounds: what it changes, and what it rejects."""
 
 from __future__ import annotations
 

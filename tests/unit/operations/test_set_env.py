@@ -1,4 +1,4 @@
-"""SetEnv: what changes in which container, what is hidden, and how it is taken back."""
+"""SetEnv: what changes in which container, what is hidden, and how it is reverted."""
 
 from __future__ import annotations
 
@@ -206,7 +206,7 @@ def test_the_summary_holds_no_values() -> None:
     assert setting(None, "A").summary(LIVE) == ("Remove A in all containers of Deployment shop/web")
 
 
-# --- What is refused, and bounds ------------------------------------------------------------------
+# --- Rejections and limits ------------------------------------------------------------------------
 
 
 @for_each(

@@ -1,4 +1,4 @@
-"""SetImage: which images change, what is refused, and how it is taken back."""
+"""SetImage: which images change, what is rejected, and how it is reverted."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""SetResources: quantities as kubectl sets them, and how they come back."""
+"""SetResources: quantities as kubectl sets them, and how they are restored."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Drawn operations and the many ways to write them as a command."""
+"""Generated operations and the many ways to write them as a command."""
 
 from __future__ import annotations
 
@@ -35,13 +35,13 @@ _LIKE_VALUES = ("0", "1", "t", "f", "true", "false", "none", "client", "server",
 
 
 def words(letters: str, signs: str, most: int) -> st.SearchStrategy[str]:
-    """Letters and digits, with signs only between them; many times faster than a regular expression."""
+    """Letters and digits, with punctuation only between them; much faster than a regex."""
     drawn = st.text(letters + digits + signs, min_size=1, max_size=most)
     return drawn.map(lambda text: text.strip(signs) or "x")
 
 
 names = words(ascii_lowercase, "-.", 42).filter(
-    lambda name: name not in _LIKE_VALUES  # Behind a flag it is refused as that flag's value.
+    lambda name: name not in _LIKE_VALUES  # After a flag, it is rejected as that flag's value.
 )
 labels = words(ascii_lowercase, "-", 22)
 selectors = st.sampled_from(

@@ -1,4 +1,4 @@
-"""Nothing that people cannot see gets into an operation."""
+"""No invisible character gets into an operation."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Sentences in Chinese, as people in Taiwan, Hong Kong and China write them."""
+"""Sentences in Chinese, as users in Taiwan, Hong Kong and China write them."""
 
 from __future__ import annotations
 
@@ -195,7 +195,7 @@ def test_each_example_works(example: str) -> None:
         ("移除節點 worker-1 上的 pod", "排空節點 worker-1"),
         ("刪除 pod api-0 以外的 pod", "刪除 pod web-5d9f-x7k2p"),
         ("刪除 pod api-0，因為它卡住了", "刪除 pod api-0"),
-        # Only the person knows the kind.
+        # Only the user knows the kind.
         ("移除 api-0", "刪除 pod web-5d9f-x7k2p"),
     ],
 )

@@ -1,4 +1,4 @@
-"""Flags of kubectl: they are read as kubectl reads them, or refused with what to write instead."""
+"""kubectl flags are read as kubectl reads them, or rejected with what to write instead."""
 
 from __future__ import annotations
 

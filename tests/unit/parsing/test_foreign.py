@@ -1,4 +1,4 @@
-"""What is understood exactly and cannot be carried out here."""
+"""Actions that are understood but cannot be executed here."""
 
 from __future__ import annotations
 

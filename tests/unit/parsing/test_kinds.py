@@ -1,4 +1,4 @@
-"""Kinds of objects as people write them."""
+"""Kinds of objects as users write them."""
 
 from __future__ import annotations
 

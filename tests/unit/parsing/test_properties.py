@@ -1,4 +1,4 @@
-"""What holds for every text, whoever wrote it."""
+"""Properties that hold for any input text."""
 
 from __future__ import annotations
 

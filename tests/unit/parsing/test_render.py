@@ -1,4 +1,4 @@
-"""Operations as the commands that people would write for them."""
+"""Operations as the commands that users would write for them."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Which texts are one action, and which are refused: the table to look into first."""
+"""Which texts are one action, and which are rejected. Start with this table."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Each verb of kubectl: what is read, and what is refused."""
+"""Each kubectl verb: what is accepted, and what is rejected."""
 
 from __future__ import annotations
 

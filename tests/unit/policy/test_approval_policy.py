@@ -101,7 +101,7 @@ def test_the_longest_limit_decides_how_much_history_is_needed(what: str) -> None
     assert policy(**require).require.history(timedelta(hours=2)) == timedelta(hours=hours)
 
 
-# --- As people write them ------------------------------------------------------------------------
+# --- Policies as users write them -----------------------------------------------------------------
 
 
 def test_a_spec_is_unchanged_after_parsing_and_writing() -> None:

@@ -262,7 +262,7 @@ def test_a_retried_plan_keeps_its_revision() -> None:
     assert decide(later(stale(), seconds=30), ALONE, after(30)) == MakePlan(revision=2)
 
 
-# --- The questions others ask ---------------------------------------------------------------------
+# --- The current plan -----------------------------------------------------------------------------
 
 
 def test_a_stale_plan_is_not_current() -> None:

@@ -33,7 +33,7 @@ EVERY_RISK = st.sampled_from(Risk)
 
 @dataclass
 class Life:
-    """A request and its plans; ``step`` is an action of people, the cluster or the operator."""
+    """A request and its plans; ``step`` is an action of a user, the cluster or the operator."""
 
     of: ApprovalRequest
     risk: Risk

@@ -121,7 +121,7 @@ class Life:
         self, signer: str, decision: str, digest: int | None, comment: str | None, glass: bool
     ) -> None:
         if self.of.phase is not Phase.PENDING:
-            return  # The API server refuses it.
+            return  # The API server rejects it.
         named = None if digest is None else self.digests[digest % len(self.digests)]
         entry = Signature(
             signer=signer,
@@ -312,7 +312,7 @@ def test_nothing_is_approved_or_begun_without_a_quorum_under_the_policies_in_for
         seen.update(life.seen)
 
     in_any_life()
-    assert seen == set(ApprovalMode)  # Else it would hold of nothing.
+    assert seen == set(ApprovalMode)  # Otherwise, the property would hold vacuously.
 
 
 @examples(150)

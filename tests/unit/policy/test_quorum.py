@@ -1,4 +1,4 @@
-"""Who has to sign, and which signatures count."""
+"""Who has to approve, and which signatures count."""
 
 from __future__ import annotations
 

@@ -155,7 +155,7 @@ def test_the_next_start_of_a_window_is_known() -> None:
     window = weekly("18:00", "20:00", "Friday")
     assert window.next_start(utc("2026-11-27T16:00:00")) == utc("2026-11-27T17:00:00")
     assert window.next_start(utc("2026-11-27T17:00:00")) == utc("2026-12-04T17:00:00")
-    skipped = weekly("02:10", "02:50", "Sunday")  # On 2026-03-29, as a whole.
+    skipped = weekly("02:10", "02:50", "Sunday")  # The whole window is skipped on 2026-03-29.
     assert skipped.next_start(utc("2026-03-28T12:00:00")) == utc("2026-04-05T00:10:00")
     past = TimeWindow.model_validate(
         {"name": "w", "absolute": {"from": "2020-01-01T00:00:00Z", "to": "2020-01-02T00:00:00Z"}}

@@ -1,4 +1,4 @@
-"""Whoever has approved a request alone undoes it alone, if a policy says so, and nothing else."""
+"""If a policy allows it, the sole approver of a request can undo it alone, and nothing else."""
 
 from __future__ import annotations
 
@@ -69,7 +69,7 @@ def objection(
     minutes: float = 1,
     context: PolicyContext | None = None,
 ) -> str:
-    """Why the undo needs people; empty if it does not."""
+    """Why the undo needs approval; empty if it does not."""
     of, done = of or undo(), done or scaled()
     context = replace(context or under(ALONE), undone=Undone(done, may_approve))
     assert of.status.plan is not None

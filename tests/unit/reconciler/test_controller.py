@@ -51,7 +51,7 @@ async def test_events_older_than_our_last_write_are_ignored() -> None:
     harness.status_writer.watchers.append(lambda kind, body: seen.append((kind, body)))
     await harness.carried_out()
     harness = OperatorHarness(**UNWATCHED)
-    harness.status_writer.watchers.clear()  # Its news are late.
+    harness.status_writer.watchers.clear()  # Its watch events are late.
     harness.status_writer.put(harness.request)
     harness.kopf.deliver("ADDED", body_of(harness.request))
     await settle()
@@ -94,7 +94,7 @@ async def test_a_new_process_continues_after_the_previous_one() -> None:
     assert harness.journal.count("effect") == 1
 
 
-# --- Looked at again ------------------------------------------------------------------------------
+# --- Reconciling again ----------------------------------------------------------------------------
 
 
 @in_virtual_time
@@ -166,7 +166,7 @@ async def test_a_conflicting_decision_is_made_again_from_the_next_event() -> Non
 
     async def late(*args: object) -> object:
         harness.status_writer.save_if_unchanged = claim  # type: ignore[method-assign]
-        harness.status_writer.put(harness.request)  # Somebody else is faster.
+        harness.status_writer.put(harness.request)  # Another writer is faster.
         return await claim(*args)  # type: ignore[arg-type]
 
     harness.status_writer.save_if_unchanged = late  # type: ignore[assignment,method-assign]
@@ -335,7 +335,7 @@ async def test_an_outcome_that_is_rejected_is_found_again_on_the_target() -> Non
     assert harness.journal.count("effect") == 1
 
 
-# --- Complete, which the watch calls deleted, and deleted -----------------------------------------
+# --- Complete requests (which the watch reports as deleted) and deleted requests ------------------
 
 
 @pytest.mark.parametrize("fails", [False, True])
@@ -470,7 +470,7 @@ async def test_an_end_without_an_event_is_found_at_the_next_read(ends: str) -> N
     assert harness.controller._entries == {}
 
 
-# --- Leaving --------------------------------------------------------------------------------------
+# --- Shutdown -------------------------------------------------------------------------------------
 
 
 @in_virtual_time
@@ -540,7 +540,7 @@ async def test_no_execution_starts_while_the_process_ends() -> None:
     harness.sign("alice")
     await asyncio.sleep(100)
     assert harness.phase is Phase.PENDING
-    assert asyncio.get_running_loop().time() == 100  # Nobody was waited for.
+    assert asyncio.get_running_loop().time() == 100  # Nothing was waited for.
 
 
 @in_virtual_time

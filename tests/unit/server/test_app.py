@@ -1,4 +1,4 @@
-"""The buttons of the page, and what they send to the API server."""
+"""The buttons of the web UI, and what they send to the API server."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ FORM = {"uid": UID, "plan": DIGEST, "comment": " Go ahead. "}
 
 
 class LoggedIn:
-    """Whoever comes is Alice."""
+    """Treats every visitor as Alice."""
 
     address = "http://page"
 
@@ -120,7 +120,7 @@ async def test_the_page_shows_the_state_of_a_request(
 ) -> None:
     page = await request_page.request(LoggedIn(api_with(phase=phase, status=status)).alice, "x")
     assert re.findall('<span class="tag state (.*?)">(.*?)</span>', page) == [state]
-    # While it runs, the page asks for news more often.
+    # While it runs, the page polls more often.
     assert ('data-every="3"' in page) == (phase in ("Approved", "Executing"))
 
 
@@ -283,7 +283,7 @@ async def test_the_page_receives_an_event_for_each_change() -> None:
     async with TestClient(TestServer(create_app(LoggedIn(api)))) as client:
         answer = await client.get("/requests/shop/scale-web/events")
         versions = re.findall('data: {"version": "(.*)"}\n\n', await answer.text())
-        assert versions == ["7", "8", ""]  # The last one says that it was deleted.
+        assert versions == ["7", "8", ""]  # The last one reports the deletion.
     assert answer.headers["X-Accel-Buffering"] == "no"  # Else nginx keeps several events back.
     assert HEADERS.items() <= answer.headers.items()
     refuses = Server(ApiError("it may not", code=403))

@@ -1,4 +1,4 @@
-"""An ASGI application beside the page."""
+"""An ASGI application next to the web UI."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The server's process, before anybody has logged in."""
+"""The server's process, before anyone has logged in."""
 
 from __future__ import annotations
 

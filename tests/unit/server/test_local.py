@@ -1,4 +1,4 @@
-"""Other programs and web pages on the same machine cannot use the page."""
+"""Other programs and websites on the same machine cannot use the web UI."""
 
 from __future__ import annotations
 
@@ -78,7 +78,7 @@ async def test_every_answer_forbids_scripts_frames_and_other_hosts(
         async with browser.get(f"{link.partition('/login')[0]}{path}") as answer:
             assert HEADERS.items() <= answer.headers.items()
             policy = answer.headers["Content-Security-Policy"]
-            # The size of a compressed page could tell what is in it.
+            # The size of a compressed page could reveal its content.
             assert ("Content-Encoding" in answer.headers) == (path == "/static/page.js")
         assert "default-src 'none'" in policy
         assert "frame-ancestors 'none'" in policy

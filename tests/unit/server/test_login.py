@@ -1,4 +1,4 @@
-"""Login at the server in the cluster, as far as it needs no provider."""
+"""Login at the in-cluster server, as far as it needs no identity provider."""
 
 from __future__ import annotations
 
@@ -37,12 +37,12 @@ SETTINGS: dict[str, Any] = {
 
 
 class Provider:
-    """Knows one code, and whose it is."""
+    """An identity provider that knows one code and its user."""
 
     def __init__(self, **claims: Any) -> None:
         self._claims = {"exp": time.time() + 60, **claims}
         self.scopes = "openid email groups"
-        """Those that it lists."""
+        """The scopes that the provider lists."""
 
     async def login_url(self, _: Challenge, state: str, scopes: str) -> str:
         return f"https://login.example.com/?{urlencode({'state': state, 'scope': scopes})}"
@@ -67,7 +67,7 @@ async def serving(provider: Provider, api: Server, **settings: Any) -> AsyncIter
         provider,  # type: ignore[arg-type]
         Cookies("k" * 32, secure=False),
         api,  # type: ignore[arg-type]
-        # Neither does a period end during the test, nor do two clients share a counter.
+        # No period ends during the test, and no two clients share a counter.
         RateLimiter(4, period=1e12, counters=1_000_000),
     )
     app = create_app(login)
@@ -85,7 +85,7 @@ NOTHING: list[Any] = [{"items": []}] * 14
 
 @pytest.fixture
 async def address() -> AsyncIterator[str]:
-    """The address of a server that nobody has to log in to."""
+    """The address of a server that requires no login."""
     async with serving(Provider(), Server()) as address:
         yield address
 
@@ -110,7 +110,7 @@ async def test_buttons_work_however_the_url_is_written(url: str) -> None:
                 assert answer.status == status
                 if status == 200:
                     assert answer.cookies["countersign-session"]["max-age"] == "0"
-                    # The provider would let the next person in as the same user.
+                    # The provider would log the next visitor in as the same user.
                     assert (
                         "https://login.example.com/logout?a=b&amp;client_id=c"
                         in await answer.text()
@@ -161,7 +161,7 @@ async def browser(address: str, *, cookies: bool = True) -> AsyncIterator[Browse
 
 
 async def test_a_login_of_another_browser_is_started_again() -> None:
-    """Otherwise somebody could be logged in with the attacker's account."""
+    """Otherwise, a user could be logged in with the attacker's account."""
     async with (
         serving(Provider(), Server(known("alice"))) as address,
         browser(address) as attacker,
@@ -230,7 +230,7 @@ async def test_a_login_returns_to_the_longest_path_that_providers_take() -> None
         assert (await visitor.open("/callback", state=state, code="known"))[0].path == path
 
 
-# --- Who that is for the API server ---------------------------------------------------------------
+# --- The user's identity at the API server --------------------------------------------------------
 
 UNKNOWN = ApiError("Unauthorized", code=401)
 TOO_MANY = {"_claim_names": {"groups": "src1"}, "_claim_sources": {"src1": {"endpoint": "x"}}}
@@ -243,7 +243,7 @@ MAPPED = {
 
 
 def known(name: str) -> dict[str, Any]:
-    """What the API server answers somebody who asks who they are."""
+    """The API server's response to a user who asks who they are."""
     return {"status": {"userInfo": {"username": name, "groups": ["sre"]}}}
 
 

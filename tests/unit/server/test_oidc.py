@@ -1,4 +1,4 @@
-"""Only an ID token that the provider has signed for this login lets anybody in."""
+"""Only an ID token that the provider has signed for this login is accepted."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ class Endpoints:
         self.claims: dict[str, Any] = {}
         self.key, self.header = KEY, {"kid": "k"}
         self.answer: Any = None
-        """Instead of a token."""
+        """Returned instead of a token."""
         self.forms: list[dict[str, Any]] = []
         self.listed: dict[str, Any] = {}
         """More metadata."""

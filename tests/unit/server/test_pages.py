@@ -1,4 +1,4 @@
-"""The templates of the web page."""
+"""The templates of the web UI."""
 
 from __future__ import annotations
 

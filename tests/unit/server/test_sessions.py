@@ -32,7 +32,7 @@ def test_a_cookie_is_for_this_host_and_purpose_and_readable_by_this_server_alone
 
 
 def test_a_session_names_as_many_groups_as_an_id_token_of_entra_id_can_have() -> None:
-    """Which is 200. A second cookie that an earlier session has left does not matter."""
+    """The limit is 200. A second cookie left by an earlier session does not matter."""
     groups = [str(uuid.uuid4()) for _ in range(200)]
     claims = json.dumps({"groups": groups, "padding": secrets.token_urlsafe(600)})
     session = {"groups": [*groups, "staff"], "token": [claims, secrets.token_urlsafe(256)]}

@@ -1,4 +1,4 @@
-"""The languages of the page."""
+"""The languages of the web UI."""
 
 from __future__ import annotations
 

@@ -20,7 +20,7 @@ from tests.support.services.databases import opened
 
 async def test_a_database_selects_by_namespace_and_time(tmp_path: Path) -> None:
     archive = open_archive(url := f"sqlite:///{tmp_path}/knowledge.db")
-    async with opened(url) as store:  # Which creates the tables at the same time.
+    async with opened(url) as store:  # This creates the tables at the same time.
         await asyncio.gather(archive.save([]), archive.save([ended("new")]), store.prepare())
     await archive.save([ended("old", days=9), ended("new"), ended("other", namespace="x")])
     pages = archive.pages("shop", NOW - timedelta(days=1), NOW)

@@ -186,7 +186,7 @@ def test_nothing_is_pruned_within_the_limits() -> None:
 
 
 def test_a_shard_can_be_full_and_then_loses_a_tenth() -> None:
-    """Spaces at the end of a value are no part of the record."""
+    """Trailing spaces in a value are not part of the record."""
     data = {f"{n:03}": as_text(n).ljust(SHARD_BYTES // 64 - 3) for n in range(64)}
     assert keys_to_prune(data, 100) == []
     data["063"] += " "

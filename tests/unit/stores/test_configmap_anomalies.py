@@ -136,7 +136,7 @@ async def test_changes_during_a_read_replace_what_was_read() -> None:
 
 
 class Kept(str):
-    """That shows whether anything still holds it."""
+    """A string that supports weak references, to show whether anything still holds it."""
 
     __slots__ = ("__weakref__",)
 

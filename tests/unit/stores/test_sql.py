@@ -1,4 +1,4 @@
-"""What SQLite can show of the SQL store: its answers, and what it says of errors."""
+"""The SQL store on SQLite: its results and its error messages."""
 
 from __future__ import annotations
 
@@ -71,7 +71,7 @@ async def test_a_file_that_is_no_database_is_an_error_and_is_left_as_it_is(tmp_p
 # --- URLs -----------------------------------------------------------------------------------------
 
 
-# The password is part of what the error says, and has to be hidden there.
+# The password is part of the error message, and has to be hidden there.
 @for_each(
     "login", ["me:failed:%20Conn@127.0.0.1:1/x?", "127.0.0.1:1/x?user=me&password=failed:%20Conn"]
 )

@@ -1,4 +1,4 @@
-"""Text files as people save them."""
+"""Text files as users save them."""
 
 from __future__ import annotations
 
@@ -112,4 +112,4 @@ def test_what_is_no_ordinary_file_is_rejected_at_once(tmp_path: Path) -> None:
     with pytest.raises(ConfigError, match="Is a directory"):
         read_text(tmp_path)
     with pytest.raises(ConfigError, match="longer than 1 MiB"):
-        read_text(Path("/dev/zero"))  # Without an end.
+        read_text(Path("/dev/zero"))  # This file never ends.

@@ -1,4 +1,4 @@
-"""Texts that other people wrote."""
+"""Untrusted text."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Many that want to do something at once, and how many may."""
+"""Limits on concurrency and rate."""
 
 from __future__ import annotations
 

@@ -42,7 +42,7 @@ def test_output_in_a_pipe_has_no_control_characters_and_no_spaces_at_the_end(
 
 
 def without_sgr(text: str) -> str:
-    """Without the colours that are our own."""
+    """Remove the colors that the plugin adds."""
     for code in ("1", "31", "0"):
         text = text.replace(f"\x1b[{code}m", "")
     return text
@@ -202,7 +202,7 @@ async def test_a_wait_that_is_over_is_not_shown(monkeypatch: pytest.MonkeyPatch)
     err = Terminal()
     with Screen(io.StringIO(), err).waiting() as show:
         show("Waiting")
-    for _ in range(3):  # Whatever was to begin by now does so.
+    for _ in range(3):  # Let pending tasks start.
         await asyncio.sleep(0)
     assert err.getvalue() == ""
 
@@ -255,7 +255,7 @@ def test_ctrl_c_ends_a_question_as_soon_as_it_is_seen(monkeypatch: pytest.Monkey
         monkeypatch.setattr("sys.stdin", answers)
         with pytest.raises(KeyboardInterrupt):
             asyncio.run(Screen(io.StringIO(), terminal).ask("Sign?"))
-    assert terminal.getvalue() == "Sign? [y/N] \n"  # What is said next begins a line.
+    assert terminal.getvalue() == "Sign? [y/N] \n"  # Later output starts on a new line.
 
 
 class Interrupting(io.StringIO):

@@ -419,7 +419,7 @@ def test_show_reads_only_what_it_needs(api: StoringApi, capsys: pytest.CaptureFi
     api.put("approvalrequests", item(phase="Failed"))
     api.agents.clear()
     shown("show", capsys)
-    assert len(api.agents) == 1  # Nobody can sign it any more.
+    assert len(api.agents) == 1  # No one can approve it anymore.
 
 
 def test_explain_reports_why_trust_is_not_enough(

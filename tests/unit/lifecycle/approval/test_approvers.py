@@ -1,4 +1,4 @@
-"""The status names who can give missing signatures, as the API server says."""
+"""The status names who can give missing approvals, according to the API server."""
 
 from __future__ import annotations
 
@@ -165,7 +165,7 @@ async def test_approvers_are_looked_up_again_only_after_a_change() -> None:
     await of.reconcile()
     await asyncio.sleep(3600)
     of.access.asked.clear()
-    of.reconciler = of.started()  # As a new operator does with all that waits.
+    of.reconciler = of.started()  # A new operator reconciles all waiting requests.
     await of.reconcile()
     assert of.access.asked == []
     of.sign("alice")

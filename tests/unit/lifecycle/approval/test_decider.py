@@ -117,7 +117,7 @@ async def test_a_request_that_follows_a_trusted_playbook_is_approved_automatical
     assert harness.request.status.approval.mode is ApprovalMode.AUTOMATIC
     await harness.reconcile()
     assert harness.phase is Phase.SUCCEEDED
-    assert harness.repository.asked == [("shop", PLAYBOOK)] * 2  # To decide, and before it begins.
+    assert harness.repository.asked == [("shop", PLAYBOOK)] * 2  # For the decision and the start.
     assert harness.executions.asked == []
 
 
@@ -160,7 +160,7 @@ async def test_insufficient_trust_requires_signatures_and_reports_why() -> None:
         "Waiting for approval (0 of 1). Not approved automatically: Policy auto: the trust in "
         "RestartRollout of shop/Deployment/web is 0.20, less than 0.7."
     )
-    assert (await harness.reconcile()).status is None  # Said once.
+    assert (await harness.reconcile()).status is None  # It is reported only once.
     harness.sign("alice")
     await harness.reconcile()
     assert harness.phase is Phase.APPROVED
@@ -223,7 +223,7 @@ async def test_trust_is_not_looked_up_for_a_denied_request() -> None:
     assert harness.asked == 0
 
 
-# --- Out of reach ---------------------------------------------------------------------------------
+# --- Unavailable sources --------------------------------------------------------------------------
 
 ERRORS: list[Exception] = [
     ApiError("connection refused"),

@@ -63,7 +63,7 @@ def with_uid(of: ApprovalRequest, uid: str) -> ApprovalRequest:
 
 
 async def is_answered(by: PolicyCache, of: ApprovalRequest | None) -> bool:
-    """Whether a decision on a request gets an answer; without one, whoever counts approvals."""
+    """Whether the cache returns the context of a request or, without one, the approvals."""
     asking: asyncio.Task[object] = asyncio.create_task(by.context(of) if of else by.approvals())
     for _ in range(5):
         await asyncio.sleep(0)
@@ -173,7 +173,7 @@ async def test_decisions_wait_for_the_history_that_a_new_policy_needs(
     assert await is_answered(made, planned())
 
 
-# --- Whom a change concerns -----------------------------------------------------------------------
+# --- Which requests a change affects --------------------------------------------------------------
 
 
 def waiting_in(made: PolicyCache) -> None:

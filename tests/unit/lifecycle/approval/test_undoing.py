@@ -1,4 +1,4 @@
-"""A request that undoes another one: what is checked first, and what the other one says then."""
+"""A request that undoes another one: what is checked first, and what the original reports."""
 
 from __future__ import annotations
 
@@ -37,13 +37,13 @@ MANIFEST = Operation.model_validate(
 
 
 def scaled(of: ApprovalRequest | None = None, **spec: Any) -> ApprovalRequest:
-    """What alice has approved, who is one of the SREs: from 3 replicas to 5."""
+    """A request that alice, an SRE, approved: scale from 3 replicas to 5."""
     of = of or request(name="scale-web", uid="scale-1", operation=operation(replicas=5), **spec)
     return signed(finished(approved(of, plan(undo=BACK))), signature("alice", groups=("sre",)))
 
 
 def undoing(*others: ApprovalRequest, **spec: Any) -> ReconcilerHarness:
-    """Alice proposes to take it back, which a policy lets her do alone."""
+    """Alice proposes to undo it, which a policy lets her do alone."""
     alice = {"requested_by": "alice", "requester_groups": ["sre"]}
     usual = {"operation": BACK, "undoes": "scale-web", **alice}
     harness = ReconcilerHarness(**(usual | {"verify": {"enabled": False}} | spec))

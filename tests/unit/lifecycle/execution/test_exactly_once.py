@@ -39,7 +39,7 @@ REMOVALS = {
         {"action": None, "operation": deletion("a", "b")}, (config_map("a"), config_map("b"))
     ),
 }
-"""Whoever finds the object gone does not show who has removed it."""
+"""A missing object does not show who removed it."""
 WAYS = {
     **BEGUN,
     **REMOVALS,
@@ -119,7 +119,7 @@ async def live_through(
         step = await harness.reconcile()
         assert may_follow(before.phase, harness.phase)
         sees = set(reads) <= {"none"} and what not in REMOVALS
-        if harness.phase is Phase.PENDING and sees:  # It says: not begun.
+        if harness.phase is Phase.PENDING and sees:  # Pending means not started.
             assert "effect" not in harness.journal
         if step.requeue_at is not None:
             await harness.until(step.requeue_at)
@@ -147,7 +147,7 @@ def test_an_operation_is_executed_at_most_once_and_its_status_is_true(
     if harness.form == "steps" and harness.condition("Executed") is None:
         assert (harness.phase, effects) == (Phase.FAILED, 0)
         return
-    if harness.phase is Phase.SUCCEEDED and what != DRAIN:  # Which asks each pod, and may be held.
+    if harness.phase is Phase.SUCCEEDED and what != DRAIN:  # Evictions can be blocked.
         assert effects == wanted, harness.message
     assert harness.condition("Recorded") == "True/Recorded"
     result = harness.request.status.result

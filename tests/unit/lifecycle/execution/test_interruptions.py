@@ -40,7 +40,7 @@ async def cut_off(harness: ReconcilerHarness) -> None:
     assert harness.status_writer.saved[-1].phase is Phase.SUCCEEDED
 
 
-# --- It is not said that it has not begun ---------------------------------------------------------
+# --- A started request is not reported as not started ---------------------------------------------
 
 
 @for_each("what", BEGUN)
@@ -113,7 +113,7 @@ async def after_a_slow_first_step() -> tuple[ReconcilerHarness, asyncio.Task[Any
     executing = asyncio.create_task(harness.reconcile())
     await asyncio.sleep(5)
     assert harness.cluster.objects[path]["spec"]["replicas"] == 1
-    assert harness.status_writer.saved == []  # It says nothing of a change that was not made.
+    assert harness.status_writer.saved == []  # It does not mention a change that was not made.
     return harness, executing
 
 
@@ -156,7 +156,7 @@ async def test_a_partial_deletion_fails_if_the_rest_has_changed() -> None:
     assert await harness.entry() is not None
 
 
-# --- What is written to have been applied is not done again ---------------------------------------
+# --- A change that is recorded as applied is not repeated -----------------------------------------
 
 
 def last_report(harness: ReconcilerHarness) -> ApprovalRequestStatus:

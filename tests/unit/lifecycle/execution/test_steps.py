@@ -83,7 +83,7 @@ async def test_a_retry_begins_with_the_first_step() -> None:
     harness.executor.fails.clear()
     await harness.until(step.requeue_at)
     await harness.reconcile()
-    assert harness.executor.ran == ["a", "a", "b", "c"]  # What is done twice is the executor's.
+    assert harness.executor.ran == ["a", "a", "b", "c"]  # The executor handles repeats.
     assert harness.phase is Phase.SUCCEEDED
 
 

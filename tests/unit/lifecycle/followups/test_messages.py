@@ -222,7 +222,7 @@ async def test_a_canceled_request_is_complete_once_its_message_is_delivered() ->
     assert operator.request.status.completed_on is not None
 
 
-# --- Who is asked to sign -------------------------------------------------------------------------
+# --- Who is asked to approve ----------------------------------------------------------------------
 
 
 async def test_approvers_are_not_notified_of_what_a_policy_approves() -> None:

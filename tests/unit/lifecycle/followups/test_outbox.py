@@ -137,7 +137,7 @@ async def test_tasks_about_a_missing_incident_are_skipped_with_the_reason() -> N
     assert why(harness, PLAYBOOK) == why(harness, INCIDENT)
 
 
-# --- With one -------------------------------------------------------------------------------------
+# --- With an incident -----------------------------------------------------------------------------
 
 
 @in_virtual_time
@@ -196,7 +196,7 @@ async def test_an_incident_takes_five_requests_and_one_knowledge_entry() -> None
     assert harness.incident_repository.server.calls == [
         "get incidents", "patch incidents/status", "get playbooks", "create playbooks", "patch playbooks/status",
     ]  # fmt: skip
-    assert harness.journal.count("knowledge") == 1  # That of the incident.
+    assert harness.journal.count("knowledge") == 1  # The incident's entry.
     assert (await harness.reconcile()).status is None
     assert len(harness.incident_repository.server.calls) == 5
 
@@ -301,7 +301,7 @@ async def test_a_failure_counts_for_the_playbook_that_was_followed() -> None:
     )
 
 
-# --- What goes wrong with one of them -------------------------------------------------------------
+# --- Failing tasks --------------------------------------------------------------------------------
 
 
 async def _hang() -> None:
@@ -352,7 +352,7 @@ async def test_a_failing_task_affects_neither_the_outcome_nor_other_tasks(what: 
         step = await harness.reconcile()
     expected = {each: "Pending" if each == name else "Done" for each in (KNOWLEDGE, *LATE)}
     if name == PLAYBOOK:
-        expected[LEARNING] = "Pending"  # There is nothing to count in yet.
+        expected[LEARNING] = "Pending"  # There is no playbook to update yet.
     assert states(harness) == expected
     assert why(harness, name) == error
     assert (name, error) in [(line.get("task"), line.get("error")) for line in logs]
@@ -425,11 +425,11 @@ async def test_failing_tasks_are_retried_with_exponential_backoff() -> None:
         writes += step.status is not None
         assert step.requeue_at is not None
         waited.append((step.requeue_at - harness.clock.now()).total_seconds())
-        again = await harness.reconcile()  # Whatever else looks at it meanwhile: it is left alone.
+        again = await harness.reconcile()  # An earlier reconcile changes nothing.
         assert (again.status, again.requeue_at) == (None, step.requeue_at)
         await harness.pass_time(waited[-1])
     assert waited == [30, 60, 120, 240, 480, 600, 600, 600]
-    assert writes == 1  # That it failed is worth one write, and no more.
+    assert writes == 1  # The failure causes only one write.
     harness.incident_repository.server.error = None
     await to_the_end(harness)
     await assert_all_is_written_once(harness)
@@ -451,7 +451,7 @@ async def test_a_conflicting_change_of_the_incident_is_kept() -> None:
     assert [each.uid for each in the_incident(harness).status.dispositions] == [UID]
 
 
-# --- Killed, or not written down ------------------------------------------------------------------
+# --- Crashes and lost status writes ---------------------------------------------------------------
 
 
 @in_virtual_time
@@ -544,7 +544,7 @@ async def test_the_timeline_is_in_the_language_of_the_team_and_the_status_in_eng
     timeline = [(each.title, each.description) for each in harness.request.status.timeline]
     restart = "重新啟動 Deployment shop/web（3 個 Pod）"
     assert timeline == [
-        ("已提案", "Approved"),  # These are the proposer's own words.
+        ("已提案", "Approved"),  # This is the requester's own text.
         ("已規劃", restart),
         ("已核准", "已由 alice, bob 核准。"),
         (
@@ -558,7 +558,7 @@ async def test_the_timeline_is_in_the_language_of_the_team_and_the_status_in_eng
     )
 
 
-# --- Of a request that is deleted meanwhile -------------------------------------------------------
+# --- Requests that are deleted meanwhile ----------------------------------------------------------
 
 
 @in_virtual_time

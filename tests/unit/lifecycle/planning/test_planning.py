@@ -87,7 +87,7 @@ async def test_a_rollback_is_planned_later_while_the_last_rollout_is_not_counted
     harness.cluster.change(harness.path, lambda live: live["metadata"].update(generation=9))
     await harness.reconcile()
     assert harness.condition("Planned") == "Unknown/Retrying"
-    assert harness.cluster.count("get") == 2  # One look of two tries.
+    assert harness.cluster.count("get") == 2  # One attempt with two tries.
 
 
 async def test_planning_is_retried_later_after_repeated_conflicts() -> None:
@@ -95,7 +95,7 @@ async def test_planning_is_retried_later_after_repeated_conflicts() -> None:
     harness.cluster.faults["dry-run"].extend([conflict()] * 100)
     step = await harness.reconcile()
     assert harness.condition("Planned") == "Unknown/Retrying"
-    assert harness.cluster.calls == ["get", "dry-run"] * 10  # Five looks of two tries.
+    assert harness.cluster.calls == ["get", "dry-run"] * 10  # Five attempts with two tries each.
     assert step.requeue_at == after(30)
 
 
@@ -332,7 +332,7 @@ async def test_a_missing_right_of_another_account_is_not_given_by_the_plugin() -
     harness.cluster.faults["get"].append(forbidden(ServiceAccount("shop", "scaler")))
     message = await refused(harness, "Forbidden")
     assert "bind service account shop/scaler to a role that allows it" in message
-    assert "setup" not in message  # That makes no account of another name.
+    assert "setup" not in message  # setup creates no account of another name.
 
 
 @for_each("verb", ["get", "impersonate"])
@@ -557,7 +557,7 @@ async def test_decisions_are_counted() -> None:
     assert [what.lower() for what in counted] == ["planned", "approved"]
 
 
-# --- A defect of our own --------------------------------------------------------------------------
+# --- Internal errors ------------------------------------------------------------------------------
 
 
 async def test_an_internal_error_while_planning_is_reported_and_retried() -> None:

@@ -1,4 +1,4 @@
-"""Promise 3 for writes whose effect a dry run shows: done once, and only as signed."""
+"""Writes whose effect a dry run shows are executed once, and only as approved."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ async def test_a_second_run_finds_the_first_ones_effect() -> None:
     harness.cluster.faults["patch"].append(LostResponse())
     with pytest.raises(ApiError):
         await harness.execute(step)
-    harness.scaled(9)  # A person, afterwards.
+    harness.scaled(9)  # A user changes it afterward.
     again = await harness.execute(step)
     assert (again.changed, again.earlier) == (True, True)
     assert harness.live["spec"]["replicas"] == 9

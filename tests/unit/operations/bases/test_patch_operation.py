@@ -1,4 +1,4 @@
-"""Promise 3: an operation is executed exactly once, whatever the harness does meanwhile."""
+"""An operation is executed exactly once, whatever the harness does meanwhile."""
 
 from __future__ import annotations
 
@@ -129,7 +129,7 @@ async def test_a_target_that_changes_between_read_and_dry_run_is_read_again() ->
     assert caught.value.conflict
 
 
-# --- Carrying out ---------------------------------------------------------------------------------
+# --- Execution ------------------------------------------------------------------------------------
 
 
 @for_each("of", [SCALE, RESTART])

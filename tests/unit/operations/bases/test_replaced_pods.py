@@ -1,4 +1,4 @@
-"""Plans say how many pods a rollout replaces, whatever starts it."""
+"""Plans report how many pods a rollout replaces, whatever starts it."""
 
 from __future__ import annotations
 

@@ -115,7 +115,7 @@ CASES: dict[str, tuple[Operation, Risk]] = {
         HIGH,
     ),
     "new variables are medium": (on("Deployment", "SetEnv", setEnv={"set": {"A": "b"}}), MEDIUM),
-    # --- Marks
+    # --- Labels and annotations
     "a label on a Deployment is low": (label("Deployment"), LOW),
     "a label on a StatefulSet is low": (label("StatefulSet"), LOW),
     "a label on a ConfigMap in default is medium": (
@@ -532,7 +532,7 @@ def test_what_was_measured_counts(what: str) -> None:
     assert risk_of(of, None, radius) is risk
 
 
-# --- Whatever it is -------------------------------------------------------------------------------
+# --- Properties of all operations -----------------------------------------------------------------
 
 ANY = st.sampled_from([of for of, _ in CASES.values()])
 LIVES = st.sampled_from([None, {}, *(live for _, live, _ in ON_LIVE.values())])

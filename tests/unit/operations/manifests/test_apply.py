@@ -1,4 +1,4 @@
-"""Apply: made or changed once, and never over somebody else's fields unasked."""
+"""Apply creates or changes an object once, and takes over other managers' fields only if asked."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The objects of an Apply: separated, cleaned, or refused."""
+"""The objects of an Apply: separated, cleaned, or rejected."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Patch: what people wrote, with the stamp and the preconditions in the same write."""
+"""Patch: the user's patch, with the stamp and the preconditions in the same write."""
 
 from __future__ import annotations
 

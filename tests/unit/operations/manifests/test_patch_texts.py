@@ -1,4 +1,4 @@
-"""What a patch may not touch, by whatever path; and what is no patch at all."""
+"""What a patch may not touch by any path, and texts that are not patches."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Which pods an operation takes, from the operation and its object."""
+"""Which pods an operation affects, based on the operation and its object."""
 
 from __future__ import annotations
 
@@ -66,7 +66,7 @@ AT_ONCE = (4, 4, 0, True)
 NONE = (0, 0, 0, False)
 
 LOSSES: dict[str, tuple[Operation, Json, tuple[int, int, int, bool]]] = {
-    # pods, gone at once, wanted fewer, everything
+    # pods, pods stopped together, reduction in desired replicas, everything
     "a restart replaces all replicas, little by little": (RESTART, _live(), ONE_BY_ONE),
     "a rollback as well": (_on("Deployment", "RollbackRollout"), _live(), ONE_BY_ONE),
     "a new image as well": (

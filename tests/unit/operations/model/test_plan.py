@@ -1,4 +1,4 @@
-"""What people sign."""
+"""The plan that users approve."""
 
 from __future__ import annotations
 

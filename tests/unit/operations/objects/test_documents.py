@@ -1,4 +1,4 @@
-"""JSON and YAML from strangers: one meaning, or a refusal that says what to write."""
+"""Untrusted JSON and YAML is either unambiguous, or rejected with advice on what to write."""
 
 from __future__ import annotations
 

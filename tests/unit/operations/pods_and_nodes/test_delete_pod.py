@@ -1,4 +1,4 @@
-"""DeletePod ends the very pod that was signed, and no other."""
+"""DeletePod deletes exactly the pod that was approved, and no other."""
 
 from __future__ import annotations
 
@@ -121,7 +121,7 @@ async def test_force_ends_a_pod_that_hangs_in_its_deletion() -> None:
     assert harness.path not in harness.cluster.objects
 
 
-# --- Carrying out ---------------------------------------------------------------------------------
+# --- Execution ------------------------------------------------------------------------------------
 
 
 async def test_the_deletion_names_the_uid_and_the_version_that_were_compared() -> None:

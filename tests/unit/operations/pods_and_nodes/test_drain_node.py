@@ -1,4 +1,4 @@
-"""DrainNode cordons once, evicts pod by pod, and never overrules somebody who wants the node back."""
+"""DrainNode cordons once, evicts pod by pod, and never overrides a user who uncordons the node."""
 
 from __future__ import annotations
 
@@ -183,7 +183,7 @@ async def test_an_empty_node_that_is_cordoned_needs_nothing() -> None:
     assert (await harness.round()).state == "done"
 
 
-# --- Carrying out ---------------------------------------------------------------------------------
+# --- Execution ------------------------------------------------------------------------------------
 
 
 async def test_cordon_and_stamp_are_one_write_before_the_evictions() -> None:
@@ -252,7 +252,7 @@ async def test_a_pod_that_goes_or_is_replaced_meanwhile_is_no_error() -> None:
     await harness.execute(harness.step)
     assert (
         harness.pods[1] in harness.cluster.objects
-    )  # It is another one: the next round's business.
+    )  # It is a new pod, which the next round handles.
     await harness.round()
     assert harness.left == 0
 
@@ -409,7 +409,7 @@ async def test_a_run_that_was_cut_off_after_the_cordon_goes_on_without_comparing
     harness.cluster.faults["patch"].append(LostResponse())
     with pytest.raises(ApiError):
         await harness.execute(harness.step)
-    harness.cluster.vanish(harness.pods[1])  # No class of pods is as signed any more.
+    harness.cluster.vanish(harness.pods[1])  # The classes of pods now differ from the plan.
     outcome = await harness.execute(harness.step)
     assert (outcome.changed, outcome.earlier, harness.left) == (True, True, 0)
 

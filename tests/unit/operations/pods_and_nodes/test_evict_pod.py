@@ -1,4 +1,4 @@
-"""EvictPod asks the disruption budgets, and names those that say no."""
+"""EvictPod respects disruption budgets, and names those that block the eviction."""
 
 from __future__ import annotations
 

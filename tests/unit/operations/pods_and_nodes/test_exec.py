@@ -1,4 +1,4 @@
-"""Exec runs a command once, in the very pod that was signed, and keeps what it has written."""
+"""Exec runs a command once, in exactly the pod that was approved, and keeps its output."""
 
 from __future__ import annotations
 
@@ -177,7 +177,7 @@ async def test_a_command_that_hides_something_is_shown_with_a_digest() -> None:
     assert "\x1b" not in step.summary
 
 
-# --- Carrying out ---------------------------------------------------------------------------------
+# --- Execution ------------------------------------------------------------------------------------
 
 
 async def test_a_command_that_ends_well_leaves_its_output() -> None:

@@ -29,7 +29,7 @@ def node(*taints: JsonObject) -> JsonObject:
 def taint(
     add: tuple[str, ...] = (), remove: tuple[str, ...] = (), *, overwrite: bool = False
 ) -> Operation:
-    """Taints as ``key=value:Effect``; effect, and of a removal value, may be left out."""
+    """Taints as ``key=value:Effect``. The effect is optional, and so is the value in a removal."""
 
     def parts(text: str) -> dict[str, Any]:
         pair, _, effect = text.partition(":")
