@@ -20,14 +20,14 @@ CODES = {
 
 
 @for_each(("code", "transient"), CODES.items())
-def test_no_answer_or_one_that_reports_so_allows_another_attempt_whatever_the_text(
+def test_the_status_code_decides_whether_an_error_is_transient_and_not_the_text(
     code: int | None, transient: bool
 ) -> None:
     for text in ("PATCH …/deployments/invalid-orders: timed out", "not found"):
         assert is_transient(ApiError(text, code=code)) is transient
 
 
-def test_what_is_rejected_by_us_is_not_tried_again() -> None:
+def test_our_own_rejections_are_not_retried() -> None:
     assert not is_transient(RejectedError("Invalid", "Deployment shop/web is paused: timed out"))
 
 

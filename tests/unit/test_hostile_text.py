@@ -94,7 +94,7 @@ READERS: dict[str, Callable[[str], object]] = {
 
 
 @pytest.mark.parametrize("what", READERS)
-def test_a_text_of_any_shape_is_read_in_no_time(what: str) -> None:
+def test_text_of_any_shape_is_parsed_quickly(what: str) -> None:
     READERS[what]("a")  # The first time may load a grammar.
     for fragment in FRAGMENTS:
         text = (fragment * LENGTH)[: LENGTH - 1]
@@ -104,7 +104,7 @@ def test_a_text_of_any_shape_is_read_in_no_time(what: str) -> None:
         assert took < SECONDS, f"{took:.1f} s for {fragment!r} again and again"
 
 
-def test_a_patch_within_patches_is_read_in_no_time() -> None:
+def test_a_deeply_nested_patch_is_parsed_quickly() -> None:
     operation = {"type": "Apply", "apply": {"manifest": patch_within_patches()}}
     began = time.thread_time()
     assert not exposed_secret(request(operation=operation))

@@ -29,7 +29,7 @@ def test_without_any_variable_everything_has_a_default() -> None:
     assert settings.notifications is None
 
 
-def test_a_file_of_notifications_that_is_empty_is_none(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_empty_notifications_setting_counts_as_unset(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("COUNTERSIGN_NOTIFICATIONS", "")
     assert Settings().notifications is None
 
@@ -54,7 +54,7 @@ def test_variables_are_read(monkeypatch: pytest.MonkeyPatch) -> None:
     assert (settings.locale, settings.time_zone) == (Locale.ZH_TW, "Asia/Taipei")
 
 
-def test_the_line_break_that_echo_adds_to_a_secret_is_no_part_of_it(
+def test_a_trailing_newline_is_not_part_of_a_secret(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setenv("COUNTERSIGN_STORE", "sql\n")
@@ -101,7 +101,7 @@ WRONG = {
 
 
 @for_each("name", WRONG)
-def test_a_setting_that_makes_no_sense_is_rejected_by_its_name(name: str) -> None:
+def test_an_invalid_setting_is_rejected_by_name(name: str) -> None:
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv(f"COUNTERSIGN_{name}", WRONG[name])
         with pytest.raises(ValidationError, match=f"1 validation error .*\n{name.lower()}"):

@@ -60,7 +60,7 @@ def trail(folder: Path, *events: dict[str, Any]) -> AuditTrail:
     return AuditTrail(path)
 
 
-def test_a_request_that_was_not_authenticated_is_no_ones(tmp_path: Path) -> None:
+def test_an_unauthenticated_request_is_not_attributed_to_the_operator(tmp_path: Path) -> None:
     audit = trail(tmp_path, event(1, "01.000000", user=None), event(2, "02.000000"))
     assert [each.uri[-1] for each in audit.by_operator()] == ["2"]
 

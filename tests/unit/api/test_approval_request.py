@@ -43,13 +43,13 @@ def _rule_in_python() -> Any:
     return compile(text.strip(), "CEL", "eval")
 
 
-def test_a_phase_follows_another_only_as_the_life_cycle_reports() -> None:
+def test_only_valid_phase_transitions_are_allowed() -> None:
     allowed = {(old, new) for old, new in PAIRS if may_follow(old, new)}
     expected = {(old, new) for old, news in MAY_FOLLOW.items() for new in news}
     assert allowed == expected | {(phase, phase) for phase in Phase}
 
 
-def test_the_api_server_holds_the_same_rule_as_may_follow() -> None:
+def test_the_crd_allows_the_same_transitions_as_may_follow() -> None:
     rule = _rule_in_python()
     allowed = [
         (old, new)
@@ -106,7 +106,7 @@ def test_a_request_that_no_one_has_looked_at_is_pending() -> None:
     assert request().phase is Phase.PENDING
 
 
-def test_a_request_is_named_as_kubectl_users_say_it() -> None:
+def test_the_key_of_a_request_is_its_namespace_and_name() -> None:
     assert request().key == "shop/restart-web"
 
 
@@ -115,7 +115,7 @@ def test_a_cancellation_reports_who_and_why() -> None:
     assert pending(spec=spec).spec.cancellation == "Cancelled by alice (Not needed.)"
 
 
-def test_a_resource_version_that_is_no_number_is_older_than_all_others() -> None:
+def test_a_non_numeric_resource_version_is_older_than_all_others() -> None:
     versions = [pending(metadata={"resourceVersion": each}).metadata.version for each in ("", "7")]
     assert versions == [0, 7]
 
@@ -161,7 +161,7 @@ INVALID: dict[str, dict[str, Any]] = {
 
 
 @for_each("what", INVALID)
-def test_a_spec_that_makes_no_sense_is_rejected(what: str) -> None:
+def test_an_invalid_spec_is_rejected(what: str) -> None:
     with pytest.raises(ValidationError):
         ApprovalRequestSpec.model_validate({"action": "x", **INVALID[what]})
 

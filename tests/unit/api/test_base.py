@@ -31,7 +31,7 @@ def test_a_time_is_read_into_utc_and_one_without_a_zone_is_taken_as_utc() -> Non
         ("9999-12-31T23:59:59-14:00", "9999-12-31T23:59"),
     ],
 )
-def test_a_time_that_no_calendar_has_in_utc_is_the_nearest_one(text: str, read: str) -> None:
+def test_a_time_that_is_out_of_range_in_utc_is_clamped(text: str, read: str) -> None:
     """The API server accepts it as a time, so requests can contain it."""
     spec = ApprovalRequestSpec.model_validate({"action": "x", "notBefore": text})
     assert spec.not_before is not None

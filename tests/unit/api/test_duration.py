@@ -46,7 +46,7 @@ def test_a_duration_is_read_as_go_reads_it(text: str) -> None:
 
 
 @for_each("why", REFUSED)
-def test_what_is_no_duration_is_rejected(why: str) -> None:
+def test_an_invalid_duration_is_rejected(why: str) -> None:
     with pytest.raises(ValueError, match=r"such as 30s, 5m or 1h30m|the maximum is 8784h"):
         parse_duration(REFUSED[why])
 

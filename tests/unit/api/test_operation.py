@@ -120,7 +120,7 @@ def test_an_operation_that_fits_its_type_is_read_and_written_the_same(what: str)
 
 
 @for_each("what", INVALID)
-def test_an_operation_that_makes_no_sense_is_rejected(what: str) -> None:
+def test_an_invalid_operation_is_rejected(what: str) -> None:
     with pytest.raises(ValidationError):
         Operation.model_validate(INVALID[what])
 
@@ -153,19 +153,19 @@ def test_parameters_belong_to_their_type_and_are_named_after_it(type_: str) -> N
                 Operation.model_validate(body)
 
 
-def test_what_goes_without_saying_is_not_reported() -> None:
+def test_default_values_are_omitted() -> None:
     bare = {"type": "DeletePod", "target": POD}
     said = bare | {"targets": [], "deletePod": {"force": False}}
     assert Operation.model_validate(said) == Operation.model_validate(bare)
     assert Operation.model_validate(said).to_json() == bare
 
 
-def test_a_version_that_there_is_only_one_of_goes_without_saying() -> None:
+def test_the_default_api_version_of_a_kind_can_be_omitted() -> None:
     said = {"type": "RestartRollout", "target": WEB | {"apiVersion": "apps/v1"}}
     assert Operation.model_validate(said) == operation(namespace=None)
 
 
-def test_the_order_of_what_has_none_does_not_matter() -> None:
+def test_the_order_of_images_does_not_matter() -> None:
     images = [{"container": "b", "image": "y"}, {"container": "a", "image": "x"}]
     one, other = (
         Operation.model_validate({"type": "SetImage", "target": WEB, "setImage": {"images": each}})
@@ -174,7 +174,7 @@ def test_the_order_of_what_has_none_does_not_matter() -> None:
     assert one == other
 
 
-def test_an_object_of_the_whole_cluster_gets_no_namespace() -> None:
+def test_a_cluster_scoped_object_gets_no_namespace() -> None:
     node = Operation.model_validate({"type": "CordonNode", "target": {"kind": "Node", "name": "a"}})
     assert node.in_namespace("shop") == node
     pods = Operation.model_validate({"type": "DeletePod", "targets": [POD, POD | {"name": "b"}]})

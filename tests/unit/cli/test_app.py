@@ -39,7 +39,9 @@ def test_a_wrong_setting_is_named_and_nothing_is_started(
         assert result.output.count("\n") == 1
 
 
-def test_a_misspelt_setting_is_named_with_what_is_meant(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_misspelled_setting_is_reported_with_a_suggestion(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr(operator_module, "run", lambda _: 0)
     others = ("COUNTERSIGN_SERVER_PORT", "COUNTERSIGN_OPERATOR_PORT", "COUNTERSIGN_SLACK_URL")
     environment = {"COUNTERSIGN_PROBE_POST": "s3cret", **dict.fromkeys(others, "x")}
@@ -51,7 +53,7 @@ def test_a_misspelt_setting_is_named_with_what_is_meant(monkeypatch: pytest.Monk
     )
 
 
-def test_all_wrong_settings_are_named_at_once_and_no_secret_is_shown() -> None:
+def test_all_invalid_settings_are_reported_together_and_no_secret_is_shown() -> None:
     given = {"COUNTERSIGN_PARALLEL": "s3cret", "COUNTERSIGN_LOCALE": "s3cret"}
     result = CliRunner().invoke(app, ["run"], env=given)
     assert [line.partition(":")[0] for line in result.output.splitlines()] == list(given)

@@ -40,7 +40,7 @@ def test_requests_that_are_left_are_counted(api: StoringApi, tmp_path: Path) -> 
         ),
     ],
 )
-def test_nothing_is_archived_without_a_right_an_age_and_a_place(
+def test_archiving_requires_permission_an_age_and_a_destination(
     options: list[str], says: str, api: StoringApi
 ) -> None:
     api.refuses = (GROUP,)

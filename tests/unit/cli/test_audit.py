@@ -87,7 +87,7 @@ def test_a_denial_and_signatures_that_did_not_count_are_marked() -> None:
     assert done["Signed by"] == "alice (recorded by argocd), eve (not counted)"
 
 
-def test_what_took_a_change_back_is_named() -> None:
+def test_the_cause_of_a_revert_is_named() -> None:
     happened = {"status": "True", "reason": "x", "lastTransitionTime": "2026-11-27T12:00:00Z"}
     reverted = {"conditions": [{"type": "Reverted", "message": "3 replicas again", **happened}]}
     for status, said in (({"undoneBy": "undo-web"}, "undo-web"), (reverted, "3 replicas again")):
@@ -247,7 +247,7 @@ def test_history_finds_archived_requests_once(
     assert "No such file" in capsys.readouterr().err
 
 
-def test_a_database_that_cannot_be_read_is_missed_by_users_but_not_in_a_table(
+def test_an_unreadable_database_is_a_warning_in_history_but_an_error_for_csv(
     api: StoringApi,
     tmp_path: Path,
     capsys: pytest.CaptureFixture[str],

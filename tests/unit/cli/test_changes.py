@@ -83,7 +83,7 @@ def test_a_long_name_does_not_widen_the_table(cluster: ProtectedCluster, capsys:
     assert f"secret/{name}   helm" in capsys.readouterr().out
 
 
-def test_it_reports_what_it_leaves_out(cluster: ProtectedCluster, capsys: Output) -> None:
+def test_changes_reports_what_it_omits(cluster: ProtectedCluster, capsys: Output) -> None:
     cluster.forbidden = ("/secrets",)
     assert invoke(["changes"]) == Exit.DONE
     out, err = capsys.readouterr()

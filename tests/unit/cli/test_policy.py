@@ -85,7 +85,7 @@ def test_each_question_has_a_count_and_a_short_list(
     assert (len(found["withoutPeople"]), found["stopped"]) == (8, [])
 
 
-def test_what_would_have_waited_reports_for_what(
+def test_a_request_that_would_have_waited_is_shown_with_the_reason(
     api: StoringApi, file: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     requirements = {
@@ -128,7 +128,7 @@ Left out: 1 request without a plan.
     )
 
 
-def test_a_policy_that_is_about_nothing_is_named_first(
+def test_a_policy_that_matches_nothing_is_reported_first(
     api: StoringApi, file: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert said(capsys, str(file)).startswith("No request has ended since ")

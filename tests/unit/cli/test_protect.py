@@ -99,7 +99,7 @@ def test_invalid_input_changes_nothing(
 
 
 @pytest.mark.usefixtures("with_database")
-def test_it_stops_before_a_program_breaks_and_shows_the_command_that_works(
+def test_protect_stops_before_it_breaks_a_controller_and_suggests_a_command(
     api: StoringApi, capsys: Output
 ) -> None:
     assert invoke(["protect", "empty", "shop", "--writer", "user:ci"]) == Exit.REFUSED
@@ -117,7 +117,7 @@ def test_it_stops_before_a_program_breaks_and_shows_the_command_that_works(
     ("before", "options"),
     [("warn", ["--yes"]), ("audit", ["--warn"]), ("refuse", ["--off"]), ("refuse", [])],
 )
-def test_it_only_stops_when_it_would_start_rejecting_unasked(
+def test_protect_proceeds_with_yes_or_if_it_does_not_start_rejecting(
     before: str, options: list[str], with_database: ProtectedCluster
 ) -> None:
     with_database.metadata["labels"] = {LABEL: before}
@@ -160,7 +160,7 @@ def test_a_writer_that_others_can_impersonate_needs_force(
     assert invoke([*command, "--force"]) == Exit.DONE
 
 
-def test_it_does_not_act_on_what_it_cannot_see(
+def test_protect_does_not_act_on_what_it_cannot_read(
     cluster: ProtectedCluster, api: StoringApi, capsys: Output
 ) -> None:
     cluster.forbidden = ("/clusterrolebindings",)

@@ -29,7 +29,7 @@ def sigterm() -> Iterator[None]:
 
 
 @pytest.mark.usefixtures("api", "sigterm")
-def test_the_page_is_opened_in_a_browser_and_served_until_sigterm(
+def test_the_web_ui_is_opened_in_a_browser_and_served_until_sigterm(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     opened = []

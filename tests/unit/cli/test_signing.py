@@ -61,7 +61,7 @@ FOLLOW = "Follow it with: kubectl countersign wait scale-web -n shop\n"
         ),
     ],
 )
-def test_the_plan_is_shown_and_signed_only_after_a_yes(
+def test_the_plan_is_shown_and_approved_only_after_confirmation(
     command: list[str],
     question: str,
     entry: dict[str, Any],
@@ -138,7 +138,7 @@ def test_a_signature_without_a_required_comment_is_not_sent(
     assert invoke(["approve", "scale-web", "-y", "-m", "Go."]) == Exit.DONE
 
 
-def test_signers_see_whether_their_signature_counts(
+def test_approvers_see_whether_their_approval_counts(
     api: StoringApi,
     capsys: pytest.CaptureFixture[str],
     monkeypatch: pytest.MonkeyPatch,

@@ -37,7 +37,7 @@ NOTHING = (
 )
 
 
-def test_to_sign_lists_requests_that_the_user_can_sign(
+def test_to_sign_lists_requests_that_the_user_can_approve(
     api: StoringApi, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert listed(capsys) == ([], NOTHING)
@@ -52,7 +52,7 @@ def test_to_sign_lists_requests_that_the_user_can_sign(
 
 
 @for_each("command", ["approve", "deny"])
-def test_users_without_the_right_to_sign_are_told_who_has_it(
+def test_users_without_permission_to_approve_see_who_has_it(
     command: str, api: StoringApi, capsys: pytest.CaptureFixture[str]
 ) -> None:
     api.rights = set()

@@ -115,7 +115,7 @@ async def test_anyone_who_may_approve_anything_may_stop_what_runs(
     assert found.may_cancel is may_cancel
 
 
-async def test_signers_are_told_what_has_changed_and_who_was_denied_the_same() -> None:
+async def test_approvers_see_what_has_changed_and_earlier_denials_of_the_same_change() -> None:
     def answer(call: Call) -> Any:
         if call.path.endswith("/approvalrequests"):
             return {"items": [item(name="first", phase="Denied", status={"message": "Not now."})]}
@@ -129,7 +129,7 @@ async def test_signers_are_told_what_has_changed_and_who_was_denied_the_same() -
     )
 
 
-async def test_who_may_approve_another_risk_learns_which_role_is_missing() -> None:
+async def test_an_approver_for_other_risk_levels_sees_which_role_is_missing() -> None:
     def answer(call: Call) -> Any:
         risk = call.body["spec"]["resourceAttributes"]["subresource"]
         return {"status": {"allowed": risk in ("medium", "high")}}

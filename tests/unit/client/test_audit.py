@@ -78,7 +78,7 @@ def test_a_row_has_all_that_is_known_of_a_request(parts: dict[str, Any], cells: 
     assert "|".join(audit.row(pending(**parts))) == cells
 
 
-def test_a_name_with_a_comma_is_not_taken_for_two_signers() -> None:
+def test_a_name_with_a_comma_is_not_read_as_two_approvers() -> None:
     both = "alice, bob"
     timeline = [
         event("plan", "countersign", 0),

@@ -21,7 +21,7 @@ def day(ago: int) -> datetime:
     return NOW - timedelta(days=ago)
 
 
-async def test_the_latest_are_kept_and_what_is_older_is_not_wanted_any_more() -> None:
+async def test_only_the_latest_requests_are_kept_and_older_ones_are_not_fetched() -> None:
     async def page(*items: Any) -> AsyncIterator[list[Any]]:
         yield list(items)
 

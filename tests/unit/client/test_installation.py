@@ -56,7 +56,7 @@ async def found(scope: str | None = None, **other: Any) -> Installation:
     return await inspect(Client(server, "shop", scope, FakeClock(NOW)), "countersign-system")
 
 
-async def test_missing_features_of_an_older_api_server_are_no_problem() -> None:
+async def test_missing_features_of_an_older_api_server_are_not_a_problem() -> None:
     assert (await found()).missing_features == ()
     older = await found(v1={"resources": [{"name": "validatingadmissionpolicies"}]})
     assert older.healthy
@@ -66,7 +66,7 @@ async def test_missing_features_of_an_older_api_server_are_no_problem() -> None:
     ]
 
 
-async def test_without_an_operator_it_reports_how_protected_namespaces_are_changed() -> None:
+async def test_without_an_operator_status_shows_how_to_change_protected_namespaces() -> None:
     def labelled(name: str, mode: str) -> dict[str, Any]:
         return {"metadata": {"name": name, "labels": {"countersign.dev/protection": mode}}}
 
@@ -340,7 +340,9 @@ async def test_each_problem_has_a_command(
         ),
     ],
 )
-async def test_all_else_is_no_problem(scope: str | None, other: dict[str, Any]) -> None:
+async def test_harmless_conditions_are_not_reported_as_problems(
+    scope: str | None, other: dict[str, Any]
+) -> None:
     assert (await found(scope, **other)).problems == ()
 
 
@@ -352,7 +354,7 @@ async def test_all_else_is_no_problem(scope: str | None, other: dict[str, Any]) 
         (None, None),
     ],
 )
-async def test_a_signature_should_be_counted_soon(
+async def test_a_signature_that_is_not_counted_soon_is_a_problem(
     latest: dict[str, Any] | None, since: str | None
 ) -> None:
     written = [

@@ -152,7 +152,7 @@ def _under(name: str) -> ApprovalRequest:
 
 
 @for_each("required", [True, False])
-async def test_a_comment_is_required_if_a_policy_reports_so(required: bool) -> None:
+async def test_a_comment_is_required_if_a_policy_requires_one(required: bool) -> None:
     server = Server(listed(policy(comment=required, signatures=1)))
     assert await comment_required(server.client, _under("p"), NOW) is required
 

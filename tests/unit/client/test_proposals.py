@@ -20,7 +20,7 @@ from tests.support.objects.manifests import MANIFESTS
 # --- Sending --------------------------------------------------------------------------------------
 
 
-async def test_the_proposer_is_filled_in_if_the_server_does_not() -> None:
+async def test_the_requester_is_filled_in_if_the_server_does_not_set_it() -> None:
     empty = ApiError("… denied request: spec.requestedBy is empty. Put …", code=422)
     who = {"status": {"userInfo": {"username": "agent"}}}
     server = Server(empty, who, item())

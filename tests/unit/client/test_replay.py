@@ -93,7 +93,7 @@ def names(found: tuple[Any, ...]) -> list[str]:
 # --- The three questions --------------------------------------------------------------------------
 
 
-async def test_what_would_have_run_without_users() -> None:
+async def test_replay_lists_requests_that_would_have_been_approved_automatically() -> None:
     found = await replayed(
         past("signed"),
         past("denied", phase="Denied", signers=()),
@@ -106,7 +106,7 @@ async def test_what_would_have_run_without_users() -> None:
     assert found.more_signatures == found.stopped == ()
 
 
-async def test_what_would_have_needed_more_signatures_and_whose() -> None:
+async def test_replay_lists_requests_that_would_have_needed_more_approvals() -> None:
     found = await replayed(
         past("by-sre"), past("by-bob", signers=("bob",)), past("automatic", signers=()), from_=SRE
     )
@@ -126,7 +126,7 @@ def in_steps(name: str, **safeguards: Any) -> JsonObject:
     return made
 
 
-async def test_whose_plans_would_have_had_a_rollback() -> None:
+async def test_replay_lists_plans_that_would_have_had_a_rollback() -> None:
     having = in_steps("had", rollback=True, observeSeconds=120)
     found = await replayed(past("one"), in_steps("two"), having, rollbackOnFailure=True)
     assert sorted(names(found.more_safeguards)) == ["one", "two"]
@@ -135,7 +135,7 @@ async def test_whose_plans_would_have_had_a_rollback() -> None:
     assert longer.more_safeguards[0].safeguards == Safeguards(rollback=True, observe_seconds=300)
 
 
-async def test_whose_plans_would_have_had_a_check_of_the_matching_targets() -> None:
+async def test_replay_lists_plans_that_would_have_had_a_check_of_matching_targets() -> None:
     check = {"name": "errors", "query": 'e{app="$(name)"}', "atMost": 0}
     found = await replayed(in_steps("r"), match={"targetNames": ["web"]}, checks=[check])
     [one] = found.more_safeguards
@@ -168,7 +168,7 @@ def unapproved(
     return made
 
 
-async def test_what_would_have_run_with_the_approvals_that_it_had() -> None:
+async def test_replay_lists_requests_that_would_have_run_with_their_existing_approvals() -> None:
     ended = [unapproved(phase.lower(), phase) for phase in ("Denied", "Expired", "Cancelled")]
     found = await replayed(*ended, unapproved("unsigned", signed=None), signatures=1)
     assert sorted(names(found.enough_signatures)) == ["cancelled", "denied", "expired"]
@@ -187,7 +187,7 @@ async def test_approvals_are_not_enough_if_it_could_not_have_started(require: Js
     assert (await replayed(unapproved("denied"), **require)).enough_signatures == ()
 
 
-async def test_what_a_policy_would_not_have_denied() -> None:
+async def test_replay_lists_requests_that_a_policy_would_not_have_denied() -> None:
     both = unapproved("by-policy", signed=None, role="policy"), unapproved("by-bob", signed=None)
     assert names((await replayed(*both, signatures=2)).not_denied) == ["by-policy"]
     assert (await replayed(*both, deny={"message": "No."})).not_denied == ()
@@ -227,7 +227,7 @@ async def test_requests_that_ended_badly_are_marked() -> None:
         ({"rateLimit": {"count": 1, "per": "3h"}}, "RateLimited", 3),
     ],
 )
-async def test_what_would_have_been_denied_or_held_up(
+async def test_replay_lists_requests_that_would_have_been_denied_or_delayed(
     require: JsonObject, reason: str, hours: int | None
 ) -> None:
     first = past("first", target="web", took=1)
@@ -263,7 +263,7 @@ async def test_a_limit_counts_what_the_policy_would_have_approved() -> None:
     assert sorted(names(found.without_people)) == ["r0", "r1"]
 
 
-async def test_what_is_still_unsigned_when_there_is_room_again_runs_then() -> None:
+async def test_an_unapproved_request_runs_once_the_limit_allows_it() -> None:
     some = [past(f"r{number}", minutes=DAY - number, took=90) for number in range(5)]
     found = await replayed(*some, autoApprove={**AUTOMATIC, "limitPerHour": 2})
     assert sorted(names(found.without_people)) == ["r0", "r1", "r2", "r3"]
@@ -277,7 +277,7 @@ async def test_a_rate_limit_lets_requests_go_on_one_after_the_other() -> None:
     assert waits == [first + timedelta(hours=number) for number in (1, 2, 3)]
 
 
-async def test_a_request_that_repeats_what_has_just_run_needs_users() -> None:
+async def test_a_request_that_repeats_a_recent_one_needs_manual_approval() -> None:
     done = past("done", target="web", minutes=DAY - 1, took=1)
     again = past("again", target="web", minutes=DAY - 5, took=20)
     again["metadata"]["creationTimestamp"] = ago(DAY)
@@ -340,7 +340,7 @@ async def test_policies_of_the_cluster_take_part_unless_they_are_replaced() -> N
     assert (found.other_policies, found.policies[0].replaces) == ((), True)
 
 
-async def test_what_a_replaced_policy_was_about_is_replayed_as_well() -> None:
+async def test_requests_that_a_replaced_policy_matched_are_replayed_too() -> None:
     """The policy no longer matches it, so nothing requires manual approval."""
     present = (policy_body("p", signatures=2), policy_body("other", autoApprove=AUTOMATIC))
     found = await replayed(past(), present=present, match={"targetNames": ["x"]}, signatures=2)
@@ -382,7 +382,7 @@ async def test_what_cannot_be_replayed_is_counted() -> None:
     assert (found.requests, found.without_people) == (2, ())
 
 
-async def test_an_undo_that_one_person_may_have_approved_alone_is_left_out() -> None:
+async def test_an_undo_that_one_user_may_have_approved_alone_is_left_out() -> None:
     undo = past("undo", signers=())
     undo["spec"]["undoes"] = "r"
     found = await replayed(undo, past(), undoAlone={"within": "1h"})
@@ -391,7 +391,7 @@ async def test_an_undo_that_one_person_may_have_approved_alone_is_left_out() -> 
     assert names(found.more_signatures) == ["undo"]
 
 
-async def test_how_far_back_requests_go() -> None:
+async def test_replay_reports_the_period_that_it_covers() -> None:
     times = {"first": 90 * DAY, "before": 90 * DAY + 1}
     ended = [past(name, minutes=minutes, took=0) for name, minutes in times.items()]
     found = await replayed(past(), *ended, signatures=1)

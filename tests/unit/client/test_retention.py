@@ -97,7 +97,7 @@ async def test_nothing_is_deleted_without_a_copy(
 
 
 @for_each("fault", [unavailable(), LostResponse()])
-async def test_whatever_interrupts_it_nothing_is_lost_and_nothing_is_there_twice(
+async def test_an_interruption_neither_loses_nor_duplicates_a_request(
     fault: Any, tmp_path: Path
 ) -> None:
     cluster = Cluster(tmp_path / str(id(fault)), ended("a", 91), ended("b", 200))
@@ -164,5 +164,7 @@ APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
         ({"annotations": {"meta.helm.sh/release-name": "shop"}}, True),
     ],
 )
-def test_what_a_program_would_create_again_is_managed(metadata: JsonObject, managed: bool) -> None:
+def test_a_request_that_a_tool_would_recreate_counts_as_managed(
+    metadata: JsonObject, managed: bool
+) -> None:
     assert is_managed(metadata) == managed

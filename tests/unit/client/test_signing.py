@@ -64,7 +64,7 @@ def test_a_signature_contains_the_same_groups_as_from_the_admission_policy() -> 
         ("a\x1b", False),
     ],
 )
-def test_every_person_has_a_field_manager_of_their_own(name: str, fits: bool) -> None:
+def test_each_user_has_their_own_field_manager(name: str, fits: bool) -> None:
     manager = signing.field_manager(Person(name, ()))
     assert (manager == name) is fits
     assert len(manager.encode()) <= 128
@@ -90,7 +90,7 @@ def test_signatures_that_would_be_rejected_are_not_sent(parts: dict[str, Any], s
     assert type(rejection.value) is ClientError
 
 
-def test_only_the_expected_plan_is_signed() -> None:
+def test_only_the_expected_plan_is_approved() -> None:
     assert signing.digest_to_sign(pending(), ALICE, DIGEST) == DIGEST
     with pytest.raises(ClientError, match="has changed since it was shown"):
         signing.digest_to_sign(pending(), ALICE, OTHER)
@@ -153,7 +153,7 @@ MOVED = "the server rejected our request due to an error in our request"
 ME = {"status": {"userInfo": {"username": "alice"}}}
 
 
-async def test_a_withdrawal_is_repeated_if_others_sign_at_the_same_time() -> None:
+async def test_a_withdrawal_is_retried_if_others_approve_at_the_same_time() -> None:
     first = item(spec={"signatures": [signed_by("alice")]})
     second = item(spec={"signatures": [signed_by("aaron"), signed_by("alice")]})
     server = Server(ME, first, ApiError(MOVED, code=422), second, item())

@@ -85,7 +85,7 @@ def test_a_request_is_unseen_until_its_latest_signatures_are_counted(
     assert waiting.is_unseen(pending(metadata=metadata, **parts)) is unseen
 
 
-def test_a_request_is_unseen_if_its_status_does_not_say_what_was_counted() -> None:
+def test_a_request_is_unseen_if_its_status_does_not_show_what_was_counted() -> None:
     assert waiting.is_unseen(pending(status=decided(None)))
 
 

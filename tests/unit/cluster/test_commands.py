@@ -52,7 +52,9 @@ async def run(
         await connection.close()
 
 
-async def test_the_request_is_kubectls_and_the_accounts(server: ContainerServer) -> None:
+async def test_the_exec_request_matches_kubectl_and_impersonates_the_account(
+    server: ContainerServer,
+) -> None:
     await run(server, ("sh", "-c", "echo a&b=c; cat /x y"))
     [request] = server.requests
     assert request.path == "/api/v1/namespaces/shop/pods/web-1/exec"
@@ -74,7 +76,7 @@ async def test_without_a_container_none_is_named(server: ContainerServer) -> Non
     assert "container" not in server.requests[0].query
 
 
-async def test_both_streams_come_apart_and_in_order(server: ContainerServer) -> None:
+async def test_stdout_and_stderr_arrive_separately_and_in_order(server: ContainerServer) -> None:
     server.script = ends(
         SUCCESS, STDOUT, STDERR, b"", STDOUT + b"a", STDERR + b"1", STDOUT + b"b\n", STDERR + b"2"
     )
@@ -92,7 +94,7 @@ async def test_an_exit_status_is_reported_with_the_output(server: ContainerServe
     assert await run(server) == CommandResult(3, "", "no such file\n")
 
 
-async def test_of_much_output_the_end_is_kept(server: ContainerServer) -> None:
+async def test_only_the_end_of_long_output_is_kept(server: ContainerServer) -> None:
     server.script = ends(SUCCESS, *[STDOUT + b"x" * 60_000] * 20, STDOUT + b"the end")
     finished = await run(server)
     assert len(finished.stdout) == OUTPUT_LIMIT
@@ -119,7 +121,7 @@ async def test_a_missing_pod_is_recognised_by_the_answer(server: ContainerServer
     assert len(server.requests) == 1
 
 
-async def test_someone_on_the_way_who_knows_no_such_page_reports_nothing_of_the_pod(
+async def test_a_404_from_a_proxy_does_not_mean_that_the_pod_is_gone(
     server: ContainerServer,
 ) -> None:
     server.rejection = (404, "page not found")
@@ -211,7 +213,7 @@ async def test_the_output_is_kept_if_the_end_is_unknown(server: ContainerServer)
     assert printed == Printed("step 1", "")
 
 
-async def test_no_one_there_leaves_the_end_unknown() -> None:
+async def test_an_unreachable_server_leaves_the_outcome_unknown() -> None:
     async with container_server() as gone:
         pass
     with pytest.raises(ApiError) as caught:

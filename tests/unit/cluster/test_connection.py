@@ -95,7 +95,7 @@ async def test_what_users_do_is_asked_for_with_their_own_token(
     assert kmock[0].headers["Authorization"] == "Bearer theirs"
 
 
-async def test_the_audit_log_and_managed_fields_say_what_it_was(
+async def test_requests_have_countersign_as_user_agent(
     kmock: RawHandler, connection: Connection
 ) -> None:
     kmock[f"get {PATH}"] << {}
@@ -180,7 +180,7 @@ NEW_CRD = (
         ({"code": 503, "message": "upstream reset"}, 1, 0, 503),  # It may have been executed.
     ],
 )
-def test_anyone_who_does_not_repeat_requests_waits_a_while_until_the_server_takes_them(
+def test_a_connection_without_retries_waits_briefly_for_a_busy_server(
     status: dict[str, Any], times: int, seconds: int, code: int
 ) -> None:
     @in_virtual_time
@@ -197,7 +197,7 @@ def test_anyone_who_does_not_repeat_requests_waits_a_while_until_the_server_take
     ask()
 
 
-async def test_of_many_requests_at_once_few_are_under_way_and_no_watch_waits_for_them(
+async def test_concurrent_requests_are_limited_and_do_not_block_watches(
     kmock: RawHandler, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(connection_module, "_MAX_CONCURRENT", 5)
@@ -226,7 +226,7 @@ async def test_of_many_requests_at_once_few_are_under_way_and_no_watch_waits_for
 # --- Responses ------------------------------------------------------------------------------------
 
 
-async def test_a_rejection_keeps_the_servers_words(
+async def test_a_rejection_keeps_the_servers_message(
     kmock: RawHandler, connection: Connection
 ) -> None:
     status = {
@@ -281,7 +281,7 @@ async def test_a_rejection_copies_nothing_of_what_only_the_service_account_may_r
 
 
 @for_each("text", [b"404 page not found\n", b"<html>no such cluster</html>", b"{}"])
-async def test_a_404_that_is_not_about_an_object_does_not_say_that_it_is_gone(
+async def test_a_404_that_is_not_about_an_object_does_not_mean_that_it_is_gone(
     text: bytes,
 ) -> None:
     error = await error_of(404, text)
@@ -289,7 +289,7 @@ async def test_a_404_that_is_not_about_an_object_does_not_say_that_it_is_gone(
     assert not error.not_found
 
 
-async def test_a_server_that_is_still_starting_is_not_believed_when_it_forbids(
+async def test_a_403_from_a_server_that_is_still_starting_is_transient(
     kmock: RawHandler, connection: Connection
 ) -> None:
     kmock[f"get {PATH}"] << 403 << {"message": "web is forbidden", "reason": "Forbidden"}
@@ -300,7 +300,7 @@ async def test_a_server_that_is_still_starting_is_not_believed_when_it_forbids(
 
 
 @pytest.mark.parametrize("ready", [200, 403], ids=["ready", "it does not say"])
-async def test_what_a_ready_server_forbids_it_is_asked_once_more(
+async def test_a_403_from_a_ready_server_is_retried_once(
     kmock: RawHandler, connection: Connection, ready: int
 ) -> None:
     kmock[f"get {PATH}"] << 403 << {"message": "web is forbidden", "reason": "Forbidden"}
@@ -325,7 +325,7 @@ async def test_a_token_that_is_not_accepted_reports_nothing_about_the_request(
             await connection.close()
 
 
-async def test_a_conflict_is_one(kmock: RawHandler, connection: Connection) -> None:
+async def test_a_409_is_a_transient_conflict(kmock: RawHandler, connection: Connection) -> None:
     kmock[f"patch {PATH}"] << 409 << {"message": "modified", "reason": "Conflict"}
     error = await rejection(connection, Call("PATCH", PATH, {}))
     assert error.conflict
@@ -360,7 +360,7 @@ NO_STATUS = {
 
 
 @for_each("what", NO_STATUS)
-async def test_a_rejection_that_is_no_status_is_quoted_and_shortened(what: str) -> None:
+async def test_an_error_body_that_is_not_a_status_is_quoted_and_shortened(what: str) -> None:
     body, words = NO_STATUS[what]
     error = await error_of(503, body)
     assert (error.code, error.reason) == (503, None)
@@ -377,13 +377,13 @@ CUT_OFF = {
 
 
 @for_each("what", CUT_OFF)
-async def test_an_answer_that_is_cut_off_may_come_whole_the_next_time(what: str) -> None:
+async def test_a_truncated_response_is_a_transient_error(what: str) -> None:
     error = await error_of(200, CUT_OFF[what])
     assert error.code is None
     assert is_transient(error)
 
 
-async def test_an_answer_that_is_no_object_is_an_error(
+async def test_a_response_that_is_not_an_object_is_an_error(
     kmock: RawHandler, connection: Connection
 ) -> None:
     kmock[f"get {PATH}"] << b"[1, 2]"
@@ -433,7 +433,7 @@ async def test_every_answer_sets_the_clock(kmock: RawHandler, code: int) -> None
 # --- A network that fails -------------------------------------------------------------------------
 
 
-async def test_an_api_server_that_is_not_there_rejects_the_connection() -> None:
+async def test_an_unreachable_api_server_is_a_connection_error() -> None:
     with socket.socket() as free:
         free.bind(("127.0.0.1", 0))
         port = free.getsockname()[1]
@@ -568,7 +568,7 @@ async def test_a_stream_without_even_bookmarks_ends() -> None:
     assert asyncio.get_running_loop().time() - begun == 90
 
 
-async def test_a_stream_that_is_cut_is_an_error_that_may_pass(
+async def test_an_interrupted_stream_is_a_transient_error(
     kmock: RawHandler, connection: Connection
 ) -> None:
     def cut(request: Any) -> None:

@@ -118,7 +118,7 @@ async def test_the_beginning_of_a_group_is_enough_unless_it_is_a_group_itself_or
     assert caught.value.reason == "Ambiguous"
 
 
-async def test_a_short_name_counts_only_where_no_kind_is_called_that(
+async def test_a_short_name_applies_only_if_no_kind_has_that_name(
     kmock: RawHandler, api: KubernetesApi
 ) -> None:
     kmock["get /apis"] << GROUPS
@@ -136,7 +136,7 @@ async def test_a_short_name_counts_only_where_no_kind_is_called_that(
         ("widgets.b.example.com", None, "no kind widgets.b.example.com"),
     ],
 )
-async def test_a_kind_that_there_is_not_is_rejected_with_one_that_is_spelt_alike(
+async def test_an_unknown_kind_is_rejected_with_a_similar_one_as_a_suggestion(
     kmock: RawHandler, api: KubernetesApi, name: str, version: str | None, message: str
 ) -> None:
     kmock["get /apis"] << GROUPS

@@ -44,7 +44,7 @@ ENDING = {**THERE, "metadata": {"deletionTimestamp": "2026-11-27T12:00:00Z"}}
 
 
 @for_each("what", WRITES)
-async def test_an_account_that_is_being_deleted_stops(
+async def test_nothing_is_written_as_an_account_that_is_being_deleted(
     kmock: RawHandler, api: KubernetesApi, what: str
 ) -> None:
     kmock[ACCOUNT] << ENDING
@@ -69,7 +69,7 @@ async def test_an_account_allows_the_operations_of_its_annotation_and_no_others(
 
 
 @for_each("what", WRITES)
-async def test_what_cannot_be_known_of_the_account_stops(
+async def test_nothing_is_written_if_the_account_cannot_be_read(
     kmock: RawHandler, api: KubernetesApi, what: str
 ) -> None:
     kmock[ACCOUNT] << 503
@@ -128,7 +128,7 @@ async def test_a_watch_is_of_one_object_and_goes_on_from_its_version(
     assert impersonated(kmock) == [IMPERSONATED]
 
 
-async def test_of_many_targets_few_are_watched_at_once_and_the_others_can_be_read(
+async def test_concurrent_watches_are_limited_and_other_targets_can_still_be_read(
     kmock: RawHandler, connection: Connection, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(impersonation, "_MAX_WATCHES", 5)
@@ -168,7 +168,9 @@ WATCH_ENDS: dict[str, tuple[dict[str, Any], int | None, str]] = {
 
 
 @pytest.mark.parametrize("what", WATCH_ENDS)
-async def test_a_watch_ends_with(kmock: RawHandler, api: KubernetesApi, what: str) -> None:
+async def test_a_watch_that_ends_with_an_error_raises_it(
+    kmock: RawHandler, api: KubernetesApi, what: str
+) -> None:
     event, code, words = WATCH_ENDS[what]
     kmock[f"get {DEPLOYMENTS}"] << (event,)
     with pytest.raises(ApiError, match=words) as caught:

@@ -60,7 +60,7 @@ async def test_another_context_can_be_named(tmp_path: Path) -> None:
     assert place.namespace == "default"
 
 
-async def test_of_several_files_the_first_that_reports_so_wins(
+async def test_the_first_kubeconfig_file_that_sets_a_value_wins(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     first = written(tmp_path, "first", **{"current-context": "two"})
@@ -132,7 +132,7 @@ async def test_an_invalid_kubeconfig_is_reported_without_its_secrets(
     assert rejection.value.__cause__ is None
 
 
-async def test_a_credential_plugin_that_fails_tells_why(tmp_path: Path) -> None:
+async def test_a_failing_credential_plugin_reports_why(tmp_path: Path) -> None:
     exec_ = {"apiVersion": "client.authentication.k8s.io/v1", "command": "false"}
     path = written(tmp_path, users=[{"name": "alice", "user": {"exec": exec_}}])
     with pytest.raises(
@@ -164,7 +164,7 @@ AUTHORITY = {"server": "https://api.invalid", "certificate-authority-data": "Y2E
         ),
     ],
 )
-async def test_a_credential_plugin_beside_the_kubeconfig_is_told_what_it_may_know(
+async def test_a_credential_plugin_next_to_the_kubeconfig_receives_the_exec_info(
     stdin: Any, settings: dict[str, Any], told: dict[str, Any] | None, tmp_path: Path
 ) -> None:
     plugin = tmp_path / "login"
@@ -241,7 +241,7 @@ async def test_an_expired_token_is_replaced_before_the_next_request(tmp_path: Pa
     assert seen == ["Bearer 2", "Bearer 3"]
 
 
-async def test_without_a_kubeconfig_it_is_reported_where_it_was_looked_for(
+async def test_a_missing_kubeconfig_is_reported_with_the_paths_that_were_tried(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
@@ -271,7 +271,7 @@ async def test_in_a_pod_without_a_kubeconfig_its_service_account_is_used(
     assert (found.configuration.host, found.namespace) == ("https://10.0.0.1:443", "shop")
 
 
-async def test_a_file_that_is_no_kubeconfig_is_rejected(tmp_path: Path) -> None:
+async def test_a_file_that_is_not_a_kubeconfig_is_rejected(tmp_path: Path) -> None:
     path = tmp_path / "config"
     path.write_text(f"token: {SECRET}\n  : [")
     with pytest.raises(KubeconfigError, match="cannot be read") as rejection:

@@ -80,7 +80,7 @@ async def test_once_kubectl_has_renewed_the_credentials_a_request_is_repeated(
         ("etcd is gone", "Audit-Id: 1", ("etcd is gone", 500, None)),
     ],
 )
-async def test_errors_of_kubectl_are_told_from_those_of_the_api_server(
+async def test_kubectl_errors_are_distinguished_from_api_server_errors(
     text: str, header: str, error: tuple[str, int | None, str | None], tmp_path: Path
 ) -> None:
     async with proxy(tmp_path, answer(500, text.encode(), header=header)) as connection:
@@ -128,7 +128,7 @@ def is_running(file: Path) -> bool:
     return re.search(r"^State:\s+[ZX]", status, re.MULTILINE) is None
 
 
-async def test_what_kubectl_rejects_is_reported_in_its_words(tmp_path: Path) -> None:
+async def test_a_kubectl_error_is_reported_with_its_original_message(tmp_path: Path) -> None:
     program = kubectl(tmp_path, "echo 'error: context \"x\" does not exist' >&2; exit 1")
     with pytest.raises(KubeconfigError, match='kubeconfig: context "x" does not exist'):
         async with kubectl_proxy(program, ["--context=x"]):

@@ -73,7 +73,7 @@ async def for_ever() -> None:
 
 
 @in_virtual_time
-async def test_a_lease_that_does_not_exist_is_created_and_taken_at_once() -> None:
+async def test_a_missing_lease_is_created_and_acquired_immediately() -> None:
     leases = FakeLease()
     await leadership(leases).acquire()
     assert leases.holder == "me"
@@ -89,7 +89,7 @@ FREE = {
 
 @for_each("what", FREE)
 @in_virtual_time
-async def test_a_lease_that_is_free_is_taken_at_once(what: str) -> None:
+async def test_a_free_lease_is_acquired_immediately(what: str) -> None:
     leases = FakeLease()
     leases.put(dict(FREE[what]))
     await leadership(leases).acquire()
@@ -121,7 +121,7 @@ async def test_what_is_written_is_what_other_electors_read() -> None:
 
 
 @in_virtual_time
-async def test_one_that_is_given_back_is_taken_soon_however_long_it_could_have_held() -> None:
+async def test_a_released_lease_is_acquired_soon_whatever_its_duration_was() -> None:
     leases = FakeLease()
     leases.put(SOMEBODY | {"leaseDurationSeconds": 600})
     taking = asyncio.create_task(leadership(leases, seconds=600).acquire())
@@ -153,7 +153,7 @@ async def test_the_times_in_the_lease_are_not_compared_with_our_clock() -> None:
 
 
 @in_virtual_time
-async def test_the_time_that_counts_is_the_holders_and_not_ours() -> None:
+async def test_the_holders_lease_duration_applies_and_not_ours() -> None:
     leases = FakeLease()
     leases.put(SOMEBODY | {"leaseDurationSeconds": 60})
     await leadership(leases, seconds=10).acquire()
@@ -173,7 +173,7 @@ async def test_a_lease_that_is_renewed_is_never_taken() -> None:
 
 
 @in_virtual_time
-async def test_of_two_who_see_a_free_lease_one_gets_it() -> None:
+async def test_only_one_of_two_candidates_acquires_a_free_lease() -> None:
     leases = FakeLease()
     leases.put({})
     takers = {name: asyncio.create_task(leadership(leases, name).acquire()) for name in ("a", "b")}
@@ -184,7 +184,7 @@ async def test_of_two_who_see_a_free_lease_one_gets_it() -> None:
 
 
 @in_virtual_time
-async def test_of_two_who_create_the_lease_one_gets_it() -> None:
+async def test_only_one_of_two_candidates_that_create_the_lease_acquires_it() -> None:
     leases = FakeLease()
 
     async def another_is_first() -> None:
@@ -283,7 +283,7 @@ async def test_an_api_server_that_hangs_after_a_conflict_loses_the_lease_before_
 
 
 @in_virtual_time
-async def test_a_short_failure_is_no_loss() -> None:
+async def test_a_short_failure_does_not_lose_the_lease() -> None:
     held = await Held.start()
     held.leases.fail("update", unavailable(), ApiError("connection reset"))
     await asyncio.sleep(100)
@@ -292,9 +292,7 @@ async def test_a_short_failure_is_no_loss() -> None:
 
 
 @in_virtual_time
-async def test_a_server_that_is_away_for_two_fifths_of_the_time_is_no_loss_whenever_it_goes() -> (
-    None
-):
+async def test_an_outage_of_two_fifths_of_the_lease_duration_never_loses_the_lease() -> None:
     for since_renewal in (0, 0.1, 1, 2, 2.9):  # It is renewed every 3 seconds.
         held = await Held.start()
         await asyncio.sleep(SECONDS + since_renewal)
@@ -307,7 +305,7 @@ async def test_a_server_that_is_away_for_two_fifths_of_the_time_is_no_loss_whene
 
 
 @in_virtual_time
-async def test_one_renewal_that_hangs_is_no_loss() -> None:
+async def test_one_hanging_renewal_does_not_lose_the_lease() -> None:
     held = await Held.start()
     for _ in range(10):
         held.leases.fail("update", for_ever)
@@ -317,7 +315,7 @@ async def test_one_renewal_that_hangs_is_no_loss() -> None:
 
 
 @in_virtual_time
-async def test_a_conflict_whose_write_was_ours_is_no_loss() -> None:
+async def test_a_conflict_with_our_own_write_does_not_lose_the_lease() -> None:
     held = await Held.start()
     held.leases.fail("update", LostResponse())
     await asyncio.sleep(100)
@@ -327,7 +325,7 @@ async def test_a_conflict_whose_write_was_ours_is_no_loss() -> None:
 
 
 @in_virtual_time
-async def test_a_conflict_that_cannot_be_looked_into_is_no_loss_yet() -> None:
+async def test_a_conflict_that_cannot_be_checked_does_not_lose_the_lease_yet() -> None:
     held = await Held.start()
     held.leases.put(SOMEBODY | {"holderIdentity": "me"})  # For example, it was annotated.
     held.leases.fail("get", unavailable())
@@ -374,7 +372,7 @@ class _WithoutFaults:
 
 
 @in_virtual_time
-async def test_a_lease_that_is_given_back_is_taken_by_the_next_at_once() -> None:
+async def test_a_released_lease_is_acquired_by_the_next_candidate_immediately() -> None:
     leases = FakeLease()
     first = leadership(leases, "first")
     await first.acquire()
@@ -386,7 +384,7 @@ async def test_a_lease_that_is_given_back_is_taken_by_the_next_at_once() -> None
 
 
 @in_virtual_time
-async def test_a_lease_that_cannot_be_given_back_runs_out_by_itself() -> None:
+async def test_a_lease_that_cannot_be_released_expires() -> None:
     leases = FakeLease()
     mine = leadership(leases)
     await mine.acquire()
@@ -396,7 +394,7 @@ async def test_a_lease_that_cannot_be_given_back_runs_out_by_itself() -> None:
 
 
 @in_virtual_time
-async def test_someone_elses_lease_is_not_given_back() -> None:
+async def test_the_lease_of_another_holder_is_not_released() -> None:
     held = await Held.start()
     held.leases.put(dict(SOMEBODY))
     await held.keeping

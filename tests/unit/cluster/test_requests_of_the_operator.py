@@ -47,7 +47,9 @@ async def test_the_lease_is_read_created_and_replaced(
     assert kmock[2].data == {"metadata": {"resourceVersion": "7"}}
 
 
-async def test_a_name_cannot_lead_elsewhere(kmock: RawHandler, connection: Connection) -> None:
+async def test_a_name_is_escaped_in_the_request_path(
+    kmock: RawHandler, connection: Connection
+) -> None:
     kmock[kmock_module.method.PATCH] << {"seen": True}
     maps = ConfigMaps(connection)
     await maps.patch("system", "../secrets/token?x=1", {"data": {}})

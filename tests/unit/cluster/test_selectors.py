@@ -48,7 +48,7 @@ CASES: dict[str, tuple[dict[str, Any] | None, bool]] = {
 
 
 @for_each("what", CASES)
-def test_a_label_selector(what: str) -> None:
+def test_a_label_selector_matches_the_expected_labels(what: str) -> None:
     selector, expected = CASES[what]
     assert matches(selector, LABELS) is expected
 

@@ -69,7 +69,7 @@ async def test_a_status_is_merged_into_the_subresource_and_only_what_has_changed
     assert set(sent.data["status"]) == {"phase", "message", "conditions", "uid"}
 
 
-async def test_a_claim_bears_the_very_object_as_its_precondition(
+async def test_a_conditional_write_has_uid_and_resource_version_as_preconditions(
     kmock: RawHandler, status_writer: KubernetesStatusWriter
 ) -> None:
     of = approved()
@@ -79,7 +79,7 @@ async def test_a_claim_bears_the_very_object_as_its_precondition(
     assert sent.data["metadata"] == {"uid": UID, "resourceVersion": "100"}
 
 
-async def test_what_the_operator_has_completed_itself_it_need_not_look_up(
+async def test_a_request_that_the_operator_completed_is_not_read_again(
     kmock: RawHandler, status_writer: KubernetesStatusWriter
 ) -> None:
     of = approved()
@@ -92,7 +92,7 @@ async def test_what_the_operator_has_completed_itself_it_need_not_look_up(
 
 
 @pytest.mark.parametrize("items", [[approved().to_json()], []])
-async def test_what_others_have_completed_or_deleted_is_looked_up_as_of_that_very_write(
+async def test_a_request_that_others_completed_or_deleted_is_read_at_that_exact_version(
     kmock: RawHandler, status_writer: KubernetesStatusWriter, items: list[JsonObject]
 ) -> None:
     kmock[f"get {REQUESTS}"] << {"items": items}
@@ -105,7 +105,7 @@ async def test_what_others_have_completed_or_deleted_is_looked_up_as_of_that_ver
     }
 
 
-async def test_an_answer_that_is_no_request_is_an_error(
+async def test_a_response_that_is_not_an_approval_request_is_an_error(
     kmock: RawHandler, status_writer: KubernetesStatusWriter
 ) -> None:
     kmock[f"patch {REQUESTS}/restart-web/status"] << {"kind": "Status"}

@@ -54,7 +54,7 @@ def test_an_empty_cache_is_filled_by_a_build(tmp_path: Path) -> None:
     assert find_binaries(Source.AUTO, lambda _: built, environ) == Binaries(built)
 
 
-def test_build_named_explicitly_passes_kubebuilder_assets_by(tmp_path: Path) -> None:
+def test_an_explicit_build_source_ignores_kubebuilder_assets(tmp_path: Path) -> None:
     assets = envtest_assets(tmp_path / "assets", "etcd", "kube-apiserver")
     environ = {"KUBEBUILDER_ASSETS": str(assets), "COUNTERSIGN_CACHE": str(tmp_path)}
     assert find_binaries(Source.BUILD, lambda _: tmp_path, environ) == Binaries(tmp_path)
@@ -93,9 +93,7 @@ def test_a_version_that_cannot_be_built_is_rejected_with_those_that_can() -> Non
         ({}, Path.home() / ".cache" / "countersign"),
     ],
 )
-def test_the_cache_is_where_the_environment_reports(
-    environ: dict[str, str], expected: Path
-) -> None:
+def test_the_environment_sets_the_cache_directory(environ: dict[str, str], expected: Path) -> None:
     assert cache_root(environ) == expected
 
 

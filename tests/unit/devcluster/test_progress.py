@@ -31,13 +31,13 @@ def test_the_progress_recognises_downloads_packages_and_messages() -> None:
     ]
 
 
-def test_only_the_end_of_a_long_complaint_is_kept() -> None:
+def test_only_the_end_of_a_long_error_is_kept() -> None:
     compilation = fed(*(f"x.go:{number}: wrong" for number in range(100)))
     assert len(compilation.messages) == 20
     assert compilation.messages[-1] == "x.go:99: wrong"
 
 
-def test_the_share_follows_the_packages_and_is_never_complete_by_itself() -> None:
+def test_progress_follows_the_packages_and_is_complete_only_when_the_build_ends() -> None:
     assert fed("errors").share == pytest.approx(0.25)
     assert fed(*["errors"] * 9).share == pytest.approx(0.99)
     assert fed(*["errors"] * 3, finished=True).share == pytest.approx(1.0)

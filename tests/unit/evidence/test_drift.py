@@ -59,7 +59,7 @@ async def test_a_change_has_no_drift_until_it_is_reverted(name: str) -> None:
     assert drift(step, before) == drift(step, before, after) == reverted
 
 
-async def test_a_third_value_is_no_revert_and_other_fields_do_not_matter() -> None:
+async def test_a_third_value_is_not_a_revert_and_other_fields_do_not_matter() -> None:
     step, _, live = await executed(SET_IMAGE)
     live["spec"]["replicas"] = 9
     assert drift(step, live) == ()
@@ -69,14 +69,14 @@ async def test_a_third_value_is_no_revert_and_other_fields_do_not_matter() -> No
     assert drift(step, live) == (Drift(IMAGE, "changed"),)
 
 
-async def test_a_value_that_admission_has_rewritten_is_no_drift() -> None:
+async def test_a_value_that_admission_has_rewritten_is_not_drift() -> None:
     step, before, written = await executed(SET_IMAGE)
     written["spec"]["template"]["spec"]["containers"][0]["image"] = "mirror/web:2"
     assert drift(step, written, written) == ()
     assert [each.field for each in drift(step, before, written)] == [IMAGE]
 
 
-async def test_a_later_restart_is_no_drift() -> None:
+async def test_a_later_restart_is_not_drift() -> None:
     step, _, live = await executed(OPERATIONS["restart"])
     annotations = live["spec"]["template"]["metadata"]["annotations"]
     annotations["kubectl.kubernetes.io/restartedAt"] = "2040-01-01T00:00:00Z"

@@ -63,7 +63,7 @@ async def test_a_change_that_is_reverted_while_it_is_verified_is_a_failure(actio
 
 @pytest.mark.parametrize("action", [IMAGE, RESTART, SCALE, PATCH])
 @in_virtual_time
-async def test_a_stamp_without_the_planned_values_is_no_success(action: str) -> None:
+async def test_a_stamp_without_the_planned_values_is_not_a_success(action: str) -> None:
     """An earlier process made the change and it was reverted, or a user wrote the stamp."""
     harness = await approved(action)
     stamp = UID if harness.form == "action" else f"{UID}.0"

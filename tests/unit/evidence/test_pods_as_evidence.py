@@ -236,7 +236,7 @@ async def test_a_later_step_whose_value_is_already_there_succeeds(action, replic
     [((), "No pod of Deployment shop/web runs the change"), ((IMAGE,), "without new restarts")],
 )
 @in_virtual_time
-async def test_pods_that_have_not_read_a_changed_config_map_are_no_evidence(then, says):
+async def test_pods_that_have_not_read_a_changed_config_map_are_not_evidence(then, says):
     patch = """patch configmap/settings -p '{"data": {"new": "1"}}'"""
     harness, _ = proposed(patch, *then, rollback_on_failure=True)
     harness.cluster.put(config_map("settings"))
@@ -248,7 +248,7 @@ async def test_pods_that_have_not_read_a_changed_config_map_are_no_evidence(then
 
 
 @in_virtual_time
-async def test_a_change_that_an_interrupted_attempt_has_made_is_no_later_release():
+async def test_a_change_by_an_interrupted_attempt_is_not_a_later_release():
     harness, pods = proposed(scale(3), ENV, rollback_on_failure=True)
     await harness.approve()
     await harness.crash_before_the_outcome()
@@ -285,7 +285,7 @@ async def test_a_rollout_that_a_later_release_breaks_is_not_rolled_back():
 
 
 @in_virtual_time
-async def test_a_pod_that_is_being_evicted_is_no_evidence():
+async def test_a_pod_that_is_being_evicted_is_not_evidence():
     harness, pods = proposed(ENV, rollback_on_failure=True)
 
     def disrupt():

@@ -92,7 +92,7 @@ async def test_a_change_that_lasts_stays_a_success() -> None:
 
 
 @in_virtual_time
-async def test_without_a_warning_the_request_is_recorded_at_once() -> None:
+async def test_without_a_warning_the_request_is_recorded_immediately() -> None:
     harness = await scaled()
     assert harness.condition("Recorded") == "True/Recorded"
 

@@ -157,6 +157,6 @@ CASES: dict[str, tuple[Json, str]] = {
 
 
 @for_each("what", CASES)
-def test_a_symptom_of_a_pod_is(what: str) -> None:
+def test_the_symptom_of_a_pod_is_derived_from_its_status(what: str) -> None:
     live, said = CASES[what]
     assert symptom(live) == said

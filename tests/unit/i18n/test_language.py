@@ -97,7 +97,7 @@ def test_a_translation_has_everything_that_the_original_names(texts: list[str], 
     assert set(re.findall("[0-9]{3}", text)) <= set(re.findall("[0-9]{3}", said))
 
 
-def test_texts_can_be_in_each_other_as_deeply_as_users_like() -> None:
+def test_deeply_nested_texts_can_be_translated() -> None:
     assert CHINESE.translate("initially, " * 400 + "it is deleted").endswith(
         "initially, it is deleted"
     )
@@ -118,7 +118,7 @@ def test_times_are_in_the_time_zone_of_the_team() -> None:
     )
 
 
-def test_a_time_can_be_the_last_one_there_is() -> None:
+def test_the_latest_possible_time_can_be_formatted() -> None:
     taipei = Language(time_zone="Asia/Taipei")
     assert taipei.time(START) == "2026-03-01 20:00:00+08:00"
     assert taipei.time(datetime.max.replace(tzinfo=START.tzinfo)) == "9999-12-31T23:59:59Z"

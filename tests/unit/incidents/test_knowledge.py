@@ -123,7 +123,7 @@ def in_mode(mode: ApprovalMode, **more: Any) -> ApprovalRequest:
     return with_status(of, of.status.model_copy(update={"approval": approval}))
 
 
-def test_the_mode_is_automatic_where_a_policy_approved_it_without_a_person() -> None:
+def test_the_mode_is_automatic_if_a_policy_approved_the_request_without_a_user() -> None:
     reason = "autoApprove of agents (confidenceAtLeast: 0.65)"
     entry = entry_for(succeeded(in_mode(ApprovalMode.AUTOMATIC, reason=reason)))
     assert entry.title.startswith("[Automatic repair] ")
@@ -293,7 +293,7 @@ def test_a_long_error_is_shortened() -> None:
     assert len(row(failure_of("x" * 5000), "Result")) <= 500
 
 
-def test_all_signers_are_named_in_one_line() -> None:
+def test_all_approvers_are_named_in_one_line() -> None:
     entry = entry_for(approved_by("bob\n- **Risk**: low"))
     assert row(entry, "Approved by") == "alice, bob - **Risk**: low"
 
@@ -329,7 +329,7 @@ def test_the_record_of_an_execution_has_every_field(error: str, outcome: dict[st
     assert execution_record(request(), START) is None
 
 
-def test_what_was_never_attempted_ended_now_after_no_time() -> None:
+def test_a_request_that_was_never_attempted_ends_now_with_zero_duration() -> None:
     record = execution_record(approved(), after(90))
     assert record is not None
     assert (record.duration_seconds, record.finished_at) == (0, after(90))

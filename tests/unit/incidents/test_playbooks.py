@@ -80,7 +80,7 @@ def test_symptoms_are_the_identifying_labels_of_the_alert() -> None:
     assert set(spec.symptoms) < set(LABELS)
 
 
-def test_only_the_best_rating_approves_a_playbook_at_once() -> None:
+def test_only_the_best_rating_approves_a_playbook_immediately() -> None:
     states = [found(effectiveness_score=score)[1].state for score in (None, 3, 4, 5)]
     assert states == [PlaybookState.DRAFT] * 3 + [PlaybookState.APPROVED]
 

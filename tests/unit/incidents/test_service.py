@@ -291,7 +291,7 @@ async def test_the_best_rating_approves_the_draft_of_a_repair_later() -> None:
 
 
 @in_virtual_time
-async def test_later_notes_do_not_approve_what_users_have_made_a_draft_again() -> None:
+async def test_later_notes_do_not_approve_a_playbook_that_was_reset_to_draft() -> None:
     incidents = await repaired_and_praised()
     await incidents.reconcile()
     draft = incidents.learned.spec.model_copy(update={"state": PlaybookState.DRAFT})

@@ -73,13 +73,13 @@ def test_each_phase_has_its_health_and_the_message_of_the_status(phase: Phase) -
 
 @for_each("phase", list(Phase))
 @for_each("message", [None, "", 7, {"a": "table"}, ["a", "list"], True])
-def test_without_a_message_to_show_it_reports_the_phase(phase: Phase, message: Any) -> None:
+def test_without_a_message_the_health_shows_the_phase(phase: Phase, message: Any) -> None:
     answer = run("health.lua", request({"phase": str(phase), "message": message}))
     assert answer == {"status": HEALTH[phase], "message": f"The request is {phase}."}
 
 
 @for_each("status", [None, {}, {"message": "x"}, {"phase": None}, "Succeeded", 1, []])
-def test_what_the_operator_has_not_seen_yet_progresses(status: Any) -> None:
+def test_a_request_that_the_operator_has_not_seen_is_progressing(status: Any) -> None:
     answer = run("health.lua", request(status))
     assert answer["status"] == "Progressing"
     assert "operator has not processed" in answer["message"]
@@ -89,7 +89,7 @@ def test_what_the_operator_has_not_seen_yet_progresses(status: Any) -> None:
     "phase",
     ["", "succeeded", "Succeeded ", "Archived", 1, 1.5, True, {"Succeeded": "x"}, ["Succeeded"]],
 )
-def test_an_unknown_phase_is_never_taken_for_good(phase: Any) -> None:
+def test_an_unknown_phase_is_never_healthy(phase: Any) -> None:
     answer = run("health.lua", request({"phase": phase, "message": "All is well."}))
     assert answer["status"] == "Unknown"
     assert "Update the health check" in answer["message"]

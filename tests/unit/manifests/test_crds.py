@@ -71,7 +71,7 @@ def test_the_command_prints_the_file_in_the_repository(capsys: pytest.CaptureFix
     assert capsys.readouterr().out == FILE.read_text("utf-8"), "run: make generate"
 
 
-def test_the_schema_is_walked_to_its_depths() -> None:
+def test_the_schema_walk_reaches_nested_fields() -> None:
     nodes = nodes_of("ApprovalRequest")
     assert len(nodes) > 100
     for deep in (
@@ -139,7 +139,7 @@ def test_a_required_field_is_a_field(kind: str) -> None:
 
 
 @EVERY_KIND
-def test_every_rule_tells_users_something(kind: str) -> None:
+def test_every_validation_rule_has_a_message(kind: str) -> None:
     for path, node in nodes_of(kind).items():
         for rule in node.get("x-kubernetes-validations", []):
             assert rule["rule"], path
@@ -155,14 +155,14 @@ def test_the_status_is_a_subresource_of_its_own(kind: str) -> None:
 
 
 @EVERY_KIND
-def test_every_printed_column_shows_a_field_that_there_is(kind: str) -> None:
+def test_every_printer_column_refers_to_an_existing_field(kind: str) -> None:
     for column in version_of(kind)["additionalPrinterColumns"]:
         path = column["jsonPath"].replace("[?(@.type=='Accepted')]", "[]")
         if path != ".metadata.creationTimestamp":
             assert path in nodes_of(kind), column["name"]
 
 
-def test_users_can_say_kubectl_get_approvals() -> None:
+def test_the_crds_have_short_names_and_a_category() -> None:
     names = {kind: crds()[kind]["names"] for kind in KINDS}
     assert {kind: names[kind].get("shortNames") for kind in KINDS} == {
         "ApprovalRequest": ["approvals", "approval"],
@@ -173,7 +173,7 @@ def test_users_can_say_kubectl_get_approvals() -> None:
     assert all(names[kind]["categories"] == ["countersign"] for kind in KINDS)
 
 
-def test_only_policies_are_for_the_whole_cluster() -> None:
+def test_only_policies_are_cluster_scoped() -> None:
     assert [kind for kind in KINDS if crds()[kind]["scope"] == "Cluster"] == ["ApprovalPolicy"]
 
 
@@ -209,7 +209,7 @@ def test_operations_in_the_status_are_not_checked_once_more() -> None:
     assert of_status == [".status", ".status.phase"]
 
 
-def test_what_never_changes_is_judged_at_creation_and_not_at_each_write_again() -> None:
+def test_immutable_fields_are_validated_only_at_creation() -> None:
     nodes = nodes_of("ApprovalRequest")
     for path in (".spec", ".spec.operation", ".spec.operation.target"):
         for rule in nodes[path]["x-kubernetes-validations"]:
@@ -231,7 +231,7 @@ def test_defaults_of_the_crd_are_those_of_the_models() -> None:
 # --- The others -----------------------------------------------------------------------------------
 
 
-def test_every_demand_of_a_policy_is_a_field_that_its_rule_knows() -> None:
+def test_the_rule_against_an_empty_require_covers_every_requirement() -> None:
     nodes = nodes_of("ApprovalPolicy")
     assert "default" not in nodes[".spec.match"]
     require = nodes[".spec.require"]
@@ -243,7 +243,7 @@ def test_every_demand_of_a_policy_is_a_field_that_its_rule_knows() -> None:
     assert {f"has(self.{name})" for name in require["properties"]} == set(anything.split(" || "))
 
 
-def test_what_is_decided_of_an_incident_and_what_a_playbook_does_are_held_by_rules() -> None:
+def test_rules_protect_the_phase_of_an_incident_and_the_steps_of_a_playbook() -> None:
     [phase] = nodes_of("Incident")[""]["x-kubernetes-validations"]
     assert "oldSelf.status.phase != 'Open'" in phase["rule"]
     playbook = nodes_of("Playbook")

@@ -46,7 +46,7 @@ def test_nothing_else_gets_into_the_build_context() -> None:
     assert {line[1:] for line in lines if line.startswith("!")} == set(copied())
 
 
-def test_its_user_is_a_number_so_that_the_kubelet_can_see_that_it_is_not_root() -> None:
+def test_the_image_user_is_numeric_so_that_the_kubelet_can_verify_non_root() -> None:
     [user] = [rest for word, rest in instructions() if word == "USER"]
     assert all(int(number) > 0 for number in user.split(":"))
 

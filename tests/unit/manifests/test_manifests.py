@@ -103,7 +103,7 @@ def test_no_role_of_ours_uses_a_wildcard() -> None:
                     assert not any("*" in word for word in words), file
 
 
-def test_whatever_of_a_playbook_can_be_changed_is_what_was_decided_but_its_incidents() -> None:
+def test_admission_checks_every_mutable_playbook_field_except_source_incidents() -> None:
     text = (MANIFESTS / "cluster" / "admission" / "validating" / "playbooks.yaml").read_text(
         "utf-8"
     )
@@ -112,7 +112,7 @@ def test_whatever_of_a_playbook_can_be_changed_is_what_was_decided_but_its_incid
     assert fields - named == {"steps", "sourceIncidents"}
 
 
-def test_the_operator_is_given_the_time_that_its_orderly_end_may_take() -> None:
+def test_the_termination_grace_period_covers_a_graceful_shutdown() -> None:
     """The period covers running work, Kopf, the last notifications, and their results."""
     [deployment] = [
         each

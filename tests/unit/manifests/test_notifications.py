@@ -21,7 +21,7 @@ def mount(volume: str) -> PurePosixPath:
     return PurePosixPath(path)
 
 
-def test_the_file_makes_sense_and_its_secrets_are_those_of_the_secret() -> None:
+def test_the_sample_file_is_valid_and_its_secrets_match_the_secret() -> None:
     routing = parse_config(CONFIG["data"]["notifications.yaml"])
     references = [
         reference

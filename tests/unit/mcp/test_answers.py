@@ -12,7 +12,7 @@ from tests.support.for_each import for_each
 from tests.support.objects.builders import operation, pending, plan, planned, playbook, request
 
 
-def test_an_answer_reports_what_is_to_be_done_as_far_as_it_is_known() -> None:
+def test_an_answer_describes_the_action_with_or_without_a_plan() -> None:
     unplanned = pending(status={"plan": None, "missingSignatures": None})
     answer = details(unplanned, None)
     assert (answer.action, answer.tell_the_human) == ("Scale Deployment/web", "")
@@ -30,13 +30,13 @@ def test_an_answer_reports_what_is_to_be_done_as_far_as_it_is_known() -> None:
         ),
     ],
 )
-def test_the_human_is_told_who_can_approve_and_where(
+def test_the_text_for_the_user_names_who_can_approve_and_where(
     approvers: Any, page: str | None, text: str
 ) -> None:
     assert details(pending(status={"approvers": approvers}), page).tell_the_human == text
 
 
-def test_no_one_knows_who_wrote_a_request_without_a_requester() -> None:
+def test_the_author_of_a_request_without_a_requester_is_unknown() -> None:
     answer = details(pending(spec={"requestedBy": None}), None)
     assert (answer.requested_by, answer.reason.written_by) == ("", "unknown")
 
@@ -46,7 +46,7 @@ def test_a_long_text_is_shortened(length: int, shown: str) -> None:
     assert details(pending(spec={"description": "x" * length}), None).reason.text == shown
 
 
-def test_the_undo_in_a_message_is_the_tool_and_texts_of_users_stay_as_they_are() -> None:
+def test_the_undo_command_becomes_the_tool_in_messages_but_not_in_user_text() -> None:
     text = "To undo it: kubectl countersign undo scale-web -n shop"
     answer = details(pending(spec={"description": text}, status={"message": text}), None)
     assert answer.message == "To undo it: undo_request with name shop/scale-web"
@@ -72,7 +72,9 @@ OTHERS = pending(spec={"requestedBy": "bob"})
         (Proposal({}, created=True, denied=OTHERS), "The same action was recently denied: shop/"),
     ],
 )
-def test_an_agent_is_told_if_the_same_was_proposed_before(proposal: Proposal, note: str) -> None:
+def test_an_agent_sees_whether_the_same_change_was_proposed_before(
+    proposal: Proposal, note: str
+) -> None:
     assert repeated(proposal)[: len(note) or None] == note
 
 
@@ -88,7 +90,7 @@ def test_an_agent_reads_the_steps_of_a_playbook() -> None:
 
 
 @for_each(("count", "shown", "more"), [(30, 30, None), (31, 30, 1), (40, 30, 10)])
-def test_an_agent_is_told_how_many_changes_of_a_long_plan_it_does_not_see(
+def test_an_agent_sees_how_many_changes_of_a_long_plan_are_omitted(
     count: int, shown: int, more: int | None
 ) -> None:
     changes = tuple(Change(field=f"data.k{n}", before="a", after="b") for n in range(count))

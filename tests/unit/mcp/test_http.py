@@ -13,7 +13,7 @@ from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
 
 
-async def test_an_error_while_checking_a_token_is_no_rejection() -> None:
+async def test_an_error_while_checking_a_token_is_not_a_rejection() -> None:
     server, app = Server(ApiError("it is forbidden")), web.Application()
     mount(app, create_app(server.client.connection, "https://approvals.example"))
     async with TestClient(TestServer(app)) as client:

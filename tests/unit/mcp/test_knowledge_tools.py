@@ -20,7 +20,7 @@ async def names(server: Server, **arguments: str) -> list[str]:
     return [each["name"] if isinstance(each, dict) else each.name for each in found]
 
 
-async def test_playbooks_can_be_those_for_an_incident() -> None:
+async def test_playbooks_can_be_filtered_by_incident() -> None:
     fitting = playbook(name="restart-web", symptoms={"alertname": "KubePodCrashLooping"})
     other = playbook(name="clean-disk", symptoms={"alertname": "DiskFull"})
     listed = {"items": [fitting.to_json(), other.to_json()]}

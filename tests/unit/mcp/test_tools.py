@@ -140,7 +140,7 @@ SINCE = "2026-03-01T12:00:00Z"
 UNCHECKED = {"effects": {"revert-check": {"state": "Pending", "since": SINCE}}}
 
 
-async def test_an_agent_is_told_that_the_check_is_pending_and_waits_for_it() -> None:
+async def test_an_agent_sees_that_the_check_is_pending_and_waits_for_it() -> None:
     helped = {"answer": "Yes", "reason": "Healthy", "message": "It is available.", "at": SINCE}
     pending_check = item(phase="Succeeded", status=UNCHECKED)
     checked = item(phase="Succeeded", status={"helped": helped})
@@ -285,7 +285,7 @@ async def test_open_or_finished_requests_are_listed_by_their_words() -> None:
 
 
 @pytest.mark.parametrize("mode", ["auto", "legacy"])
-async def test_the_human_is_offered_the_page_once(mode: str) -> None:
+async def test_the_user_is_offered_the_web_ui_once(mode: str) -> None:
     """This holds for both mechanisms that the protocol has had for it."""
     offered: asyncio.Queue[ElicitRequestParams] = asyncio.Queue()
 
@@ -310,7 +310,7 @@ async def test_the_human_is_offered_the_page_once(mode: str) -> None:
     assert offered.empty()
 
 
-def test_the_human_is_asked_by_one_replica_once() -> None:
+def test_the_user_is_asked_once_by_one_replica() -> None:
     page, other = Page("https://approvals.example"), Page("https://approvals.example")
     context: Any = SimpleNamespace(
         input_responses=None, session=SimpleNamespace(check_client_capability=lambda _: True)

@@ -83,7 +83,7 @@ IN_CLUSTER = "10.0.0.0/8, .svc,fd00::/8,.cluster.local,audit:8080"
         ("https://[::1]", None),
     ],
 )
-def test_no_proxy_is_read_as_clusters_have_it(url: str, proxy: str | None) -> None:
+def test_the_no_proxy_variable_is_read_as_clusters_set_it(url: str, proxy: str | None) -> None:
     with pytest.MonkeyPatch.context() as environment:
         environment.delenv("HTTP_PROXY", raising=False)
         environment.setenv("HTTPS_PROXY", PROXY)

@@ -156,13 +156,15 @@ async def test_whatever_goes_wrong_is_tried_again_and_no_redirect_is_followed(
     assert NOT.transient
 
 
-async def test_nothing_listens_there(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_sending_fails_if_nothing_listens_on_the_port(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     with refusing() as url:
         pager = Pager(monkeypatch, url.replace("http", "json"))
         assert await pager.channel.send(message()) == NOT
 
 
-async def test_what_hangs_is_waited_for_again_and_what_arrives_late_is_not_sent_twice(
+async def test_a_hanging_attempt_is_awaited_again_and_not_sent_twice(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     go_on = asyncio.Event()
@@ -210,7 +212,7 @@ async def test_the_url_is_read_anew_for_each_attempt(monkeypatch: pytest.MonkeyP
     assert answer == DeliveryResult(None, "the environment variable PAGER_URL is empty")
 
 
-async def test_a_defect_of_a_plugin_is_a_failure_and_no_more(
+async def test_a_bug_in_a_plugin_only_fails_the_attempt(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     async with Receiver() as receiver:
@@ -227,7 +229,7 @@ async def test_a_defect_of_a_plugin_is_a_failure_and_no_more(
 # --- Hostile texts --------------------------------------------------------------------------------
 
 
-def test_nothing_of_other_users_s_words_is_markup_a_mention_or_a_link() -> None:
+def test_user_text_never_becomes_markup_a_mention_or_a_link() -> None:
     body = plain_text(hostile())
     for part in ("@", "<", ">", "&", "`", "*", "~", "|", "#", "[", "]", "\\", "://", "\x1b"):
         assert part not in body

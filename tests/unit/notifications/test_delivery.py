@@ -151,7 +151,7 @@ async def test_a_message_that_arrives_is_sent_once(monkeypatch: pytest.MonkeyPat
     assert delivery.slept == []
 
 
-async def test_too_many_requests_is_waited_for_as_long_as_is_asked(
+async def test_a_429_is_retried_after_the_requested_delay(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     delivery, receiver = await deliver(monkeypatch, status(429, retry_after="30"))
@@ -160,7 +160,7 @@ async def test_too_many_requests_is_waited_for_as_long_as_is_asked(
 
 
 @pytest.mark.parametrize("act", [status(500), status(503), hang_up], ids=["500", "503", "hang up"])
-async def test_a_passing_error_is_retried_with_longer_and_longer_pauses(
+async def test_a_transient_error_is_retried_with_increasing_delays(
     monkeypatch: pytest.MonkeyPatch, act: Act
 ) -> None:
     delivery, receiver = await deliver(monkeypatch, act, act, act)
@@ -219,7 +219,7 @@ async def test_no_text_of_a_message_can_add_a_header(monkeypatch: pytest.MonkeyP
 
 
 @pytest.mark.parametrize("code", [302, 400, 404, 410])
-async def test_a_message_that_the_server_rejects_is_a_dead_letter_at_once(
+async def test_a_message_that_the_server_rejects_is_a_dead_letter_immediately(
     monkeypatch: pytest.MonkeyPatch, code: int
 ) -> None:
     delivery, receiver = await deliver(monkeypatch, status(code, Location="/elsewhere"))
@@ -297,7 +297,7 @@ async def test_a_channel_gets_its_messages_in_order(monkeypatch: pytest.MonkeyPa
     assert delivery.slept == [0.5, 0.5]  # It begins anew after each success.
 
 
-async def test_a_channel_that_hangs_delays_no_other_and_no_one_who_tells(
+async def test_a_hanging_channel_delays_neither_other_channels_nor_the_caller(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     async with Receiver([say_nothing]) as hanging, Receiver() as well:
@@ -341,7 +341,7 @@ async def test_a_channel_that_never_comes_back_is_given_up_as_a_whole() -> None:
     assert len(delivery.slept) < 100
 
 
-async def test_what_comes_while_a_channel_is_down_has_two_hours_of_its_own() -> None:
+async def test_a_message_queued_during_an_outage_gets_its_own_two_hours() -> None:
     half = asyncio.Event()
 
     async def sleep(seconds: float) -> None:
@@ -383,7 +383,7 @@ async def test_a_message_that_alone_is_rejected_delays_the_others_by_seconds(
     assert delivery.results().count("delivered") == 19
 
 
-async def test_what_is_too_much_for_the_queue_is_a_dead_letter() -> None:
+async def test_a_message_that_overflows_the_queue_is_a_dead_letter() -> None:
     delivery = Delivery(limit=2, sleep=forever)
     ends: list[tuple[str, ...]] = []
     for each in numbered(5):
@@ -399,9 +399,7 @@ async def forever(_: float) -> None:
     await asyncio.Event().wait()
 
 
-async def test_a_notifier_that_stops_sends_what_waits_for_a_retry_at_once_and_reports_nothing_as_settled() -> (
-    None
-):
+async def test_a_stopping_notifier_retries_immediately_and_reports_nothing_as_settled() -> None:
     delivery, settled = Delivery(sleep=forever, limit=3), []
     first, *others = numbered(3)
     delivery.notifier.notify(first, settled.append)
@@ -444,7 +442,7 @@ async def test_a_message_is_settled_when_each_channel_has_sent_it_or_given_up(
     assert ends == [("sre",)]
 
 
-async def test_who_hands_over_what_is_on_its_way_hears_of_it_and_it_is_sent_once(
+async def test_a_duplicate_of_a_message_in_flight_is_settled_but_not_sent_again(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     async with Receiver([status(500)]) as receiver:
@@ -455,14 +453,16 @@ async def test_who_hands_over_what_is_on_its_way_hears_of_it_and_it_is_sent_once
     assert len(receiver.received) == 2
 
 
-async def test_a_message_for_no_channel_is_settled_at_once() -> None:
+async def test_a_message_for_no_channel_is_settled_immediately() -> None:
     delivery = Delivery()
     nowhere = message(namespace="elsewhere", request_namespace="elsewhere")
     assert not delivery.notifier.wants(nowhere)
     assert await delivery.settle(nowhere) == [()]
 
 
-async def test_anyone_who_fails_to_hear_of_it_stops_no_one(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_a_failing_callback_does_not_block_other_messages(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     broken: list[Any] = []
     loop = asyncio.get_running_loop()
     loop.set_exception_handler(lambda _, context: broken.append(context["exception"]))
@@ -499,7 +499,9 @@ NO_ADDRESSES = {
 
 
 @pytest.mark.parametrize("address", NO_ADDRESSES.values(), ids=NO_ADDRESSES)
-async def test_an_address_that_makes_no_sense_is_not_repeated(tmp_path: Path, address: str) -> None:
+async def test_an_invalid_address_is_not_repeated_in_the_error(
+    tmp_path: Path, address: str
+) -> None:
     file = tmp_path / "url"
     file.write_text(address, "utf-8")
     channel = ChannelConfig.model_validate({"type": "slack", "url": {"file": str(file)}})
@@ -509,7 +511,7 @@ async def test_an_address_that_makes_no_sense_is_not_repeated(tmp_path: Path, ad
     assert str(file) in str(caught.value)
 
 
-async def test_what_is_no_text_in_the_environment_is_rejected(
+async def test_invalid_unicode_in_the_environment_is_rejected(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setenv("SRE_URL", "http://hooks.example/s3cr3t\udcff")
@@ -519,7 +521,7 @@ async def test_what_is_no_text_in_the_environment_is_rejected(
     assert "s3cr3t" not in str(caught.value)
 
 
-async def test_no_text_of_a_message_moves_a_terminal_that_shows_the_log(
+async def test_message_text_cannot_send_control_characters_to_the_log(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     async with Receiver([status(500), status(404)]) as receiver:

@@ -129,7 +129,7 @@ def test_the_headline_and_its_colour_show_the_status() -> None:
 
 
 @for_each("channel", CHATS)
-def test_an_action_that_ran_has_failed_whatever_its_error_says(channel: str) -> None:
+def test_an_action_that_ran_is_reported_as_failed_whatever_its_error_text(channel: str) -> None:
     message = message_about('deployments.apps "web" not found')
     assert message.status == "DRY_RUN_BLOCKED"  # Receivers of webhooks rely on this.
     assert "Executed: FAILED" in CHATS[channel](message)

@@ -263,7 +263,7 @@ def test_the_requester_auto_approve_is_marked_as_automatic_in_any_case() -> None
 # --- Steps ----------------------------------------------------------------------------------------
 
 
-def test_each_revision_of_a_plan_asks_for_signatures_once() -> None:
+def test_each_revision_of_a_plan_asks_for_approval_once() -> None:
     first = planned()
     assert step_of(request(), first) == f"signature-wanted {UID}/signature-wanted-1"
     second = planned(made=plan(revision=2))
@@ -271,7 +271,7 @@ def test_each_revision_of_a_plan_asks_for_signatures_once() -> None:
     assert step_of(first, first) is None
 
 
-def test_a_dry_run_asks_no_one_to_sign() -> None:
+def test_a_dry_run_does_not_ask_for_approval() -> None:
     of = request(dry_run=True)
     assert step_of(of, planned(of)) is None
 
@@ -418,6 +418,6 @@ def test_outdated_messages_are_not_created(what: str) -> None:
     assert message_of(of(), part, "x", START + timedelta(minutes=1)) is None
 
 
-def test_a_new_revision_asks_for_signatures() -> None:
+def test_a_new_revision_asks_for_approval() -> None:
     message = message_of(planned_again(), "signature-wanted-2", "x", after(60))
     assert message is not None

@@ -23,7 +23,7 @@ def holding(state, *, soon=None):
     return changed(finished(), hold=hold)
 
 
-def test_the_items_of_a_request_and_those_that_need_attention() -> None:
+def test_news_lists_the_items_of_a_request_and_marks_those_that_need_attention() -> None:
     emergency = approved().status.approval.model_copy(update={"mode": ApprovalMode.BREAK_GLASS})
     was_approved, executed = (f"approved-{AT}", None), ("executed", None)
     for state, expected in (

@@ -140,7 +140,7 @@ async def test_the_latest_reminder_is_sent_once_when_it_is_due() -> None:
 
 
 @in_virtual_time
-async def test_an_overdue_reminder_is_sent_at_once() -> None:
+async def test_an_overdue_reminder_is_sent_immediately() -> None:
     notifier, sent = started()
     notifier.remind(message(), due_in(-0.5))
     await asyncio.sleep(1)
@@ -160,7 +160,7 @@ async def test_no_reminder_is_sent_for_a_decided_request_or_after_the_process_ha
 
 
 @in_virtual_time
-async def test_each_message_has_a_link_to_the_web_page() -> None:
+async def test_each_message_has_a_link_to_the_web_ui() -> None:
     notifier, sent = started("{webPage: 'https://approvals.example.com/', " + CONFIG[1:])
     notifier.notify(message(request_namespace="shop", request="restart-web"))
     await notifier.drain(1)

@@ -51,7 +51,7 @@ def test_another_value_needs_overwrite() -> None:
         annotate({NOTE: "new"}).check(workload(annotations={NOTE: "old"}))
 
 
-def test_the_stamp_is_no_one_elses_to_write_or_remove() -> None:
+def test_users_cannot_write_or_remove_the_stamp() -> None:
     for operation in (annotate({STAMP: "x"}, overwrite=True), annotate(None, STAMP)):
         with pytest.raises(RejectedError, match="reserved for Countersign"):
             operation.check(workload(annotations={STAMP: "x"}))

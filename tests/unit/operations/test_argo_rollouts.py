@@ -245,7 +245,7 @@ async def test_an_interrupted_abort_is_not_repeated_on_a_rollout_that_has_moved(
         ("restart", {}, "underway"),
     ],
 )
-async def test_a_command_is_done_when_the_controller_has_carried_it_out(
+async def test_a_command_is_done_when_the_controller_has_executed_it(
     words: str, later: JsonObject, state: str
 ) -> None:
     made = harness(words)

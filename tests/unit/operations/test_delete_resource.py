@@ -65,7 +65,7 @@ def put_data(live: JsonObject) -> None:
 # --- Planning -------------------------------------------------------------------------------------
 
 
-async def test_planning_reads_it_and_tries_its_deletion() -> None:
+async def test_planning_reads_the_object_and_tries_its_deletion() -> None:
     harness = Harness()
     draft = await harness.of.plan(harness.api)
     assert harness.cluster.calls == ["get", "dry-run"]
@@ -137,7 +137,9 @@ async def test_replicas_that_become_unready_do_not_make_the_plan_stale() -> None
         (pod("thing"), "pod", "of ReplicaSet web-abc"),
     ],
 )
-async def test_what_goes_with_it_is_reported(live: JsonObject, field: str, words: str) -> None:
+async def test_objects_that_are_deleted_with_the_target_are_reported(
+    live: JsonObject, field: str, words: str
+) -> None:
     harness = Harness(live)
     assert words in ((await harness.before())[field] or "")
     assert (await harness.plan()).undo is None
@@ -181,7 +183,7 @@ async def test_a_plan_copies_nothing_of_what_is_deleted(live: JsonObject) -> Non
     "live",
     [config_map(), thing("Secret", data={"key": "dmFsdWU="})],
 )
-async def test_new_content_is_signed_again(live: JsonObject) -> None:
+async def test_new_content_needs_a_new_approval(live: JsonObject) -> None:
     harness = Harness(live)
     step = await harness.plan()
     harness.cluster.change(harness.path, put_data)
@@ -190,7 +192,7 @@ async def test_new_content_is_signed_again(live: JsonObject) -> None:
     assert harness.effects() == 0
 
 
-async def test_content_that_changes_at_the_last_moment_is_signed_again() -> None:
+async def test_content_that_changes_at_the_last_moment_needs_a_new_approval() -> None:
     harness = Harness()
     step = await harness.plan()
     harness.cluster.faults["delete"].append(lambda: harness.cluster.change(harness.path, put_data))
@@ -231,7 +233,7 @@ async def test_the_next_run_finds_the_object_deleted_after_a_lost_response() -> 
 
 
 @for_each("verb", ["get", "delete"])
-async def test_a_404_that_someone_on_the_way_has_given_does_not_make_it_gone(verb: str) -> None:
+async def test_a_404_from_a_proxy_does_not_mean_that_the_object_is_gone(verb: str) -> None:
     harness = Harness()
     step = await harness.plan()
     harness.cluster.faults[verb].append(ApiError("<html>no such cluster</html>", code=404))

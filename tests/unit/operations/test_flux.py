@@ -105,7 +105,7 @@ def test_what_flux_cannot_do_is_rejected(text: str) -> None:
         (ready("False", {"reason": "SourceNotReady"}), "underway"),
     ],
 )
-def test_it_is_reconciled_once_flux_reports_so_of_this_very_request(
+def test_an_object_is_reconciled_once_flux_reports_this_request_as_handled(
     status: JsonObject, state: str
 ) -> None:
     assert (
@@ -127,7 +127,7 @@ def test_suspend_and_resume_undo_each_other() -> None:
     ]
 
 
-def test_no_one_knows_which_pods_change_once_an_object_is_resumed() -> None:
+def test_the_pods_affected_by_resuming_an_object_are_unknown() -> None:
     resume = operation("ResumeFlux")
     affected = [
         resume.affected_pods(resume.changes(live), live) for live in (app(), app(suspend=True))
@@ -194,7 +194,7 @@ async def test_a_plan_without_a_step_for_its_source_is_done_once_that_is_applied
     assert await progress() == ("done", "so it is")
 
 
-async def test_without_its_source_it_is_done_once_flux_has_reconciled_it() -> None:
+async def test_without_its_source_an_object_is_done_once_flux_has_reconciled_it() -> None:
     flux = WithSource()
     planned = await flux.plan(operation().in_namespace("shop"))
     assert planned.summary == "Reconcile Kustomization shop/app"

@@ -97,7 +97,7 @@ def test_another_value_needs_overwrite() -> None:
         (label({"a": "1 2"}), "cannot be the value of a label"),
     ],
 )
-def test_what_no_label_can_be_is_rejected(operation: Operation, words: str) -> None:
+def test_invalid_labels_are_rejected(operation: Operation, words: str) -> None:
     with pytest.raises(RejectedError, match=words) as refused:
         operation.check(workload())
     assert refused.value.reason == "Invalid"
@@ -114,7 +114,7 @@ def test_our_own_objects_are_not_labelled_by_requests() -> None:
         label({"a": "1"}).check(live)
 
 
-def test_undo_puts_back_what_was() -> None:
+def test_undo_restores_the_previous_labels() -> None:
     operation = label({"tier": "web", "app": "shop"}, "old", overwrite=True)
     live = labelled(app="web", old="1", other="2")
     back = operation.undo(live)
@@ -125,7 +125,7 @@ def test_undo_puts_back_what_was() -> None:
     assert back.patch(after, START) == patch
 
 
-def test_there_is_no_undo_that_could_not_be_written_down() -> None:
+def test_there_is_no_undo_if_it_would_exceed_the_limits_of_an_operation() -> None:
     keys = [f"k{number}" for number in range(32)]
     put = {f"p{number}": "2" for number in range(32)}
     operation = label(put, *keys, overwrite=True)

@@ -24,7 +24,7 @@ def test_a_deployment_is_paused() -> None:
     assert PAUSE.undo(RUNNING) == RESUME
 
 
-def test_a_paused_deployment_goes_on() -> None:
+def test_a_paused_deployment_is_resumed() -> None:
     RESUME.check(PAUSED)
     [change] = RESUME.changes(PAUSED)
     assert (change.field, change.before, change.after) == ("spec.paused", "true", "false")
@@ -33,14 +33,14 @@ def test_a_paused_deployment_goes_on() -> None:
     assert RESUME.undo(PAUSED) == PAUSE
 
 
-def test_one_that_is_paused_already_is_no_change() -> None:
+def test_pausing_a_paused_deployment_changes_nothing() -> None:
     assert PAUSE.changes(PAUSED) == ()
     assert PAUSE.undo(PAUSED) is None
     assert PAUSE.summary(PAUSED) == "The rollout of Deployment shop/web is already paused"
 
 
 @for_each("spec", [{}, {"paused": False}, {"paused": None}])
-def test_one_that_is_not_paused_is_no_change(spec: dict[str, Any]) -> None:
+def test_resuming_a_deployment_that_is_not_paused_changes_nothing(spec: dict[str, Any]) -> None:
     live = workload(**spec)
     assert RESUME.changes(live) == ()
     assert RESUME.undo(live) is None

@@ -57,7 +57,7 @@ def test_there_is_a_plan_of_each_operation() -> None:
 
 
 @for_each("name", PLANS)
-async def test_a_plan_reports_and_signs_what_it_always_did(name: str) -> None:
+async def test_a_plan_keeps_its_recorded_changes_and_digest(name: str) -> None:
     step, row = await harness(name).plan(), PLANS[name].get("now", PLANS[name])
     says = {"changes": [change.to_json() for change in step.changes], "effect": step.changes_digest}
     assert {each: row.get(each) for each in says} == says, f"{name}: {json.dumps(says)}"
@@ -92,7 +92,9 @@ async def test_a_plan_of_either_format_is_stale_if_it_would_do_something_else(na
         ("patch-long-text", "metadata.annotations[example.com/note]", "a long text, " * 200),
     ],
 )
-async def test_all_that_users_sign_can_be_read(name: str, field: str, value: str) -> None:
+async def test_everything_that_users_approve_can_be_read_in_full(
+    name: str, field: str, value: str
+) -> None:
     step = stored(await harness(name).plan())
     assert value not in [change.after for change in step.changes]
     assert {change.field: change.after for change in step.in_full}[field] == value

@@ -84,18 +84,18 @@ def test_a_template_without_metadata_is_restarted_too() -> None:
         assert change.before is None
 
 
-def test_an_annotation_of_any_length_can_be_restarted_over() -> None:
+def test_a_restart_replaces_an_annotation_of_any_length() -> None:
     live = workload(template_annotations={RESTARTED_AT: "x" * 100_000})
     [change] = operation().changes(live)
     assert change.before is not None
     assert change.before.startswith("xxx")
 
 
-def test_a_restart_cannot_be_taken_back() -> None:
+def test_a_restart_cannot_be_undone() -> None:
     assert operation().undo(workload()) is None
 
 
-def test_progress_is_the_rollouts() -> None:
+def test_progress_follows_the_rollout() -> None:
     live = workload()
     assert (
         step_of(operation()).operation.progress(step_of(operation()).planned, live).state == "done"

@@ -62,7 +62,7 @@ async def test_the_risk_is_that_of_the_earlier_template(kind: str) -> None:
 
 
 @for_each("kind", KINDS)
-async def test_the_one_before_is_found_by_number_and_not_by_place(kind: str) -> None:
+async def test_the_previous_revision_is_found_by_number_and_not_by_position(kind: str) -> None:
     history = RolloutHistory(kind, *THREE)
     history.renumber(1, 12)
     history.cluster.change(
@@ -83,7 +83,7 @@ async def test_the_history_of_others_does_not_count(kind: str) -> None:
     assert "to revision 2" in step.summary
 
 
-async def test_the_one_before_an_old_template_that_is_in_use_again_is_the_latest_other() -> None:
+async def test_the_previous_revision_of_a_reused_template_is_the_latest_other_one() -> None:
     history = RolloutHistory("Deployment", *THREE)
     history.cluster.change(
         history.path, lambda live: live["spec"].update(template=template("web:1"))
@@ -91,7 +91,7 @@ async def test_the_one_before_an_old_template_that_is_in_use_again_is_the_latest
     assert "from revision 1 to revision 3" in (await history.plan()).summary
 
 
-async def test_a_template_that_no_revision_keeps_has_the_latest_as_itself() -> None:
+async def test_a_template_without_a_revision_is_rolled_back_and_undone_by_a_patch() -> None:
     history = RolloutHistory("DaemonSet", *THREE)
     odd = template("web:3") | {"spec": {"containers": [{"name": "main", "image": "odd"}]}}
     history.cluster.change(history.path, lambda live: live["spec"].update(template=odd))
@@ -101,7 +101,7 @@ async def test_a_template_that_no_revision_keeps_has_the_latest_as_itself() -> N
 
 
 @for_each("kind", KINDS)
-async def test_an_unknown_revision_is_rejected_with_those_there_are(kind: str) -> None:
+async def test_an_unknown_revision_is_rejected_with_the_existing_ones(kind: str) -> None:
     with pytest.raises(RejectedError, match="no revision 9; it has 1, 2, 3") as caught:
         await RolloutHistory(kind, *THREE).plan_to(9)
     assert caught.value.reason == "Invalid"
@@ -208,7 +208,7 @@ async def test_the_plan_names_the_revisions_and_every_field_that_differs(kind: s
 
 
 @for_each("kind", KINDS)
-async def test_hidden_values_are_not_in_the_plan_but_tell_templates_apart(kind: str) -> None:
+async def test_hidden_values_are_not_in_the_plan_but_distinguish_templates(kind: str) -> None:
     steps = [
         await RolloutHistory(
             kind, template("web:1", DB_PASSWORD=old), template("web:1", DB_PASSWORD="now")
@@ -220,7 +220,7 @@ async def test_hidden_values_are_not_in_the_plan_but_tell_templates_apart(kind: 
     assert steps[0].changes[1:] == steps[1].changes[1:]
 
 
-async def test_the_mark_gives_no_way_to_try_guesses() -> None:
+async def test_the_mark_of_a_hidden_value_cannot_confirm_a_guess() -> None:
     marks = []
     for uid in ("one-uid", "another-uid"):
         history = RolloutHistory("Deployment", *THREE)
@@ -233,7 +233,7 @@ async def test_the_mark_gives_no_way_to_try_guesses() -> None:
 
 
 @for_each("kind", KINDS)
-async def test_the_current_template_is_no_change(kind: str) -> None:
+async def test_a_rollback_to_the_current_template_changes_nothing(kind: str) -> None:
     history = RolloutHistory(kind, *THREE, annotations={CAUSE: "third"})
     step = await history.plan_to(3)
     assert (step.changes, step.undo) == ((), None)

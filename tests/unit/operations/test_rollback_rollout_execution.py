@@ -127,7 +127,7 @@ async def test_a_status_that_was_updated_meanwhile_makes_no_difference(kind: str
     assert history.image == "web:2"
 
 
-async def test_progress_is_the_rollouts_and_a_deleted_workload_is_a_failure() -> None:
+async def test_progress_follows_the_rollout_and_a_deleted_workload_is_a_failure() -> None:
     history = RolloutHistory("Deployment", *THREE)
     step = await history.plan()
     assert step.operation.progress(step.planned, history.live).state == "done"

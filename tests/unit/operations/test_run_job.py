@@ -92,7 +92,7 @@ async def test_planning_tries_the_creation() -> None:
     assert isinstance(harness.of, Polled)
 
 
-async def test_a_name_that_was_asked_for_is_signed_and_must_be_free() -> None:
+async def test_a_requested_name_is_part_of_the_plan_and_must_be_unused() -> None:
     harness = await Harness(name="by-hand").planned()
     assert harness.step.changes[0].field == "Job by-hand"
     outcome = await harness.execute(harness.step)
@@ -120,7 +120,7 @@ async def test_of_many_containers_the_first_are_shown(count: int, end: str) -> N
     assert (change.after or "").partition(" (sha256:")[0] == f"i0; i1; i2; i3; {end}"
 
 
-async def test_a_missing_right_is_passed_on() -> None:
+async def test_a_missing_permission_is_reported() -> None:
     harness = Harness()
     harness.cluster.faults["dry-run"].append(forbidden())
     with pytest.raises(ApiError):
@@ -182,7 +182,7 @@ async def test_a_finished_job_stays_long_enough_to_be_found(
     assert harness.job()["spec"].get("ttlSecondsAfterFinished") == kept
 
 
-async def test_a_job_that_may_have_been_tidied_away_is_not_made_again() -> None:
+async def test_a_job_that_may_have_been_cleaned_up_is_not_created_again() -> None:
     harness = await Harness().planned()
     harness.clock.advance(seconds=3601)
     with pytest.raises(RejectedError, match=r"over 60 minutes ago\. .* may have run") as caught:
@@ -205,9 +205,7 @@ async def test_a_job_that_was_deleted_before_its_end_was_seen_is_not_made_again(
     assert harness.jobs == {}
 
 
-async def test_a_clock_that_is_half_an_hour_slow_does_not_make_a_job_again_that_was_tidied_away() -> (
-    None
-):
+async def test_a_clock_that_is_half_an_hour_slow_does_not_recreate_a_cleaned_up_job() -> None:
     harness = await Harness(cron_job(job={"ttlSecondsAfterFinished": 0})).planned()
     await harness.execute(harness.step)
     kept = harness.job()["spec"]["ttlSecondsAfterFinished"]
@@ -230,7 +228,7 @@ async def test_a_job_that_is_still_there_is_found_however_late() -> None:
 @for_each(
     "how", [set_image, lambda live: live["spec"]["jobTemplate"]["metadata"].update(labels={})]
 )
-async def test_a_template_that_changed_is_signed_again(how: Any) -> None:
+async def test_a_changed_template_needs_a_new_approval(how: Any) -> None:
     harness = await Harness().planned()
     harness.cluster.change(harness.path, how)
     with pytest.raises(StaleError, match="job template"):
@@ -238,13 +236,13 @@ async def test_a_template_that_changed_is_signed_again(how: Any) -> None:
     assert not harness.jobs
 
 
-async def test_another_schedule_is_no_change() -> None:
+async def test_another_schedule_is_not_a_change() -> None:
     harness = await Harness().planned()
     harness.cluster.change(harness.path, lambda live: live["spec"].update(schedule="@daily"))
     assert (await harness.execute(harness.step)).changed
 
 
-async def test_a_cron_job_that_is_gone_or_another_is_stale() -> None:
+async def test_the_plan_is_stale_if_the_cron_job_is_gone_or_replaced() -> None:
     harness = await Harness().planned()
     recreated(harness.path, harness.cluster)
     with pytest.raises(StaleError, match="recreated"):
@@ -405,7 +403,7 @@ async def test_a_job_that_is_deleted_meanwhile_has_no_known_end(another: bool) -
     assert progress == harness.step.operation.gone(harness.step.planned)
 
 
-async def test_a_round_that_cannot_look_is_made_again() -> None:
+async def test_a_failed_read_of_the_job_is_raised_for_a_retry() -> None:
     harness = await Harness().planned()
     outcome = await harness.execute(harness.step)
     harness.cluster.faults["get"].append(unavailable())
@@ -413,7 +411,7 @@ async def test_a_round_that_cannot_look_is_made_again() -> None:
         await harness.round(outcome)
 
 
-async def test_what_it_waits_for_is_reported() -> None:
+async def test_progress_reports_what_the_job_is_waiting_for() -> None:
     harness = await Harness(cron_job(job={"suspend": True})).planned()
     outcome = await harness.execute(harness.step)
     assert "suspended" in (await harness.round(outcome)).message

@@ -48,11 +48,11 @@ def test_a_precondition_that_does_not_hold_is_rejected() -> None:
 
 
 @for_each("current", [3, None])
-def test_a_precondition_that_holds_is_no_obstacle(current: int | None) -> None:
+def test_a_precondition_that_holds_is_accepted(current: int | None) -> None:
     operation(replicas=5, current=current).check(workload(replicas=3))
 
 
-def test_a_precondition_of_zero_is_one() -> None:
+def test_a_precondition_of_zero_replicas_is_enforced() -> None:
     with pytest.raises(RejectedError, match="has 3 replicas, not 0"):
         operation(replicas=5, current=0).check(workload(replicas=3))
 
@@ -76,7 +76,7 @@ def test_undo_scales_back_to_what_it_was_without_a_precondition() -> None:
     assert undo == operation(replicas=3)
 
 
-def test_there_is_nothing_to_undo_where_nothing_changes_or_the_number_is_beyond_us() -> None:
+def test_there_is_no_undo_without_a_change_or_above_the_replica_limit() -> None:
     assert operation(replicas=3).undo(workload(replicas=3)) is None
     assert operation(replicas=3).undo(workload(replicas=10_001)) is None
     assert operation(replicas=3).undo(workload(replicas=10_000)) == operation(replicas=10_000)

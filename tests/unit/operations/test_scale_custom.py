@@ -74,7 +74,7 @@ async def test_the_plan_reports_from_and_to_and_how_to_undo_it() -> None:
     assert harness.replicas == 1
 
 
-async def test_it_is_scaled_once_however_often_it_is_tried() -> None:
+async def test_an_object_is_scaled_once_however_often_it_is_retried() -> None:
     harness = Harness()
     step = await harness.plan(scale(3))
     assert await harness.trace(step) is Trace.NONE

@@ -36,7 +36,7 @@ def test_both_bounds_change_and_nothing_else() -> None:
     assert summary == f"Set the bounds of {where} from 1-5 replicas to 2-9 replicas"
 
 
-def test_a_bound_that_stays_is_no_change() -> None:
+def test_an_unchanged_bound_is_not_a_change() -> None:
     assert [each.field for each in bounds(1, 9).changes(live())] == ["spec.maxReplicas"]
     assert bounds(1, 5).changes(live()) == ()
     assert bounds(1, 5).undo(live()) is None
@@ -83,5 +83,5 @@ def test_the_replicas_above_the_new_maximum_are_affected() -> None:
 
 
 @for_each(("scales", "risk"), [("Deployment", Risk.MEDIUM), ("StatefulSet", Risk.HIGH)])
-def test_it_is_as_risky_as_scaling_the_workload(scales: str, risk: Risk) -> None:
+def test_setting_bounds_is_as_risky_as_scaling_the_workload(scales: str, risk: Risk) -> None:
     assert bounds(2, 9).risk(live(scales=scales))[0] is risk

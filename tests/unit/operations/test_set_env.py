@@ -52,7 +52,7 @@ SIDE, PREP = {"name": "side"}, container("prep", A="2")
 LIVE = templated(WEB, SIDE, init=(PREP,))
 
 
-def test_a_value_changes_and_can_be_taken_back() -> None:
+def test_a_value_is_changed_and_can_be_reverted() -> None:
     of = setting({"A": "9"}, container="web")
     assert changes_of(of, LIVE) == [("containers[web].env[A].value", "2", "9")]
     assert {"name": "A", "value": "9"} in env(done(of, LIVE))["web"]
@@ -61,7 +61,7 @@ def test_a_value_changes_and_can_be_taken_back() -> None:
     assert undone(of, LIVE) == LIVE
 
 
-def test_values_that_are_there_already_and_absent_ones_to_remove_are_no_change() -> None:
+def test_setting_existing_values_and_removing_absent_ones_changes_nothing() -> None:
     of = setting({"A": "2", "B": "1"}, "NOPE", container="web")
     assert of.changes(LIVE) == ()
     assert of.undo(LIVE) is None
@@ -78,7 +78,7 @@ def test_without_a_container_all_get_it_init_containers_too() -> None:
     assert env(undone(of, LIVE)) == env(LIVE)
 
 
-def test_removing_and_setting_in_one() -> None:
+def test_one_operation_can_remove_and_set_variables() -> None:
     of = setting({"NEW": "n"}, "OLD", container="web")
     assert changes_of(of, LIVE) == [
         ("containers[web].env[NEW].value", None, "n"),
@@ -137,7 +137,7 @@ def test_a_removed_value_from_elsewhere_comes_back_in_its_place() -> None:
     assert env(undone(of, LIVE)) == env(LIVE)
 
 
-def test_a_plain_value_that_looks_like_a_reference_reads_otherwise() -> None:
+def test_a_plain_value_that_looks_like_a_reference_is_shown_differently() -> None:
     text = '{"secretKeyRef":{"key":"password","name":"db"}}'
     plain = templated(container("web", REF=text))
     reference = templated(container("web", {"name": "REF", "valueFrom": REF}))
@@ -182,7 +182,7 @@ def test_an_old_value_that_looks_secret_is_neither_shown_nor_kept(of: Operation)
     ]
 
 
-def test_a_plan_does_not_tell_whether_a_guess_at_a_secret_is_right() -> None:
+def test_a_plan_does_not_reveal_whether_a_guess_at_a_secret_is_correct() -> None:
     right = templated(container("web", DB_PASSWORD="guess"))
     wrong = templated(container("web", DB_PASSWORD="other"))
     of = setting({"DB_PASSWORD": "guess"})
@@ -194,7 +194,7 @@ def test_a_login_in_an_address_is_hidden_too() -> None:
     assert "hunter2" not in everything(setting({"DATABASE_URL": "x"}), live)
 
 
-def test_a_new_variable_with_a_secret_name_is_shown_and_can_be_taken_back() -> None:
+def test_a_new_variable_with_a_secret_name_is_shown_and_can_be_reverted() -> None:
     of = setting({"API_TOKEN": "abc"}, container="web")
     assert changes_of(of, LIVE) == [("containers[web].env[API_TOKEN].value", None, "abc")]
     assert of.undo(LIVE) == setting(None, "API_TOKEN", container="web")
@@ -224,7 +224,7 @@ def test_the_summary_holds_no_values() -> None:
         (setting({"A": "x" * 4097}), "longer than 4096"),
     ],
 )
-def test_what_makes_no_sense_is_rejected(of: Operation, words: str) -> None:
+def test_invalid_parameters_are_rejected(of: Operation, words: str) -> None:
     with pytest.raises(RejectedError, match=words) as caught:
         of.check(LIVE)
     assert caught.value.reason == "Invalid"

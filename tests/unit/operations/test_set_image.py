@@ -41,7 +41,7 @@ CASES: dict[str, tuple[Operation, dict[str, str]]] = {
 
 
 @for_each("what", CASES)
-def test_just_the_images_that_differ_change_and_can_be_taken_back(what: str) -> None:
+def test_only_images_that_differ_are_changed_and_can_be_reverted(what: str) -> None:
     of, changed = CASES[what]
     of.check(LIVE)
     after = {name: each["image"] for name, each in containers(done(of, LIVE)).items()}
@@ -62,7 +62,7 @@ def test_the_patch_keeps_the_containers_in_their_order() -> None:
         assert names == ["z", "a"]
 
 
-def test_images_that_are_there_already_are_no_change() -> None:
+def test_setting_the_current_images_changes_nothing() -> None:
     of = images(web="web:1", prep="prep:1")
     assert of.changes(LIVE) == ()
     assert of.undo(LIVE) is None
@@ -93,13 +93,13 @@ def test_a_pod_or_a_cron_job_without_a_status_is_not_verified(kind: str) -> None
     assert step_of(of).operation.progress(step_of(of).planned, live).state == "unverified"
 
 
-def test_a_container_without_an_image_gets_one_that_cannot_be_taken_back() -> None:
+def test_setting_the_image_of_a_container_without_one_cannot_be_reverted() -> None:
     live = templated({"name": "web"})
     assert changes_of(images(web="x"), live) == [("containers[web].image", None, "x")]
     assert images(web="x").undo(live) is None
 
 
-def test_more_images_than_one_operation_can_name_cannot_be_taken_back() -> None:
+def test_more_images_than_one_operation_can_name_cannot_be_reverted() -> None:
     live = templated(*({"name": f"c{number}", "image": "1"} for number in range(40)))
     assert len(images(all_="2").changes(live)) == 40
     assert images(all_="2").undo(live) is None

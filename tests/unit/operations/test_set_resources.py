@@ -36,7 +36,7 @@ def resources(container: str | None = None, **sides: dict[str, str]) -> Operatio
     return asked("SetResources", setResources=parameters)
 
 
-def test_the_same_amount_written_otherwise_is_no_change() -> None:
+def test_the_same_amount_in_another_notation_is_not_a_change() -> None:
     of = resources("web", limits={"cpu": "0.5", "memory": "1024Mi"}, requests={"cpu": "0.1"})
     live = templated(HAS)
     assert of.changes(live) == ()
@@ -132,7 +132,7 @@ UNDONE: dict[str, tuple[Operation, JsonObject, str, str | None]] = {
 
 
 @for_each("what", UNDONE)
-def test_undo_brings_back_what_was(what: str) -> None:
+def test_undo_restores_the_previous_resources(what: str) -> None:
     of, live, type_, container = UNDONE[what]
     back = undo_of(of, live)
     assert back is not None
@@ -182,7 +182,7 @@ def test_each_resource_is_written_once_with_its_quantity(text: str, wrong: str) 
         (resources(requests={"x" * 400: "1"}), f'"{"x" * 63}…" is not a valid resource name'),
     ],
 )
-def test_what_makes_no_sense_is_rejected(of: Operation, words: str) -> None:
+def test_invalid_parameters_are_rejected(of: Operation, words: str) -> None:
     with pytest.raises(RejectedError, match=words) as caught:
         of.check(templated(HAS))
     assert caught.value.reason == "Invalid"

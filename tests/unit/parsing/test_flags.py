@@ -78,7 +78,7 @@ REFUSED = [
 
 
 @for_each(("command", "rejected", "advice"), REFUSED)
-def test_rejections_say_what_to_write_instead(command: str, rejected: str, advice: str) -> None:
+def test_rejections_suggest_what_to_write_instead(command: str, rejected: str, advice: str) -> None:
     outcome = parse(f"kubectl {command}")
     assert isinstance(outcome, Rejection), outcome
     assert (outcome.rejected, advice in outcome.message) == (RejectionClass(rejected), True), (

@@ -68,7 +68,7 @@ def test_an_invalid_match_matches_everything(spec: dict[str, Any]) -> None:
 
 
 @for_each("body", [{}, {"metadata": None}, {"spec": "x"}, {"spec": {"require": 3}}])
-def test_an_object_that_is_no_policy_matches_everything(body: dict[str, Any]) -> None:
+def test_an_object_that_is_not_a_policy_matches_everything(body: dict[str, Any]) -> None:
     read = parse_policy(body)
     assert read.problem is not None
     assert read.matches(RequestFacts("u", "shop", "r", "", FACTS.risk, (), ()), NamespaceLabels())

@@ -197,7 +197,7 @@ def test_the_expiry_counts_from_the_creation() -> None:
     assert assess(request(), PLAN, ALONE, START).expires_at is None
 
 
-def test_a_signed_request_waits_for_its_time() -> None:
+def test_an_approved_request_waits_for_its_start_time() -> None:
     of = signed(planned(request(not_before=START + HOUR), PLAN), ALICE)
     early = decide(of, ALONE, START)
     assert is_wait(early, "NotBefore", START + HOUR)
@@ -235,13 +235,13 @@ def test_an_expired_request_reports_whether_approvals_were_missing(
     assert ("No approval was missing" if approvals else "Not approved before") in message
 
 
-def test_a_signed_request_expires_before_a_later_not_before() -> None:
+def test_an_approved_request_expires_before_a_later_not_before() -> None:
     of = signed(planned(request(not_before=START + HOUR, expires_after="30m"), PLAN), ALICE)
     assert is_wait(decide(of, ALONE, START), "NotBefore", START + HOUR / 2)
     assert decide(of, ALONE, START + HOUR / 2) == Expire(at=START + HOUR / 2)
 
 
-def test_an_unsigned_request_waits_for_signatures_before_its_time() -> None:
+def test_an_unapproved_request_waits_for_approval_before_its_start_time() -> None:
     of = planned(request(not_before=START + HOUR), PLAN)
     assert is_wait(decide(of, ALONE, START), "SignaturesMissing")
 

@@ -547,7 +547,7 @@ def of_case(case: Case) -> tuple[ApprovalRequest, PolicyContext]:
 
 
 @for_each("what", CASES)
-def test_policies_decide_about_signed_and_unsigned_requests(what: str) -> None:
+def test_policies_decide_on_requests_with_and_without_approvals(what: str) -> None:
     case = CASES[what]
     of, context = of_case(case)
     decision = decide(of, context, START)
@@ -609,7 +609,7 @@ def test_requests_older_than_the_history_are_not_approved_automatically() -> Non
     assert "It was proposed more than a week ago" in decision.message
 
 
-def test_a_full_limit_is_not_waited_for_if_users_have_to_sign_anyway() -> None:
+def test_a_full_limit_is_not_waited_for_if_users_have_to_approve_anyway() -> None:
     auto = {"riskAtMost": "low", "limitPerHour": 1}
     of = planned(made=PLAN)
     context = under(policy(autoApprove=auto), past=[past(-60, automatic=True)])

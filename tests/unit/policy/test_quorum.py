@@ -94,7 +94,7 @@ def test_signatures_are_counted(what: str) -> None:
     assert tuple(each.signer for each in counted.denials) == case.denials
 
 
-def test_the_quorum_is_complete_when_as_many_have_signed_as_are_needed() -> None:
+def test_the_quorum_is_complete_when_enough_users_have_approved() -> None:
     for signers, complete, shown in (
         (0, False, "0/2"),
         (1, False, "1/2"),
@@ -168,7 +168,7 @@ THRESHOLDS: dict[str, tuple[tuple[Threshold, ...], tuple[Signature, ...], dict[s
 
 
 @for_each("what", THRESHOLDS)
-def test_thresholds_count_each_signer_once(what: str) -> None:
+def test_thresholds_count_each_approver_once(what: str) -> None:
     thresholds, signatures, lacking = THRESHOLDS[what]
     found = Thresholds(thresholds=thresholds).missing("p", signatures)
     assert {each.what: each.count for each in found} == lacking

@@ -22,7 +22,7 @@ def signed_after_an_hour(uid: str = "r", *, planned: float = 0) -> FinishedReque
         (2, "3h", [DifferenceKind.STOPPED]),
     ],
 )
-def test_users_decide_if_they_sign_before_it_can_begin_without_them(
+def test_users_decide_if_they_approve_before_automatic_approval_is_possible(
     frozen_hours: float, expires_after: str, effect: list[DifferenceKind]
 ) -> None:
     require = {"freezeWindows": [absolute(-1, frozen_hours)], "expiresAfter": expires_after}

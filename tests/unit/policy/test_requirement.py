@@ -37,7 +37,7 @@ def test_a_requirement_that_cannot_be_left_out_is_rejected_at_import() -> None:
                 return f"{signature.signer} is nobody"
 
 
-def test_a_requirement_that_lacks_signatures_asks_for_users() -> None:
+def test_a_requirement_that_lacks_approvals_requires_manual_approval() -> None:
     class Witness(Requirement):
         witness: str | None = Field(default=None, description="Who has to sign.")
 

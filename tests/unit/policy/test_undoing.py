@@ -84,12 +84,12 @@ def with_status(of: ApprovalRequest, **status: Any) -> ApprovalRequest:
     return of.with_status(of.status.model_copy(update=status))
 
 
-def test_it_is_approved_without_a_second_person() -> None:
+def test_an_undo_is_approved_without_a_second_approver() -> None:
     assert objection() == ""
     assert objection(minutes=60) == ""
 
 
-def test_it_can_be_begun_after_the_time_if_it_was_approved_in_time() -> None:
+def test_an_undo_approved_in_time_can_start_after_the_deadline() -> None:
     assert objection(with_status(undo(), approved_at=NOW), minutes=90) == ""
 
 
@@ -100,7 +100,7 @@ def undone_before(*, failed: bool = False) -> PolicyContext:
     return under(ALONE, past=[replace(other, failed=failed)])
 
 
-def test_it_can_be_tried_again_if_an_undo_has_failed() -> None:
+def test_a_failed_undo_can_be_tried_again() -> None:
     assert objection(context=undone_before(failed=True)) == ""
 
 
@@ -164,7 +164,7 @@ SOMEBODY_ELSES = "was not the sole approver of shop/scale-web"
         "another policy wants signatures",
     ],
 )
-def test_users_have_to_sign(change: Callable[[], str], why: str) -> None:
+def test_an_undo_that_does_not_qualify_needs_approval(change: Callable[[], str], why: str) -> None:
     assert why in change()
 
 
@@ -176,7 +176,7 @@ def test_a_value_that_may_not_be_shown_is_not_taken_for_the_same() -> None:
     assert "are hidden" in objection(of, done)
 
 
-def test_what_is_no_undo_is_not_approved() -> None:
+def test_a_request_that_is_not_an_undo_is_not_approved() -> None:
     of = planned(request(operation=BACK, requested_by="alice"), plan(BACK))
     assert "No policy approves this automatically" in objection(of)
 

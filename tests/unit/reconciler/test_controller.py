@@ -193,7 +193,7 @@ async def test_planning_is_retried_after_an_internal_error() -> None:
 
 
 @in_virtual_time
-async def test_a_write_that_changes_nothing_is_not_repeated_at_once() -> None:
+async def test_a_write_that_changes_nothing_is_not_repeated_immediately() -> None:
     """This happens if the installed CRD is older than the operator, and drops a field."""
     harness = OperatorHarness(**UNWATCHED)
     calls = []

@@ -57,7 +57,7 @@ async def test_nothing_but_kopfs_backoff_retries_an_action(delay, monkeypatch):
 
 
 @in_virtual_time
-async def test_kopf_is_told_of_each_attempt_that_is_retried_and_of_nothing_else(kopfs_errors):
+async def test_kopf_sees_only_the_attempts_that_are_retried(kopfs_errors):
     harness = OperatorHarness(**UNWATCHED)
     harness.cluster.faults["patch"].extend([unavailable(), unavailable(), forbidden()])
     await harness.carried_out()

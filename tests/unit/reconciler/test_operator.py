@@ -134,7 +134,7 @@ async def test_a_leader_finishes_its_work_before_another_one_begins(parts: Mock)
     assert logs[0]["namespaces"] == "all"
 
 
-async def test_a_leader_that_loses_the_lease_exits_at_once(
+async def test_a_leader_that_loses_the_lease_exits_immediately(
     parts: Mock, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(operator, "os", Mock(_exit=parts.exit))

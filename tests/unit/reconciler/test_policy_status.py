@@ -51,7 +51,7 @@ def test_an_invalid_policy_reports_why_and_what_follows() -> None:
     assert "this policy matches cannot be approved" in condition.message
 
 
-def test_a_policy_that_matches_no_namespace_reports_so_until_it_does() -> None:
+def test_a_policy_that_matches_no_namespace_reports_it_until_one_matches() -> None:
     body = with_status(policy_body(match=SELECTS, signatures=1), NamespaceLabels(complete=True))
     assert body["status"]["namespaces"] == "none"
     said = "Matches no namespace: none has tier=prod"

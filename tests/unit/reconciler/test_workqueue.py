@@ -62,7 +62,7 @@ async def test_a_key_is_reconciled_again_when_it_asks_for_that() -> None:
 
 
 @in_virtual_time
-async def test_anyone_who_comes_earlier_replaces_the_time_that_was_asked_for() -> None:
+async def test_adding_a_key_earlier_replaces_its_scheduled_time() -> None:
     worker = Worker(30, None)
     worker.queue.add("a")
     await worker.until(10)

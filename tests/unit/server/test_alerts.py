@@ -216,7 +216,7 @@ async def test_one_namespace_does_not_prevent_reports_to_others() -> None:
     assert text == "n0: no leader; 1 more namespaces. Group alerts by namespace\n"
 
 
-async def test_two_messages_about_the_same_alert_can_arrive_at_once() -> None:
+async def test_two_messages_about_the_same_alert_can_arrive_concurrently() -> None:
     exists = ApiError("it already exists", code=409)
     assert await send(Server(*[answers] * 3, exists), MESSAGE) == [(200, "")]
 

@@ -140,7 +140,7 @@ def changing(count: int, **change: str) -> dict[str, Any]:
         ({"riskLevel": "high"}, ["Read the plan first"]),
     ],
 )
-async def test_users_pass_what_is_risky_or_long_before_they_decide(
+async def test_risky_or_long_changes_are_linked_before_the_decision_buttons(
     status: dict[str, Any], first: list[str]
 ) -> None:
     page = await request_page.request(LoggedIn(api_with(status=status)).alice, "scale-web")
@@ -172,7 +172,9 @@ async def test_a_signature_is_for_the_plan_that_was_shown(
         ({"uid": "another"}, "was deleted and recreated"),
     ],
 )
-async def test_a_plan_that_was_not_shown_is_not_signed(form: dict[str, str], problem: str) -> None:
+async def test_a_plan_that_was_not_shown_is_not_approved(
+    form: dict[str, str], problem: str
+) -> None:
     api = api_with()
     status, page = await press(api, "approve", **form)
     assert (status, problem in page) == (409, True)
@@ -270,7 +272,7 @@ async def test_unknown_actions_are_rejected() -> None:
         (ApiError("not allowed", code=403), 409),
     ],
 )
-async def test_an_open_page_can_tell_an_outage_from_a_rejection(
+async def test_the_status_code_distinguishes_an_outage_from_a_rejection(
     error: ApiError, status: int
 ) -> None:
     async with TestClient(TestServer(create_app(LoggedIn(Server(error))))) as client:

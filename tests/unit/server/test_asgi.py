@@ -19,7 +19,9 @@ from countersign.errors import ApiError
 from countersign.server import asgi
 
 
-async def test_it_answers_until_the_server_ends(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_the_asgi_application_responds_until_the_server_stops(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     life = []
 
     @asynccontextmanager

@@ -36,7 +36,7 @@ def settings(**given: object) -> ServerSettings:
     return ServerSettings.model_validate(known | given)
 
 
-async def test_it_serves_users_alertmanager_and_agents_until_sigterm(
+async def test_the_server_serves_users_alertmanager_and_agents_until_sigterm(
     plain_http: None, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     agents = Starlette(routes=[Route("/mcp", lambda _: Response(), methods=["POST"])])
@@ -65,7 +65,7 @@ async def test_it_serves_users_alertmanager_and_agents_until_sigterm(
     assert not await asyncio.to_thread(answers, f"{given.url}/healthz")
 
 
-def test_without_the_mcp_sdk_it_reports_what_agents_need(
+def test_without_the_mcp_sdk_the_server_reports_what_to_install(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setitem(sys.modules, "countersign.mcp.http", None)

@@ -62,7 +62,7 @@ async def site(plain_http: None, tmp_path: Path) -> AsyncIterator[Site]:
             yield Site(api, client)
 
 
-async def test_requests_can_be_chosen_by_person_time_outcome_and_words(site: Site) -> None:
+async def test_requests_can_be_filtered_by_user_time_outcome_and_text(site: Site) -> None:
     today = {"creationTimestamp": format_time(datetime.now(UTC) - timedelta(hours=1))}
     site.put("one", spec={"requestedBy": "bob"})
     site.put("two", spec={"signatures": [signed_by("bob")], "description": "Sale"}, metadata=today)
@@ -267,7 +267,7 @@ async def test_the_first_page_leads_to_more_only_if_there_are_more(
     assert [each.count('<a id="shop/') for each in (first, second)] == [50, count - 50]
 
 
-async def test_the_first_page_reports_what_its_user_may_sign_in_their_namespace() -> None:
+async def test_the_first_page_shows_what_its_user_may_approve_in_their_namespace() -> None:
     rights = [permission_to_approve(risk, "shop") for risk in ("low", "medium")]
 
     def answer(call: Call) -> dict[str, Any]:

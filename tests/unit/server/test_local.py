@@ -44,7 +44,7 @@ async def test_the_link_logs_in_one_browser_once(link: str, browser: ClientSessi
         assert await status(another, page) == 403
 
 
-async def test_the_page_ends_with_its_command(browser: ClientSession) -> None:
+async def test_the_web_ui_stops_when_its_command_ends(browser: ClientSession) -> None:
     async with serve(Server(ALICE).client) as link:
         assert await status(browser, link.partition("/login")[0]) == 403
     with pytest.raises(ClientConnectionError):
@@ -60,7 +60,7 @@ async def test_another_name_for_this_address_is_rejected(link: str, browser: Cli
         assert await status(browser, page, host=host) == 403
 
 
-async def test_another_website_cannot_sign(link: str, browser: ClientSession) -> None:
+async def test_another_website_cannot_approve(link: str, browser: ClientSession) -> None:
     assert await status(browser, link) == 200
     url = f"{link.partition('/login')[0]}/requests/shop/web/approve"
     for headers in ({}, {"Origin": "null"}, {"Origin": "http://evil.example"}):

@@ -49,7 +49,7 @@ def test_no_text_can_hide_or_reorder_what_is_shown() -> None:
     assert "[31m on&lt;b&gt;" in page
 
 
-async def test_signers_of_an_outdated_plan_are_asked_again(browser: Browser) -> None:
+async def test_approvers_of_an_outdated_plan_are_asked_again(browser: Browser) -> None:
     signed = item(spec={"signatures": [signed_by("alice", plan=OTHER)]})
     browser.api.put("approvalrequests", signed)
     for name, asked in {"alice": True, "bob": False}.items():
@@ -58,7 +58,7 @@ async def test_signers_of_an_outdated_plan_are_asked_again(browser: Browser) -> 
         assert "(does not count: it is for another plan)" in page
 
 
-async def test_earlier_requests_say_when_they_ended(browser: Browser) -> None:
+async def test_earlier_requests_show_when_they_ended(browser: Browser) -> None:
     ended = format_time(datetime.now(UTC) - timedelta(hours=2, seconds=5))
     finished = {"type": "Finished", "status": "True", "reason": "x", "lastTransitionTime": ended}
     before = {"status": {"conditions": [finished]}, "metadata": {"uid": "another"}}

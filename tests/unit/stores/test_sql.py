@@ -57,7 +57,9 @@ async def test_a_database_that_was_down_is_used_once_it_is_back(tmp_path: Path) 
         assert await store.get(entry(1).id) == entry(1)
 
 
-async def test_a_file_that_is_no_database_is_an_error_and_is_left_as_it_is(tmp_path: Path) -> None:
+async def test_a_file_that_is_not_a_database_is_an_error_and_is_left_unchanged(
+    tmp_path: Path,
+) -> None:
     file = tmp_path / "knowledge.db"
     file.write_text("something else " * 100)
     async with opened(f"sqlite:///{file}") as store:
@@ -146,7 +148,7 @@ def test_urls_are_read_as_psql_reads_them(url: str, parameters: dict[str, str]) 
         ("/none", "sslrootcert=system", None, "system"),
     ],
 )
-def test_psycopg_is_told_where_the_authorities_of_the_system_are(
+def test_psycopg_is_given_the_path_of_the_system_certificate_authorities(
     file: str, query: str, mode: str | None, authorities: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("SSL_CERT_FILE", file)

@@ -45,7 +45,7 @@ def test_a_line_of_ours_is_a_json_object(capsys: pytest.CaptureFixture[str]) -> 
     assert datetime.fromisoformat(line["time"]).tzinfo is not None
 
 
-def test_a_line_of_a_library_is_one_too(capsys: pytest.CaptureFixture[str]) -> None:
+def test_a_line_of_a_library_is_a_json_object_too(capsys: pytest.CaptureFixture[str]) -> None:
     set_up_logs("json", "info")
     logging.getLogger("some.library").warning("it says %s", "so")
     [line] = lines(capsys)
@@ -70,7 +70,7 @@ def test_the_level_holds_for_all_and_kopf_is_quiet(capsys: pytest.CaptureFixture
     assert [line["event"] for line in lines(capsys)] == ["but this"]
 
 
-def test_on_a_console_lines_are_for_users(capsys: pytest.CaptureFixture[str]) -> None:
+def test_the_console_format_is_human_readable(capsys: pytest.CaptureFixture[str]) -> None:
     set_up_logs("console", "info")
     structlog.get_logger().info("lease acquired")
     shown = capsys.readouterr().err
@@ -97,7 +97,7 @@ def test_a_traceback_on_a_console_shows_no_variables(capsys: pytest.CaptureFixtu
     ("log_format", "on_terminal", "is_json"),
     [("auto", False, True), ("auto", True, False), ("json", True, True)],
 )
-def test_only_on_a_terminal_lines_are_for_users_by_default(
+def test_logs_are_human_readable_by_default_only_on_a_terminal(
     log_format: Any, on_terminal: bool, is_json: bool, capsys: pytest.CaptureFixture[str]
 ) -> None:
     with pytest.MonkeyPatch.context() as patch:
@@ -107,7 +107,7 @@ def test_only_on_a_terminal_lines_are_for_users_by_default(
     assert capsys.readouterr().err.startswith("{") is is_json
 
 
-def test_every_line_about_a_request_bears_its_name_uid_and_phase(
+def test_every_line_about_a_request_has_its_name_uid_and_phase(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     set_up_logs("json", "info")

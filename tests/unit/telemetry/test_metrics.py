@@ -51,7 +51,7 @@ def test_everything_that_is_counted_is_on_the_metrics_page() -> None:
     assert page["countersign_blocking_policies{reason=PolicyInvalid}"] == 0
 
 
-def test_the_lease_that_is_lost_is_seen() -> None:
+def test_the_leader_metric_shows_a_lost_lease() -> None:
     meter = PrometheusMeter()
     assert samples(meter)["countersign_leading"] == 0
     meter.leads(True)

@@ -106,7 +106,7 @@ def test_a_file_can_have_up_to_1_mib(tmp_path: Path) -> None:
     assert len(read_text(file)) == 1 << 20
 
 
-def test_what_is_no_ordinary_file_is_rejected_at_once(tmp_path: Path) -> None:
+def test_anything_but_a_regular_file_is_rejected_immediately(tmp_path: Path) -> None:
     with pytest.raises(ConfigError, match="No such file"):
         read_text(tmp_path / "none")
     with pytest.raises(ConfigError, match="Is a directory"):

@@ -71,7 +71,7 @@ def test_a_clipped_text_is_one_line() -> None:
     assert len(clip("\n" * 5000 + "x" * 5000)) == 1024
 
 
-def test_what_stands_behind_a_long_text_is_whole() -> None:
+def test_clipping_a_long_text_keeps_its_suffix_whole() -> None:
     assert clip_before("a short text.", " And what to do.", 40) == "a short text. And what to do."
     assert clip_before("a " * 40, " Do it.", 20) == "a a a a a a … Do it."
     assert len(clip_before("a" * 41, " And what to do.", 40)) == 40
@@ -92,5 +92,7 @@ def test_what_cannot_be_seen_is_escaped() -> None:
         ("wеb", "U+0435 CYRILLIC SMALL LETTER IE"),
     ],
 )
-def test_the_first_character_that_no_name_has_is_named(name: str, odd: str | None) -> None:
+def test_the_first_character_that_is_invalid_in_a_name_is_reported(
+    name: str, odd: str | None
+) -> None:
     assert odd_character(name) == odd

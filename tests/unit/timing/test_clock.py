@@ -65,7 +65,7 @@ def test_there_is_no_time_before_the_first_answer() -> None:
 
 
 @for_each("headers", [{}, {"Date": "yesterday"}, {"Date": ""}])
-def test_an_answer_without_a_date_tells_no_time(headers: dict[str, str]) -> None:
+def test_a_response_without_a_date_does_not_set_the_clock(headers: dict[str, str]) -> None:
     clock = ServerClock()
     clock.synchronize(headers, 0.0)
     with pytest.raises(ApiError):
@@ -106,7 +106,7 @@ def test_a_slow_answer_does_not_put_the_clock_back() -> None:
     assert machine.off == pytest.approx(0, abs=1e-5)
 
 
-def test_an_answer_from_a_cache_tells_nothing() -> None:
+def test_a_cached_response_does_not_set_the_clock() -> None:
     machine = Machine()
     machine.ask()
     machine.server -= timedelta(hours=1)
@@ -116,7 +116,7 @@ def test_an_answer_from_a_cache_tells_nothing() -> None:
 
 
 @for_each("step", [-MONTH, MONTH])
-def test_a_server_whose_clock_is_set_right_is_followed(step: float) -> None:
+def test_a_correction_of_the_server_clock_is_followed(step: float) -> None:
     machine = Machine()
     machine.ask()
     machine.server += timedelta(seconds=step)
@@ -128,7 +128,7 @@ DELAY = st.floats(0, 10)
 
 
 @given(ahead=st.floats(-MONTH, MONTH), asked=st.lists(st.tuples(DELAY, DELAY, DELAY), min_size=1))
-def test_it_is_never_off_by_more_than_a_second_and_the_fastest_answers_time(
+def test_the_clock_is_off_by_at_most_a_second_plus_the_fastest_round_trip(
     ahead: float, asked: list[tuple[float, float, float]]
 ) -> None:
     machine = Machine(ahead)

@@ -31,7 +31,7 @@ class Crowd:
 
 
 @in_virtual_time
-async def test_no_more_go_on_than_may_in_all_and_of_each() -> None:
+async def test_concurrency_is_limited_in_total_and_per_key() -> None:
     crowd = Crowd(KeyedLimiter(in_all=8, of_each=3))
     await asyncio.gather(*(crowd.one(f"ns-{number % 5}") for number in range(100)))
     assert len(crowd.done) == 100
@@ -60,7 +60,7 @@ async def test_nothing_is_kept_of_keys_that_no_one_uses() -> None:
 
 
 @in_virtual_time
-async def test_a_turn_ends_with_an_error_as_well() -> None:
+async def test_a_slot_is_released_after_an_error() -> None:
     turns = KeyedLimiter(in_all=1, of_each=1)
     for _ in range(2):
         with pytest.raises(ValueError, match="oh"):

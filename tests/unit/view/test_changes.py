@@ -99,7 +99,7 @@ def test_some_changes_need_a_closer_look(
     assert mark is None if why is None else why in mark.note.text
 
 
-def test_one_letter_that_is_another_is_marked() -> None:
+def test_a_lookalike_letter_is_marked() -> None:
     [row] = table([change(IMAGE, "registry.acme/web:1", "registry.acrne/web:1")]).rows
     start, end = Piece("registry.ac", differs=False), Piece("e/web:1", differs=False)
     assert row.before == (start, Piece("m", differs=True), end)

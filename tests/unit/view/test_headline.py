@@ -88,7 +88,7 @@ def test_the_title_has_the_command_but_no_password(command, title):
     assert view_of(request).title == title
 
 
-def test_a_dry_run_is_no_alarm():
+def test_a_dry_run_shows_no_alarm():
     plan = with_steps(creation("proxy", pod=PRIVILEGED)).status.plan.to_json()
     alarm, text = first_line(
         pending(phase="Succeeded", spec={"dryRun": True}, status={"plan": plan})
@@ -140,7 +140,7 @@ def test_commands_and_lost_traffic_are_dangers(planned, alarm):
     assert first_line(with_steps(planned))[0] == alarm
 
 
-def test_the_undo_of_a_job_is_no_promise():
+def test_a_job_is_not_shown_as_undoable():
     view = view_of(with_steps(creation("fix", "Job", running("true")) | {"undo": scaled_back()}))
     assert view.can_undo is False
 
@@ -202,13 +202,13 @@ def reverted():
         (hold("Expired"), ("Expired.", ""), "bad"),
     ],
 )
-def test_after_a_success_it_has_the_latest_news(status, expected, tone):
+def test_after_a_success_the_headline_shows_the_latest_state(status, expected, tone):
     message = f"{plan_step()['summary']}: done; 5 of 5 replicas are available."
     request = pending(phase="Succeeded", status={"message": message, **status})
     assert (first_line(request), state_of(request)[1]) == (expected, tone)
 
 
-def test_during_a_rollback_it_has_the_cause_and_not_the_plan():
+def test_during_a_rollback_the_headline_shows_the_cause_and_not_the_plan():
     ran = [entry(0, "Failed")]
     request = failed(ran, steps=(setting(),), phase="Executing", message="Step 2.")
     assert first_line(request) == ("Rolling back. Cause: It broke.", "Step 2.")

@@ -60,7 +60,7 @@ To see what it still needs: kubectl countersign explain scale-web -n shop
 """
 
 
-def test_a_request_is_shown_with_everything_that_a_signer_needs() -> None:
+def test_a_request_is_shown_with_everything_that_an_approver_needs() -> None:
     entries = [
         signed_by("bob", plan=OTHER, groups=["sre"], comment="ok"),
         signed_by("carol", decision="Deny"),
@@ -70,7 +70,7 @@ def test_a_request_is_shown_with_everything_that_a_signer_needs() -> None:
     assert {("- 3", "red"), ("+ 5", "green")} < {span for each in lines for span in each.spans}
 
 
-def test_proposers_are_told_who_can_approve_their_request() -> None:
+def test_requesters_see_who_can_approve_their_request() -> None:
     shown = plain(details(pending(), NOW, objection="you proposed it"))
     assert "Approvers include group sre.\nYou cannot approve it: you proposed it.\n" in shown
 
@@ -255,7 +255,7 @@ def test_expected_and_measured_impact_are_shown_separately() -> None:
     assert "Dry run       planned only" in shown
 
 
-def test_a_stale_plan_reports_so() -> None:
+def test_a_stale_plan_is_marked_as_stale() -> None:
     planned = item()["status"]["conditions"][0] | {"status": "False", "reason": "Stale"}
     assert "a new one is being made" in plain(
         details(pending(status={"conditions": [planned]}), NOW)
@@ -270,7 +270,7 @@ def test_a_request_without_a_plan_can_be_shown() -> None:
     assert "approve it" not in shown
 
 
-def test_requests_that_need_no_signature_do_not_ask_for_one() -> None:
+def test_requests_that_need_no_approval_do_not_ask_for_one() -> None:
     shown = plain(details(pending(status={"missingSignatures": []}), NOW))
     assert "approve it" not in shown
     assert "To see what it still needs: kubectl countersign explain scale-web -n shop" in shown

@@ -67,7 +67,7 @@ COMMAND = "kubectl countersign approve scale-web -n shop"
         (OwnSignature("dave", "you proposed it"), "You (dave) cannot: you proposed it.\n"),
     ],
 )
-def test_users_are_told_to_sign_only_if_their_signature_would_count(
+def test_users_are_asked_to_approve_only_if_their_approval_would_count(
     own: OwnSignature, said: str
 ) -> None:
     shown = explained(pending(), named("one", comment=True), own=own)

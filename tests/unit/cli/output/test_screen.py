@@ -266,7 +266,7 @@ class Interrupting(io.StringIO):
         return "y\n"
 
 
-def test_ctrl_c_during_a_read_that_blocks_is_no_yes(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_ctrl_c_during_a_blocking_read_does_not_confirm(monkeypatch: pytest.MonkeyPatch) -> None:
     answers = []
 
     async def ask() -> None:

@@ -255,7 +255,7 @@ def test_the_description_has_no_repetitions(api: StoringApi) -> None:
     )
 
 
-def test_a_playbook_that_does_not_match_can_be_forced_and_the_description_reports_so(
+def test_a_mismatched_playbook_can_be_forced_and_the_description_notes_it(
     api: StoringApi,
 ) -> None:
     api.put("incidents", incident(labels={"alertname": "Other", "namespace": "shop"}))
@@ -320,7 +320,7 @@ def test_a_wrong_command_line_sends_no_request(
     assert api.asked == []
 
 
-def test_a_missing_right_to_read_playbooks_is_reported(
+def test_a_missing_permission_to_read_playbooks_is_reported(
     api: StoringApi, capsys: pytest.CaptureFixture[str]
 ) -> None:
     api.refuses = (f"{GROUP}/namespaces/shop/playbooks",)

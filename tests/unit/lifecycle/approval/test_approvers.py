@@ -34,7 +34,7 @@ def approvers(of: ReconcilerHarness) -> tuple[tuple[str, ...], tuple[str, ...]]:
     return found.groups, found.users
 
 
-async def test_groups_in_policies_are_approvers_if_they_have_the_right() -> None:
+async def test_groups_in_policies_are_approvers_if_they_have_the_permission() -> None:
     of = harness(BOTH, able=("sre", "zoe"))
     await of.reconcile()
     assert approvers(of) == (("sre",), ("zoe",))
@@ -42,7 +42,7 @@ async def test_groups_in_policies_are_approvers_if_they_have_the_right() -> None
     assert of.access.asked == ["sre", "owners", "zoe"], "each is asked about once"
 
 
-async def test_users_whose_signature_does_not_count_are_no_approvers() -> None:
+async def test_users_whose_approval_does_not_count_are_not_approvers() -> None:
     of = harness(BOTH, able=("sre", "owners"))
     await of.reconcile()
     made = of.request.status.plan
@@ -59,7 +59,7 @@ async def test_users_whose_signature_does_not_count_are_no_approvers() -> None:
 
 
 @in_virtual_time
-async def test_required_groups_without_the_right_are_named_until_they_have_it() -> None:
+async def test_required_groups_without_the_permission_are_named_until_they_have_it() -> None:
     of = harness(BOTH, able=("owners",))
     await of.reconcile()
     found = of.request.status.approvers
@@ -193,7 +193,7 @@ async def test_slow_access_reviews_delay_the_plan_by_a_second_at_most() -> None:
 
 
 @in_virtual_time
-async def test_approvers_are_looked_up_again_while_no_one_has_the_right() -> None:
+async def test_approvers_are_looked_up_again_while_no_one_has_the_permission() -> None:
     of = OperatorHarness()
     of.access.able = set()
     await of.propose()

@@ -204,7 +204,7 @@ async def test_trust_is_not_looked_up_if_no_policy_requires_it(what: str) -> Non
     assert harness.asked == 0
 
 
-async def test_trust_is_not_looked_up_for_a_signed_request() -> None:
+async def test_trust_is_not_looked_up_for_a_request_that_users_have_approved() -> None:
     harness = await planned(TRUSTING)
     harness.sign("alice")
     await harness.reconcile()
@@ -260,7 +260,7 @@ async def test_trust_that_cannot_be_read_is_unknown_and_read_again(
 
 
 @in_virtual_time
-async def test_users_can_sign_while_the_store_hangs() -> None:
+async def test_users_can_approve_while_the_store_hangs() -> None:
     class Hanging(FakeExecutions):
         async def executions(self, choice: Any) -> Any:
             await asyncio.Event().wait()

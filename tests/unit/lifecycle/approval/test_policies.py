@@ -104,7 +104,7 @@ async def test_a_copied_request_is_not_approved_automatically(
     assert copy.condition("Approved") == "False/SignaturesMissing"
 
 
-async def test_a_request_that_users_sign_is_not_marked_as_original() -> None:
+async def test_a_request_that_users_approve_is_not_marked_as_original() -> None:
     harness = await approved()
     assert harness.request.metadata.original is None
 
@@ -136,7 +136,7 @@ RELEASED = {
 
 
 @for_each("what", RELEASED)
-async def test_a_request_that_other_policies_release_reports_so(what: str) -> None:
+async def test_a_request_that_is_released_by_a_policy_change_reports_it(what: str) -> None:
     before, after, said = RELEASED[what]
     harness = await planned(*before)
     if AUTO not in after:
@@ -183,7 +183,7 @@ async def test_break_glass_has_a_warning_event_with_its_reason() -> None:
     assert "break-glass: Site is down." in found.content
 
 
-async def test_the_entry_of_an_automatic_approval_reports_so() -> None:
+async def test_the_entry_of_an_automatic_approval_is_marked_as_automatic() -> None:
     harness = await planned(AUTO)
     await harness.reconcile()
     await harness.reconcile()

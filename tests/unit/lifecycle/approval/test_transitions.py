@@ -98,7 +98,7 @@ def verifying() -> ApprovalRequest:
 # --- Step by step ---------------------------------------------------------------------------------
 
 
-def test_a_planned_request_has_everything_that_users_need_to_sign() -> None:
+def test_a_planned_request_has_everything_that_approvers_need() -> None:
     of = request(expires_after="1h")
     undo = operation(replicas=3)
     made = plan(undo=undo)
@@ -129,7 +129,7 @@ def test_the_timeline_begins_with_the_proposal() -> None:
     assert [each.type for each in again.timeline] == ["propose", "plan", "plan"]
 
 
-def test_a_plan_that_changes_nothing_reports_so() -> None:
+def test_a_plan_that_changes_nothing_is_reported_as_such() -> None:
     status = transitions.planned(request(), plan(changes=()), Risk.LOW, ALONE, START)
     assert conditions(status)["Planned"] == "True/NoChange"
     assert status.phase is Phase.PENDING
@@ -240,7 +240,7 @@ def test_waiting_for_a_time_is_written_once() -> None:
     assert transitions.waiting(with_status(of, status), decision, after(1)) is None
 
 
-def test_the_message_names_the_latest_signer() -> None:
+def test_the_message_names_the_latest_approver() -> None:
     of = planned(made=PLAN, risk=Risk.HIGH)
     for signer in ("alice", "bob"):
         of = signed(of, signature(signer, plan=PLAN.digest))
@@ -251,7 +251,7 @@ def test_the_message_names_the_latest_signer() -> None:
     assert "bob" in of.status.message
 
 
-def test_the_approval_names_the_signers_and_the_policy_and_fixes_the_time() -> None:
+def test_the_approval_records_the_approvers_the_policy_and_the_time() -> None:
     of = approved(now=after(9))
     assert of.phase is Phase.APPROVED
     assert conditions(of.status)["Approved"] == "True/QuorumReached"
@@ -296,7 +296,7 @@ def cancelled_by(who: str | None) -> ApprovalRequest:
         (cancelled_by(None), Cancel(), ("countersign", "executor")),
     ],
 )
-def test_the_actor_of_an_end_is_anyone_who_has_decided_it(
+def test_the_actor_of_the_final_event_is_the_one_who_decided_it(
     of: ApprovalRequest, decision: Deny | Cancel, actor: tuple[str, str]
 ) -> None:
     assert last_event(transitions.ended_unapproved(of, decision, START))[2:] == actor
@@ -343,7 +343,7 @@ def test_a_verification_is_announced_as_executing() -> None:
 
 
 @for_each(("names", "applied"), [("a", True), ("ab", False)])
-def test_the_status_reports_of_a_single_step_alone_that_it_was_applied(
+def test_only_a_single_step_is_marked_as_applied_during_verification(
     names: str, applied: bool
 ) -> None:
     of = approved(made=plan_of(*(step(operation(name=name, replicas=5)) for name in names)))

@@ -135,7 +135,7 @@ async def test_nothing_is_read_for_a_request_that_undoes_no_other() -> None:
     assert harness.incident_repository.server.calls == []
 
 
-async def test_users_sign_an_undo_while_it_is_unknown_who_may_approve() -> None:
+async def test_an_undo_needs_approval_while_it_is_unknown_who_may_approve() -> None:
     harness = undoing(scaled())
     harness.access.error = ApiError("connection refused")
     with capture_logs() as logs:

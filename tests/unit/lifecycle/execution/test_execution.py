@@ -83,7 +83,7 @@ async def test_the_entry_of_a_typed_operation_has_its_command() -> None:
 
 
 @in_virtual_time
-async def test_the_entry_names_only_signers_whose_signatures_count() -> None:
+async def test_the_entry_names_only_approvers_whose_approvals_count() -> None:
     harness = ReconcilerHarness(clock=LoopClock(), **UNWATCHED)
     await harness.reconcile()
     others = [

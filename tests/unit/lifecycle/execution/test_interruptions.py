@@ -344,7 +344,7 @@ async def test_a_failure_reports_if_the_target_cannot_be_read() -> None:
 
 
 @in_virtual_time
-async def test_a_right_that_is_lost_after_a_lost_response_leaves_the_change_unknown() -> None:
+async def test_a_permission_lost_after_a_lost_response_leaves_the_change_unknown() -> None:
     harness = await approved(action=SCALE)
     harness.cluster.faults["patch"].append(LostResponse())
     step = await harness.reconcile()

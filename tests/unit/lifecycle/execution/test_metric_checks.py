@@ -133,7 +133,7 @@ async def test_without_a_rollback_in_the_plan_a_failed_check_leaves_the_change()
     ],
 )
 @in_virtual_time
-async def test_missing_data_is_no_pass_and_no_reason_to_roll_back(
+async def test_missing_data_neither_passes_nor_triggers_a_rollback(
     values: Values | None, problem: str
 ) -> None:
     harness = await approved(StoredMetrics(values) if values else None)
@@ -158,7 +158,7 @@ async def test_measurements_are_taken_later_if_prometheus_recovers() -> None:
     [([0], "True/Done", 5), ([1], "False/CheckFailed", 3), ([], "False/OutcomeUnknown", 5)],
 )
 @in_virtual_time
-async def test_a_time_without_an_operator_is_judged_by_what_prometheus_has_stored(
+async def test_operator_downtime_is_evaluated_from_the_data_stored_in_prometheus(
     meanwhile: list[float], verified: str | None, replicas: int
 ) -> None:
     metrics = StoredMetrics(lambda time: meanwhile if time == 105 else [0])

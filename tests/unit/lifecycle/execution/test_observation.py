@@ -154,7 +154,7 @@ async def test_an_autoscaler_on_one_target_does_not_hide_later_harm_to_another()
     ids=["for a moment", "for good"],
 )
 @in_virtual_time
-async def test_a_target_that_cannot_be_read_is_no_evidence(written, errors, verified):
+async def test_a_target_that_cannot_be_read_is_not_evidence(written, errors, verified):
     harness = await approved(written)
     asyncio.get_running_loop().call_later(10, harness.cluster.faults["get"].extend, errors)
     await harness.reconcile()

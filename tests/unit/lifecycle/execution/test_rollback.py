@@ -45,7 +45,7 @@ async def executed(harness):
 
 
 @in_virtual_time
-async def test_it_does_not_wait_for_a_state_that_still_has_the_harmful_step():
+async def test_a_rollback_does_not_wait_for_a_state_that_still_has_the_harmful_step():
     harness, pods = proposed(IMAGE, ENV)
     pods.fault_of = crashes_with_the_new_image(harness)
     await executed(harness)
@@ -67,7 +67,7 @@ async def test_the_old_version_starts_only_after_the_new_one_has_stopped():
 
 @pytest.mark.parametrize(("fault", "seconds"), [("crashes", 120), ("unready", 450)])
 @in_virtual_time
-async def test_the_first_sentence_says_that_a_workload_has_not_recovered(fault, seconds):
+async def test_the_first_sentence_reports_that_a_workload_has_not_recovered(fault, seconds):
     harness, pods = proposed(IMAGE)
     pods.fault_of = lambda _name, _container: fault if harness.clock.now() >= after(40) else None
     await executed(harness)

@@ -174,7 +174,7 @@ def warnings(repair: Repair) -> list[tuple[str, str]]:
 
 
 @in_virtual_time
-async def test_a_warning_event_follows_the_write_of_the_answer_no_once() -> None:
+async def test_one_warning_event_is_posted_after_helped_is_written_as_no() -> None:
     repair = Repair(incident="inc-2031")
     await repair.succeed()
     repair.restart_pod()

@@ -244,7 +244,7 @@ async def test_no_one_is_asked_to_approve_what_a_policy_denies(require: JsonObje
     assert harness.request.denied_by_policy
 
 
-async def test_users_are_asked_to_sign_once_a_policy_no_longer_approves_it() -> None:
+async def test_approval_is_requested_once_a_policy_no_longer_approves_automatically() -> None:
     notifier = FakeNotifier()
     harness = ReconcilerHarness(notifier=notifier, **UNWATCHED)
     off = policy("off", suspend=True)
@@ -260,7 +260,7 @@ async def test_users_are_asked_to_sign_once_a_policy_no_longer_approves_it() -> 
 
 @for_each("ends", ["it is signed", "it is deleted"])
 @in_virtual_time
-async def test_a_reminder_is_scheduled_until_the_request_is_signed_or_deleted(ends: str) -> None:
+async def test_a_reminder_is_scheduled_until_the_request_is_approved_or_deleted(ends: str) -> None:
     operator = NotifyingOperator(expires_after=timedelta(hours=2))
     await operator.propose()
     assert operator.notifier.reminders[UID].expires_at == START + timedelta(hours=2)

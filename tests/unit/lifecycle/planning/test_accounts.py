@@ -117,7 +117,7 @@ async def test_planning_fails_if_the_account_does_not_allow_the_operation() -> N
     )
 
 
-async def test_an_account_of_another_namespace_is_not_asked_to_be_allowed_more() -> None:
+async def test_no_extra_permissions_are_suggested_for_an_account_of_another_namespace() -> None:
     harness = ReconcilerHarness(action=f"{SCALE} -n payments")
     advice = (
         ". Propose it in namespace payments, whose executor service account can be granted the "

@@ -50,7 +50,7 @@ SCALE = "kubectl scale deployment/web --replicas=5"
 # --- Planning -------------------------------------------------------------------------------------
 
 
-async def test_a_new_request_gets_a_plan_that_users_can_sign() -> None:
+async def test_a_new_request_gets_a_plan_that_users_can_approve() -> None:
     harness = ReconcilerHarness(action=SCALE)
     step = await harness.reconcile()
     plan = harness.request.status.plan
@@ -74,7 +74,7 @@ async def test_planning_takes_one_read_and_one_dry_run_as_the_service_account() 
     assert harness.replicas == 3
 
 
-async def test_a_conflicting_dry_run_is_repeated_at_once() -> None:
+async def test_a_conflicting_dry_run_is_retried_immediately() -> None:
     harness = ReconcilerHarness(action=SCALE)
     harness.cluster.faults["dry-run"].extend([conflict()] * 4)
     await harness.reconcile()
@@ -113,7 +113,7 @@ async def test_a_typed_operation_is_planned_in_the_requests_namespace() -> None:
 
 
 @for_each(("replicas", "proposed", "risk"), [(5, "critical", Risk.CRITICAL), (0, "low", Risk.HIGH)])
-async def test_the_proposer_can_raise_the_risk_but_not_lower_it(
+async def test_the_requester_can_raise_the_risk_but_not_lower_it(
     replicas: int, proposed: str, risk: Risk
 ) -> None:
     action = f"kubectl scale deployment/web --replicas={replicas}"
@@ -166,7 +166,7 @@ async def test_the_risk_does_not_depend_on_the_api_version_being_given() -> None
         assert harness.request.status.risk_level is Risk.CRITICAL
 
 
-async def test_long_values_that_do_not_fit_into_a_plan_are_signed_by_their_digest() -> None:
+async def test_long_values_that_do_not_fit_into_a_plan_are_approved_by_their_digest() -> None:
     harness = ReconcilerHarness(action="kubectl annotate deployment/web note=short --overwrite")
     long = {"note": "x" * 600_000}
     harness.cluster.change(
@@ -179,7 +179,7 @@ async def test_long_values_that_do_not_fit_into_a_plan_are_signed_by_their_diges
     assert "(sha256:" in str(step.in_full[0].before)
 
 
-async def test_a_plan_that_changes_nothing_can_be_signed_too() -> None:
+async def test_a_plan_that_changes_nothing_can_be_approved_too() -> None:
     harness = ReconcilerHarness(action="kubectl scale deployment/web --replicas=3")
     await harness.reconcile()
     assert harness.condition("Planned") == "True/NoChange"
@@ -327,7 +327,7 @@ async def test_a_missing_permission_reports_what_role_to_give() -> None:
     assert harness.cluster.calls == ["get", "dry-run", "review", "review"]
 
 
-async def test_a_missing_right_of_another_account_is_not_given_by_the_plugin() -> None:
+async def test_setup_is_not_suggested_for_a_missing_permission_of_another_account() -> None:
     harness = ReconcilerHarness(action=SCALE, service_account_name="scaler")
     harness.cluster.faults["get"].append(forbidden(ServiceAccount("shop", "scaler")))
     message = await refused(harness, "Forbidden")
@@ -336,7 +336,7 @@ async def test_a_missing_right_of_another_account_is_not_given_by_the_plugin() -
 
 
 @for_each("verb", ["get", "impersonate"])
-async def test_a_missing_right_to_impersonate_is_explained(verb: str) -> None:
+async def test_a_missing_permission_to_impersonate_is_explained(verb: str) -> None:
     harness = ReconcilerHarness(action=SCALE)
     text = (
         'serviceaccounts "countersign-executor" is forbidden: User "system:serviceaccount:'
@@ -348,7 +348,7 @@ async def test_a_missing_right_to_impersonate_is_explained(verb: str) -> None:
     assert "with the verbs get and impersonate on the account" in message
 
 
-async def test_a_cluster_role_of_an_earlier_version_is_told_as_that() -> None:
+async def test_a_cluster_role_from_an_earlier_version_is_reported_as_outdated() -> None:
     harness = ReconcilerHarness(action=SCALE)
     text = (
         'userextras.authentication.k8s.io "shop/scale" is forbidden: User "system:serviceaccount:'
@@ -384,7 +384,7 @@ BLOCKED = {
 
 
 @for_each("what", BLOCKED)
-async def test_a_rejected_dry_run_fails_before_anybody_signs(what: str) -> None:
+async def test_a_rejected_dry_run_fails_before_anyone_approves(what: str) -> None:
     harness = ReconcilerHarness(action=SCALE)
     harness.cluster.faults["dry-run"].append(BLOCKED[what])
     message = await refused(harness, "DryRunBlocked")

@@ -14,7 +14,7 @@ from tests.support.harnesses.operation import OperationHarness, on, pod
 DELETE = on("DeletePod", "Pod", "web-abc-1")
 
 
-async def test_an_object_that_is_gone_or_ends_is_a_trace_of_its_deletion() -> None:
+async def test_a_missing_or_terminating_object_is_a_trace_of_its_deletion() -> None:
     harness = OperationHarness(DELETE, pod())
     step = await harness.plan()
     assert await harness.trace(step) is Trace.NONE
@@ -42,7 +42,7 @@ async def test_the_successor_of_a_deleted_object_is_not_watched() -> None:
 
 
 @for_each(("seconds", "is_sooner"), [(29, True), (30, False)])
-async def test_an_object_that_ends_is_deleted_again_only_to_end_it_sooner(
+async def test_a_terminating_object_is_deleted_again_only_to_end_it_sooner(
     seconds: int, is_sooner: bool
 ) -> None:
     parameters = DeletePodParameters(grace_period_seconds=seconds)
@@ -51,7 +51,7 @@ async def test_an_object_that_ends_is_deleted_again_only_to_end_it_sooner(
     assert bool((await OperationHarness(of, ending).plan()).changes) is is_sooner
 
 
-async def test_an_answer_that_it_is_gone_needs_no_further_look() -> None:
+async def test_a_response_that_confirms_the_deletion_needs_no_further_read() -> None:
     of = on("DeleteResource", "ConfigMap", "web")
     live = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "web"}}
     harness = OperationHarness(of, live)

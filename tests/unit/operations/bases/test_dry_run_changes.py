@@ -19,7 +19,7 @@ def test_the_status_counts_where_a_patch_can_change_it() -> None:
     assert change.field == "status.a"
 
 
-def test_what_the_server_adds_to_every_write_is_no_change() -> None:
+def test_fields_that_the_server_adds_to_every_write_are_not_a_change() -> None:
     live = workload()
     after = workload(annotations={STAMP: "rehearsal"})
     after["metadata"] |= {"resourceVersion": "8", "generation": 2, "managedFields": [{}]}

@@ -24,7 +24,7 @@ async def test_an_object_that_changes_during_planning_is_read_again() -> None:
     assert changes_of(await harness.plan()) == [("spec.replicas", "4", "5")]
 
 
-async def test_planning_gives_up_on_an_object_that_never_stands_still() -> None:
+async def test_planning_gives_up_on_an_object_that_keeps_changing() -> None:
     harness = PatchHarness()
     harness.cluster.faults["dry-run"].extend([conflict()] * 5)
     with pytest.raises(ApiError, match="keeps changing") as error:
@@ -33,7 +33,7 @@ async def test_planning_gives_up_on_an_object_that_never_stands_still() -> None:
     assert harness.cluster.count("dry-run") == 5
 
 
-async def test_an_object_that_is_not_there_is_not_made() -> None:
+async def test_a_missing_object_is_not_created() -> None:
     target = Target(kind="Deployment", name="absent", namespace="shop")
     with pytest.raises(ApiError) as error:
         await PatchHarness().plan(patch({"spec": {"replicas": 5}}, target=target))
@@ -142,7 +142,7 @@ async def test_another_object_of_the_same_name_makes_the_plan_stale() -> None:
         await harness.execute(step)
 
 
-async def test_an_object_that_never_stands_still_is_a_conflict_that_may_pass() -> None:
+async def test_an_object_that_keeps_changing_is_a_transient_conflict() -> None:
     harness = PatchHarness()
     step = await harness.plan()
     harness.cluster.faults["patch"].extend([conflict()] * 5)

@@ -65,7 +65,7 @@ async def test_planning_takes_one_read_and_one_dry_run_and_changes_nothing() -> 
     assert harness.live == before
 
 
-async def test_the_draft_names_the_very_object_that_was_read() -> None:
+async def test_the_draft_names_the_exact_object_that_was_read() -> None:
     harness = Harness(annotations={STAMP: OTHERS[0]})
     draft = await SCALE.plan(harness.api)
     metadata = harness.live["metadata"]
@@ -95,7 +95,7 @@ async def test_a_plan_that_changes_nothing_needs_no_dry_run() -> None:
 
 
 @for_each("of", [SCALE, RESTART])
-async def test_the_dry_run_is_the_very_patch_but_for_stamp_and_time(of: Operation) -> None:
+async def test_the_dry_run_is_the_same_patch_except_for_stamp_and_time(of: Operation) -> None:
     harness = Harness(of)
     plan = await harness.plan()
     await of.plan(harness.api)
@@ -143,7 +143,7 @@ async def test_an_untouched_target_takes_one_patch_and_nothing_else(of: Operatio
     assert harness.stamps() == [UID]
 
 
-async def test_the_patch_bears_the_targets_uid_and_version_as_preconditions() -> None:
+async def test_the_patch_has_the_targets_uid_and_version_as_preconditions() -> None:
     harness = Harness()
     plan = await harness.plan()
     await harness.execute(plan)
@@ -266,7 +266,7 @@ async def test_a_target_that_keeps_changing_is_given_up_after_five_tries_as_a_co
     assert harness.cluster.journal == []
 
 
-async def test_any_other_error_is_passed_on_at_once() -> None:
+async def test_any_other_error_is_raised_immediately() -> None:
     harness = Harness()
     plan = await harness.plan()
     harness.cluster.faults["patch"].append(forbidden())
@@ -331,7 +331,7 @@ async def test_a_stamp_that_someone_else_put_there_meanwhile_is_kept() -> None:
     assert harness.stamps() == [UID, OTHERS[0]]
 
 
-async def test_an_annotation_that_is_no_stamp_of_ours_stops_nothing() -> None:
+async def test_an_annotation_that_is_not_our_stamp_does_not_block_the_patch() -> None:
     for odd in ("x" * 600, "", ",,,", "a,b"):
         harness = Harness(annotations={STAMP: odd})
         plan = await harness.plan()
@@ -347,7 +347,7 @@ async def test_a_uid_within_another_is_not_a_stamp() -> None:
     assert not outcome.earlier
 
 
-async def test_a_target_tells_whether_the_request_was_executed_on_it() -> None:
+async def test_a_target_shows_whether_the_request_was_executed_on_it() -> None:
     harness = Harness()
     plan = await harness.plan()
     assert await harness.trace(plan) is Trace.NONE
@@ -372,7 +372,7 @@ async def test_where_nothing_is_to_change_nothing_is_sent() -> None:
 
 
 @for_each("change", [scale_to(4), recreate])
-async def test_where_nothing_was_to_change_and_now_would_the_plan_is_stale(
+async def test_a_plan_without_changes_is_stale_if_it_would_now_change_something(
     change: Callable[[JsonObject], None],
 ) -> None:
     harness = Harness(operation(replicas=3))

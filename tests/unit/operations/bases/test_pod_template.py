@@ -64,14 +64,14 @@ def test_a_name_means_one_container_and_a_star_all(name: str | None, names: list
     assert [each.name for each in find_containers(PAUSE, live, name)] == names
 
 
-def test_an_unknown_container_is_rejected_with_the_names_there_are() -> None:
+def test_an_unknown_container_is_rejected_with_the_existing_names() -> None:
     with pytest.raises(RejectedError, match="no container db; it has web, prep") as caught:
         find_containers(PAUSE, templated(WEB, init=(PREP,)), "db")
     assert caught.value.reason == "Invalid"
 
 
 @for_each(("count", "end"), [(16, "c14, c15."), (17, "c14, c15, ….")])
-def test_the_names_there_are_are_bounded(count: int, end: str) -> None:
+def test_the_list_of_container_names_in_the_error_is_bounded(count: int, end: str) -> None:
     live = templated(*({"name": f"c{number}"} for number in range(count)))
     with pytest.raises(RejectedError, match=f"{re.escape(end)}$"):
         find_containers(PAUSE, live, "db")
@@ -139,5 +139,5 @@ def test_different_amounts_are_different(one: str, other: str) -> None:
 @for_each(
     "text", ["", "x", "-1", "1gi", "1 Gi", "1Mii", "1e999999999", "1" * 33, "1e", "٣", "1\n", "."]
 )
-def test_what_is_no_quantity_has_no_amount(text: str) -> None:
+def test_an_invalid_quantity_has_no_amount(text: str) -> None:
     assert amount(text) is None

@@ -340,7 +340,7 @@ def test_images_from_another_registry_or_repository_are_a_higher_risk(
         assert risk_of(patch("Deployment"), live, after=changed) is risk
 
 
-def test_a_new_restriction_is_no_higher_risk_but_to_lift_one_is() -> None:
+def test_adding_a_restriction_does_not_raise_the_risk_but_removing_one_does() -> None:
     restricted = container(
         securityContext={"runAsNonRoot": True, "allowPrivilegeEscalation": False}
     )
@@ -369,7 +369,7 @@ def test_hundreds_of_replicas_more_are_a_high_risk(before: str, after: str, risk
         assert risk_of(of, changes=(Change(field=field, before=before, after=after),)) is risk
 
 
-def test_a_number_of_something_else_is_no_high_risk() -> None:
+def test_a_large_number_in_another_field_is_not_a_high_risk() -> None:
     change = Change(field="spec.revisionHistoryLimit", before="1", after="100")
     assert risk_of(patch("Deployment"), changes=(change,)) is MEDIUM
 
@@ -379,19 +379,19 @@ def test_finalizers_are_a_higher_risk() -> None:
     assert risk_of(patch("PersistentVolumeClaim"), live, after=after) is CRITICAL
 
 
-def test_a_name_and_who_manages_a_field_are_no_permissions() -> None:
+def test_a_name_and_a_field_manager_are_not_permissions() -> None:
     volumes = [{"name": "secret-cache", "emptyDir": {}}]
     after = deployment(volumes=volumes) | {"metadata": {"name": "x", "managedFields": [{}]}}
     assert risk_of(patch("Deployment"), deployment(), after=after) is MEDIUM
 
 
-def test_the_proposer_can_raise_the_risk_and_never_lower_it() -> None:
+def test_the_requester_can_raise_the_risk_but_never_lower_it() -> None:
     for assessed, proposed in itertools.product(Risk, Risk):
         counts = effective(assessed, proposed)
         assert counts.rank == max(assessed.rank, proposed.rank), (assessed, proposed)
 
 
-def test_without_the_proposers_word_our_own_assessment_counts() -> None:
+def test_the_assessed_risk_applies_if_the_requester_sets_none() -> None:
     assert [effective(risk, None) for risk in Risk] == list(Risk)
 
 
@@ -586,7 +586,7 @@ def test_losing_all_replicas_is_high_at_least(
 
 
 @for_each("resource", BUILT_IN)
-def test_to_delete_is_never_less_than_to_write_and_that_not_less_than_to_mark(
+def test_deleting_is_at_least_as_risky_as_patching_and_patching_as_labeling(
     resource: Any,
 ) -> None:
     marked, written, deleted = (

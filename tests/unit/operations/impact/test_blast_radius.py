@@ -144,7 +144,7 @@ DRAIN = draft("DrainNode", NODE)
 # --- A workload -----------------------------------------------------------------------------------
 
 
-async def test_a_rollout_is_felt_by_its_replicas_and_the_services_that_select_them() -> None:
+async def test_a_rollout_affects_its_replicas_and_the_services_that_select_them() -> None:
     cluster = Lists(
         service(), service("db", app="db"), service("web", "other"), budget(0), budget(0, "all")
     )
@@ -154,14 +154,14 @@ async def test_a_rollout_is_felt_by_its_replicas_and_the_services_that_select_th
     assert cluster.asked == [("services", "shop")], "a rollout strains no budget: none is asked for"
 
 
-async def test_what_can_strain_a_budget_asks_for_both_at_the_same_time() -> None:
+async def test_services_and_budgets_are_listed_concurrently() -> None:
     cluster = Lists(service(), budget(0))
     await measured(cluster, draft("RestartRollout", deployment(strategy={"type": "Recreate"})))
     assert sorted(cluster.asked) == [("poddisruptionbudgets", "shop"), ("services", "shop")]
     assert cluster.most_asking == 2
 
 
-async def test_a_rollout_that_takes_all_at_once_violates_the_budgets_that_allow_fewer() -> None:
+async def test_a_rollout_that_stops_all_pods_together_violates_stricter_budgets() -> None:
     cluster = Lists(budget(2), budget(3, "lenient"), budget(0, "db", matchLabels={"app": "db"}))
     recreate = deployment(strategy={"type": "Recreate"})
     assert await measured(cluster, draft("RestartRollout", recreate)) == MeasuredRadius(
@@ -195,7 +195,7 @@ async def test_scaling_down_is_measured_by_what_the_budget_wants_afterwards() ->
         (DRAIN[0], replace(DRAIN[1], live=None)),  # It does not exist yet.
     ],
 )
-async def test_nothing_is_asked_where_no_pod_is_taken(harmless: tuple[Operation, Draft]) -> None:
+async def test_nothing_is_listed_if_no_pod_is_affected(harmless: tuple[Operation, Draft]) -> None:
     cluster = Lists(service())
     assert await measured(cluster, harmless) == MeasuredRadius()
     assert cluster.asked == []
@@ -265,14 +265,14 @@ OTHERS: dict[str, tuple[Json, bool]] = {
 
 
 @for_each("what", OTHERS)
-async def test_a_pod_is_the_last_ready_one_beside(what: str) -> None:
+async def test_the_other_pods_decide_whether_a_pod_is_the_last_ready_one(what: str) -> None:
     other, last = OTHERS[what]
     gone = pod("web-abc-1")
     radius = await measured(Lists(gone, other), draft("DeletePod", gone))
     assert radius.all_replicas is last
 
 
-async def test_two_pods_that_go_together_may_be_all() -> None:
+async def test_two_pods_that_are_deleted_together_can_be_all_replicas() -> None:
     gone = [pod("web-abc-1"), pod("web-abc-2")]
     radius = await measured(Lists(*gone), *(draft("DeletePod", each) for each in gone))
     assert (radius.pods, radius.all_replicas) == (2, True)
@@ -285,7 +285,7 @@ async def test_a_service_of_one_of_the_pods_is_enough() -> None:
     assert radius.services == ("shop/db", "shop/web")
 
 
-async def test_a_pod_that_no_one_owns_is_all_there_is_of_it() -> None:
+async def test_a_pod_without_an_owner_counts_as_all_replicas() -> None:
     gone = pod("x", owner=None)
     cluster = Lists(gone)
     radius = await measured(cluster, draft("DeletePod", gone))
@@ -332,7 +332,7 @@ async def test_a_drain_takes_the_pods_of_its_node_in_all_namespaces() -> None:
     assert cluster.most_asking == 6
 
 
-async def test_a_drain_that_leaves_a_replica_elsewhere_takes_not_all() -> None:
+async def test_a_drain_that_leaves_a_replica_elsewhere_does_not_affect_all_replicas() -> None:
     cluster = Lists(pod("web-abc-1"), pod("web-abc-2", node="node-2"))
     assert not (await measured(cluster, DRAIN)).all_replicas
 
@@ -345,7 +345,7 @@ async def test_a_drain_counts_its_pods_against_a_budget_together() -> None:
     )
 
 
-async def test_a_namespace_goes_with_all_that_is_in_it() -> None:
+async def test_deleting_a_namespace_affects_everything_in_it() -> None:
     cluster = Lists(pod("web-abc-1"), pod("log-1", owner="DaemonSet/log"), service(), budget(0))
     shop = {"kind": "Namespace", "metadata": {"name": "shop"}}
     assert await measured(cluster, draft("DeleteResource", shop)) == MeasuredRadius(
@@ -361,7 +361,7 @@ async def test_a_namespace_goes_with_all_that_is_in_it() -> None:
     assert cluster.asked.count(("pods", "shop")) == 1
 
 
-async def test_a_claim_is_felt_by_its_pods_which_do_not_stop() -> None:
+async def test_a_claim_affects_its_pods_without_stopping_them() -> None:
     using = pod("web-abc-1")
     using["spec"]["volumes"] = [{"persistentVolumeClaim": {"claimName": "data"}}]
     cluster = Lists(using, pod("web-abc-2"), service(), budget(0))
@@ -464,13 +464,13 @@ async def test_names_are_bounded_and_the_rest_is_counted() -> None:
     assert (await measured(exactly, draft("RestartRollout", deployment()))).unknown is None
 
 
-async def test_a_list_that_may_have_been_cut_off_is_reported_to_be() -> None:
+async def test_a_list_that_may_be_truncated_is_reported_as_such() -> None:
     cluster = Lists(*(service(f"s{number}", app="db") for number in range(LISTED + 1)))
     radius = await measured(cluster, draft("RestartRollout", deployment()))
     assert radius.unknown == f"Services in shop: only the first {LISTED} were checked"
 
 
-async def test_not_more_namespaces_are_asked_than_that() -> None:
+async def test_the_number_of_queried_namespaces_is_limited() -> None:
     pods = [pod("x-1", namespace=f"n{number:02}") for number in range(MAX_NAMESPACES + 3)]
     cluster = Lists(*pods)
     radius = await measured(cluster, DRAIN)
@@ -497,6 +497,6 @@ async def test_whatever_is_unknown_fits_the_field() -> None:
         named("PodDisruptionBudget", "a", spec={"selector": {"matchExpressions": None}}),
     ],
 )
-async def test_objects_without_their_fields_are_no_error(broken: Json) -> None:
+async def test_objects_with_missing_fields_cause_no_error(broken: Json) -> None:
     radius = await measured(Lists(broken), draft("RestartRollout", deployment()))
     assert radius == MeasuredRadius(pods=3, workloads=("Deployment shop/web: 3 pods",))

@@ -75,6 +75,6 @@ CASES: dict[str, tuple[dict[str, Any], int, int, bool]] = {
 
 
 @for_each("what", CASES)
-def test_a_disruption_budget_allows(what: str) -> None:
+def test_a_budget_is_violated_only_by_more_disruptions_than_it_allows(what: str) -> None:
     budget, gone, fewer, expected = CASES[what]
     assert is_violated(budget, gone, fewer) is expected

@@ -33,7 +33,7 @@ MANAGED = {
 
 
 @for_each("path", MANAGED)
-def test_managed_fields_tell_who_has_written_a_field(path: str) -> None:
+def test_managed_fields_show_who_has_written_a_field(path: str) -> None:
     assert manages(FIELDS, path) == MANAGED[path]
 
 
@@ -119,7 +119,7 @@ async def test_custom_kinds_have_autoscalers_too() -> None:
     assert "HorizontalPodAutoscaler shop/web keeps 2 to 9 replicas" in warning
 
 
-async def test_autoscalers_of_others_and_other_changes_are_no_matter() -> None:
+async def test_unrelated_autoscalers_and_changes_are_ignored() -> None:
     assert await warnings(autoscaler(6, 9, target="api")) == []
     assert await warnings(autoscaler(6, 9), action="kubectl label deployment/web a=b") == []
 
@@ -155,7 +155,7 @@ async def test_gitops_changes_back_what_is_in_git() -> None:
     assert await warnings(managedFields=written_by("argocd-controller"), action=other) == []
 
 
-async def test_what_does_not_write_its_target_cannot_be_undone_there() -> None:
+async def test_an_operation_that_does_not_write_its_target_has_no_overwrite_warning() -> None:
     owner = {"apiVersion": "example.com/v1", "kind": "Shop", "name": "main", "controller": True}
     report = cron_job("report")
     report["metadata"] |= {"ownerReferences": [owner], "uid": "a-cron-job"}

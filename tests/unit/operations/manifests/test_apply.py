@@ -61,7 +61,7 @@ class Harness(OperationHarness):
 # --- A new object ---------------------------------------------------------------------------------
 
 
-async def test_a_new_object_is_made_as_its_manifest_reports() -> None:
+async def test_a_new_object_is_created_from_its_manifest() -> None:
     harness = Harness()
     step = await harness.plan(apply(config({"x": "v"}, labels={"l": "w"})))
     assert changes_of(step) == [
@@ -176,7 +176,7 @@ async def test_fields_that_others_manage_are_rejected_and_their_owner_named() ->
     assert harness.cluster.count("dry-run") == 1
 
 
-async def test_force_takes_them_over_and_reports_so() -> None:
+async def test_force_takes_ownership_of_the_fields_and_reports_it() -> None:
     harness = Harness(config({"x": "v"}))
     step = await harness.plan(apply(config({"x": "w"}), force=True))
     assert changes_of(step) == [("data.x", "(hidden) version 8", "w")]
@@ -185,7 +185,7 @@ async def test_force_takes_them_over_and_reports_so() -> None:
     assert harness.cluster.objects[PATH]["data"] == {"x": "w"}
 
 
-async def test_a_conflict_with_ourselves_is_none() -> None:
+async def test_a_conflict_with_our_own_field_manager_is_ignored() -> None:
     harness = Harness(config({"x": "v"}))
     harness.cluster.faults["dry-run"].append(OURS)
     step = await harness.plan(apply(config({"x": "w"})))
@@ -211,7 +211,7 @@ async def test_a_conflict_with_ourselves_is_none() -> None:
         (conflict(), False),
     ],
 )
-def test_only_conflicts_with_no_one_else_are_forced_by_themselves(
+def test_only_conflicts_with_our_own_field_manager_are_forced_automatically(
     error: ApiError, may: bool
 ) -> None:
     assert Apply.may_force(error) == may
@@ -278,7 +278,7 @@ def test_an_object_without_a_namespace_is_sent_without_one() -> None:
     assert "namespace" not in operation.body(None, "s")["metadata"]
 
 
-def test_a_manifest_that_is_another_objects_is_not_sent() -> None:
+def test_a_manifest_for_another_object_is_not_sent() -> None:
     operation = apply(config()).on(Target(kind="ConfigMap", name="b", namespace="shop"))
     with pytest.raises(RejectedError, match="must contain ConfigMap shop/b and no other object"):
         operation.body(None, "s")
@@ -298,6 +298,6 @@ def test_a_manifest_that_does_not_fit_its_kind_is_rejected_and_not_tried_again()
     )
 
 
-def test_other_errors_pass() -> None:
+def test_other_errors_are_raised() -> None:
     for error in (conflict(), ApiError("etcd is away", code=500), ApiError("no", code=403)):
         assert apply(config()).explain(error) is error

@@ -167,7 +167,7 @@ def test_what_the_server_has_written_is_dropped() -> None:
         ),
     ],
 )
-def test_what_no_plan_could_stand_for_is_rejected(text: str, words: str) -> None:
+def test_manifests_that_cannot_be_planned_are_rejected(text: str, words: str) -> None:
     with pytest.raises(RejectedError, match=words) as refused:
         apply(text).split("shop")
     assert refused.value.reason == "Invalid"

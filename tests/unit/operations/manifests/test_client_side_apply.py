@@ -25,7 +25,7 @@ def test_the_new_field_is_not_written_unless_it_is_set() -> None:
     assert ApplyParameters.model_validate(stored).to_json() == {"manifest": "{}"}
 
 
-def test_ports_with_the_same_number_are_told_apart_by_their_protocol() -> None:
+def test_ports_with_the_same_number_are_distinguished_by_their_protocol() -> None:
     tcp, udp = ({"port": 53, "protocol": each, "nodePort": 30053} for each in ("TCP", "UDP"))
     keys: JsonObject = {'k:{"port":53,"protocol":"TCP"}': {}}
     live = applied({"ports": [{"port": 53}, udp]}, {"ports": [udp, tcp]}, {"f:ports": keys})

@@ -35,7 +35,7 @@ from tests.support.objects.builders import UID, workload
         ),
     ],
 )
-async def test_all_three_forms_say_what_changes_and_do_it_with_the_stamp(
+async def test_all_three_patch_types_report_their_changes_and_write_the_stamp(
     operation: Operation,
 ) -> None:
     harness = PatchHarness()

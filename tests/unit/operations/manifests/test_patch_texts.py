@@ -93,7 +93,7 @@ def test_a_json_patch_does_not_touch_identity_or_stamp(step: JsonObject) -> None
         (patch([{"op": "remove", "path": "/spec/a~2"}], "json"), "escape ~ as ~0"),
     ],
 )
-async def test_a_text_that_is_no_patch_is_rejected(operation: Operation, words: str) -> None:
+async def test_text_that_is_not_a_patch_is_rejected(operation: Operation, words: str) -> None:
     with pytest.raises(RejectedError, match=words) as refused:
         await PatchHarness().plan(operation)
     assert refused.value.reason == "Invalid"

@@ -408,7 +408,7 @@ NOTHING_TAKEN: dict[str, tuple[Operation, tuple[Change, ...]]] = {
 
 
 @for_each("what", NOTHING_TAKEN)
-def test_no_pods_are_affected_by(what: str) -> None:
+def test_harmless_operations_affect_no_pods(what: str) -> None:
     operation, changes = NOTHING_TAKEN[what]
     assert operation.affected_pods(changes, _live()) == NO_PODS
 
@@ -431,7 +431,7 @@ def _affected(
         ("Label", {"label": {"remove": ["other"]}}),
     ],
 )
-def test_a_single_pod_is_affected_by(type_: str, more: Json) -> None:
+def test_an_operation_on_a_pod_affects_only_that_pod(type_: str, more: Json) -> None:
     live = _live()
     assert _on("Pod", type_, **more).affected_pods(SOME, live) == AffectedPods(pod=live)
     ended = live | {"status": {"phase": "Succeeded"}}
@@ -447,7 +447,7 @@ def test_a_service_is_named_where_it_is_what_changes() -> None:
     assert _affected(_patch("Service", ("metadata.labels[a]", "b"))) == NO_PODS
 
 
-def test_of_an_unknown_kind_only_its_controller_knows() -> None:
+def test_the_affected_pods_of_an_unknown_kind_are_unknown() -> None:
     operation, changes = _patch("Rollout", ("spec.template.spec", "…"))
     assert "Rollout shop/web" in operation.affected_pods(changes, _live()).unknown
     assert "Rollout shop/web" in _on("Rollout", "DeleteResource").affected_pods((), _live()).unknown
@@ -536,7 +536,7 @@ TOLERATIONS: dict[str, tuple[Json, bool]] = {
 
 
 @for_each("what", TOLERATIONS)
-def test_a_taint_no_execute_drives_out_who_does_not_tolerate_it(what: str) -> None:
+def test_a_no_execute_taint_evicts_pods_that_do_not_tolerate_it(what: str) -> None:
     toleration, goes = TOLERATIONS[what]
     add = [{"key": "gpu", "value": "yes", "effect": "NoExecute"}]
     search = _on("Node", "TaintNode", taintNode={"add": add}).affected_pods(SOME, _live()).search
@@ -554,7 +554,7 @@ def test_of_two_taints_one_that_is_not_tolerated_is_enough() -> None:
 
 
 @for_each("field", ["spec.suspend", "spec.parallelism"])
-def test_a_patch_that_stops_a_job_takes_what_runs_of_it(field: str) -> None:
+def test_a_patch_that_stops_a_job_affects_its_running_pods(field: str) -> None:
     live = _live() | {"status": {"active": 2, "ready": 2}}
     loss = _affected(_patch("Job", (field, "0")), live).disruption
     assert loss == Disruption("Job shop/web", "shop", LABELS, 2, 2, 0, all_replicas=True)
@@ -644,13 +644,13 @@ def test_annotations_matter_to_pods_only_on_their_service_account() -> None:
 
 
 @for_each("after", ["dedicated=a:NoExecute", None])
-def test_a_patch_of_a_node_that_drives_pods_out_takes_all_of_them(after: str | None) -> None:
+def test_a_node_patch_that_evicts_pods_affects_all_of_them(after: str | None) -> None:
     search = _affected(_patch("Node", ("spec.taints[0]", after))).search
     assert (search is not None) is (after is not None)
 
 
 @for_each("broken", [{}, {"spec": None}, {"spec": [], "status": "x", "metadata": 1}])
-def test_an_object_without_its_fields_is_no_error(broken: Json) -> None:
+def test_an_object_with_missing_fields_causes_no_error(broken: Json) -> None:
     for of in (RESTART, STATEFUL, DAEMONS, _on("Deployment", **_scale(0))):
         assert of.affected_pods(SOME, broken).disruption is not None
 

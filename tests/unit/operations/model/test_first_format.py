@@ -24,7 +24,7 @@ def test_two_values_are_never_shown_alike() -> None:
     assert shown("plain text") == "plain text"
 
 
-def test_the_last_of_too_many_changes_stands_for_the_rest_and_binds_it() -> None:
+def test_the_last_entry_of_too_many_changes_summarizes_and_binds_the_rest() -> None:
     def many(last: str) -> list[Change]:
         values = [str(number) for number in range(MAX_CHANGES + 5)] + [last]
         return [Change(field="f", after=value) for value in values]

@@ -38,7 +38,7 @@ def test_a_digest_does_not_depend_on_the_order_of_keys(value: dict[str, object])
     assert re.fullmatch(r"sha256:[0-9a-f]{64}", digest_of(value))
 
 
-def test_a_text_that_is_no_unicode_has_a_digest_too() -> None:
+def test_text_that_is_not_valid_unicode_has_a_digest_too() -> None:
     assert digest_of("\ud800") != digest_of("\udfff")
 
 
@@ -50,12 +50,12 @@ def test_the_same_plan_has_the_same_digest() -> None:
     assert digest() == digest()
 
 
-def test_what_a_signer_would_not_want_to_be_asked_about_is_not_in_the_digest() -> None:
+def test_details_that_do_not_matter_to_approvers_are_not_in_the_digest() -> None:
     noise = step(version="8", summary="other words", undo=operation(replicas=3))
     assert plan_digest([noise], 1) == digest()
 
 
-def test_the_digest_changes_with_everything_that_a_signer_would_want_to_be_asked_about() -> None:
+def test_the_digest_changes_with_everything_that_matters_to_approvers() -> None:
     digests = {
         "the plan": digest(),
         "another revision": digest(revision=2),

@@ -14,17 +14,17 @@ STORED = yaml.safe_load(Path(__file__).with_name("plan_format_3.yaml").read_text
 PLAN = Plan.model_validate(STORED)
 
 
-def test_it_is_read_without_the_guard_and_written_as_it_was() -> None:
+def test_a_stored_plan_is_read_without_the_guard_and_written_unchanged() -> None:
     assert [each.operation.type for each in PLAN.steps] == ["Scale", "SetEnv", "Scale"]
     assert PLAN.to_json() == STORED
 
 
-def test_its_digests_are_still_the_same() -> None:
+def test_the_digests_of_a_stored_plan_do_not_change() -> None:
     assert plan_digest(PLAN.steps, PLAN.revision, PLAN.safeguards) == STORED["digest"]
     assert all(digest_of_changes(each.in_full) == each.changes_digest for each in PLAN.steps)
 
 
-def test_its_digest_covers_the_order_the_rollback_and_the_safeguards() -> None:
+def test_the_digest_covers_the_order_the_rollback_and_the_safeguards() -> None:
     first, *rest = PLAN.steps
     digests = [
         PLAN.digest,

@@ -157,7 +157,7 @@ def test_a_scalar_that_is_not_read_alike_by_everyone_must_be_quoted(scalar: str)
         ("--- {a: b}\n" * (MAX_DOCUMENTS + 1), "more than 32 documents"),
     ],
 )
-def test_what_has_no_single_meaning_or_no_bound_is_rejected(text: str, words: str) -> None:
+def test_ambiguous_or_unbounded_documents_are_rejected(text: str, words: str) -> None:
     with pytest.raises(DocumentError, match=words) as refused:
         documents(text)
     assert len(str(refused.value)) < 300

@@ -40,7 +40,7 @@ def test_a_cordoned_node_is_uncordoned() -> None:
     assert UNCORDON.patch({}, START) == {"spec": {"unschedulable": None}}
 
 
-def test_a_node_that_is_so_already_is_left_alone() -> None:
+def test_a_node_in_the_desired_state_is_not_changed() -> None:
     assert CORDON.changes(CORDONED) == ()
     assert CORDON.undo(CORDONED) is None
     assert CORDON.summary(CORDONED) == "Node node-1 is already cordoned"
@@ -50,7 +50,7 @@ def test_a_node_that_is_so_already_is_left_alone() -> None:
         assert UNCORDON.summary(live) == "Node node-1 is already uncordoned"
 
 
-def test_it_is_done_at_once_whatever_runs_on_the_node() -> None:
+def test_cordoning_completes_immediately_whatever_runs_on_the_node() -> None:
     back = "the change to Node node-1 has since been reverted"
     for of, live, message in (
         (CORDON, CORDONED, "Node node-1 accepts no new pods"),

@@ -137,7 +137,7 @@ async def test_the_deletion_names_the_uid_and_the_version_that_were_compared() -
     assert outcome.watched == harness.path
 
 
-async def test_a_pod_on_no_node_is_gone_at_once_though_the_answer_is_the_pod() -> None:
+async def test_an_unscheduled_pod_is_gone_immediately_although_the_response_is_the_pod() -> None:
     harness = Harness(pod(node=""))
     outcome = await harness.execute(await harness.plan())
     assert harness.cluster.calls == ["get", "delete", "get"]
@@ -183,7 +183,7 @@ async def test_a_pod_of_the_same_name_means_that_it_is_gone() -> None:
     assert harness.effects() == 0
 
 
-async def test_a_pod_that_is_gone_is_gone() -> None:
+async def test_a_pod_that_is_already_gone_counts_as_deleted() -> None:
     harness = Harness()
     step = await harness.plan()
     harness.cluster.vanish(harness.path)
@@ -218,7 +218,7 @@ async def test_a_status_that_moves_meanwhile_is_read_again() -> None:
     assert harness.cluster.calls == ["get", "delete", "get", "delete"]
 
 
-async def test_a_pod_that_never_keeps_still_is_given_up_as_a_conflict() -> None:
+async def test_a_pod_that_keeps_changing_ends_in_a_conflict() -> None:
     harness = Harness()
     step = await harness.plan()
     harness.cluster.faults["delete"].extend([conflict()] * TRIES)

@@ -71,7 +71,7 @@ class Harness(OperationHarness):
 # --- Planning -------------------------------------------------------------------------------------
 
 
-async def test_planning_tries_the_cordon_and_one_eviction_a_namespace() -> None:
+async def test_planning_tries_the_cordon_and_one_eviction_per_namespace() -> None:
     harness = Harness(pod("a"), pod("b"), pod("c", namespace="other"), pod("x", node="node-2"))
     draft = await harness.of.plan(harness.api)
     assert harness.cluster.calls == ["get", "dry-run", "select", "dry-run", "dry-run"]
@@ -97,7 +97,7 @@ async def test_planning_tries_the_cordon_and_one_eviction_a_namespace() -> None:
         (pod("alone", owner=None), "force", "Set --force"),
     ],
 )
-async def test_what_kubectl_would_stop_at_is_rejected_by_name(
+async def test_pods_that_would_block_kubectl_are_rejected_by_name(
     live: JsonObject, flag: str, words: str
 ) -> None:
     with pytest.raises(RejectedError, match=words) as caught:
@@ -115,7 +115,7 @@ async def test_what_kubectl_would_stop_at_is_rejected_by_name(
         pod("ended-daemon", owner=DAEMON, phase="Failed"),
     ],
 )
-async def test_what_kubectl_would_not_stop_at_is_no_hurdle(live: JsonObject) -> None:
+async def test_pods_that_would_not_block_kubectl_are_accepted(live: JsonObject) -> None:
     await Harness(live).plan()
 
 
@@ -126,7 +126,7 @@ async def test_many_blocking_pods_are_not_all_named(count: int, more: str) -> No
         await Harness(*pods).plan()
 
 
-async def test_the_classes_that_are_hit_are_signed_and_counted_in_the_summary() -> None:
+async def test_the_affected_classes_of_pods_are_in_the_plan_and_counted_in_the_summary() -> None:
     harness = Harness(
         pod("a"),
         pod("b", empty_dir=True),
@@ -150,7 +150,7 @@ async def test_a_budget_that_holds_a_pod_now_does_not_stop_the_plan() -> None:
     assert (await harness.plan()).changes
 
 
-async def test_a_missing_right_to_evict_stops_the_plan() -> None:
+async def test_a_missing_permission_to_evict_stops_the_plan() -> None:
     harness = Harness(pod("a"))
     harness.cluster.faults["dry-run"].extend([None, forbidden()])
     with pytest.raises(ApiError) as caught:
@@ -158,7 +158,7 @@ async def test_a_missing_right_to_evict_stops_the_plan() -> None:
     assert caught.value.code == 403
 
 
-async def test_a_selector_is_the_servers_business() -> None:
+async def test_only_pods_that_match_the_selector_are_evicted() -> None:
     harness = Harness(pod("a"), pod("b", labels={"app": "db"}, owner=None), pod_selector="app=web")
     await harness.planned()
     await harness.execute(harness.step)
@@ -226,7 +226,7 @@ async def test_a_pod_that_a_budget_holds_is_named_and_asked_again() -> None:
     assert (await harness.round(outcome)).state == "done"
 
 
-async def test_of_many_that_are_held_a_few_are_named() -> None:
+async def test_only_a_few_of_many_blocked_pods_are_named() -> None:
     harness = await Harness(*(pod(f"db-{number}") for number in range(6))).planned()
     harness.cluster.put(budget())
     message = (await harness.execute(harness.step)).message
@@ -245,7 +245,7 @@ async def test_a_pod_that_is_leaving_is_not_evicted_twice() -> None:
     assert (await harness.round()).state == "done"
 
 
-async def test_a_pod_that_goes_or_is_replaced_meanwhile_is_no_error() -> None:
+async def test_a_pod_that_is_deleted_or_replaced_meanwhile_causes_no_error() -> None:
     harness = await Harness(pod("a"), pod("b")).planned()
     harness.cluster.faults["evict"].append(lambda: harness.cluster.vanish(harness.pods[0]))
     harness.cluster.faults["evict"].append(lambda: recreated(harness.pods[1], harness.cluster))
@@ -267,7 +267,7 @@ async def test_one_pod_whose_eviction_fails_does_not_stop_the_others() -> None:
     assert harness.left == 0
 
 
-async def test_a_right_that_was_lost_ends_it() -> None:
+async def test_a_lost_permission_ends_the_drain() -> None:
     harness = await Harness(pod("a")).planned()
     harness.cluster.faults["evict"].append(forbidden())
     with pytest.raises(ApiError) as caught:
@@ -322,7 +322,7 @@ async def test_pods_that_come_and_go_do_not_make_the_plan_stale() -> None:
         (pod("new", owner=None), ALL, "pods: on the node; no controller makes them again"),
     ],
 )
-async def test_another_class_of_pods_is_signed_again(
+async def test_another_class_of_pods_needs_a_new_approval(
     new: JsonObject, flags: dict[str, bool], words: str
 ) -> None:
     harness = await Harness(pod("a"), **flags).planned()
@@ -332,14 +332,14 @@ async def test_another_class_of_pods_is_signed_again(
     assert harness.effects() == 0
 
 
-async def test_a_node_that_someone_cordons_meanwhile_is_signed_again() -> None:
+async def test_a_node_that_is_cordoned_meanwhile_needs_a_new_approval() -> None:
     harness = await Harness(pod("a")).planned()
     harness.cluster.change(harness.path, lambda live: live["spec"].update(unschedulable=True))
     with pytest.raises(StaleError):
         await harness.execute(harness.step)
 
 
-async def test_a_node_that_is_gone_or_another_is_stale() -> None:
+async def test_the_plan_is_stale_if_the_node_is_gone_or_replaced() -> None:
     harness = await Harness(pod("a")).planned()
     recreated(harness.path, harness.cluster)
     with pytest.raises(StaleError, match="recreated"):
@@ -354,7 +354,7 @@ async def test_a_node_that_is_gone_or_another_is_stale() -> None:
     assert harness.left == 1
 
 
-async def test_heartbeats_are_no_change() -> None:
+async def test_heartbeats_are_not_a_change() -> None:
     harness = await Harness(pod("a")).planned()
 
     def beat() -> None:

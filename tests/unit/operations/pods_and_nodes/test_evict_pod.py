@@ -58,7 +58,7 @@ async def test_an_eviction_is_one_request_and_is_watched() -> None:
     assert not (await harness.execute(step)).changed
 
 
-async def test_a_budget_that_reports_no_is_named() -> None:
+async def test_a_budget_that_blocks_the_eviction_is_named() -> None:
     harness = Harness()
     step = await harness.plan()
     harness.cluster.put(budget())
@@ -74,7 +74,7 @@ async def test_a_budget_that_reports_no_is_named() -> None:
     assert harness.effects() == 0
 
 
-async def test_a_budget_that_reports_no_now_is_no_obstacle_to_a_plan() -> None:
+async def test_a_budget_that_blocks_the_eviction_now_does_not_prevent_a_plan() -> None:
     harness = Harness()
     harness.cluster.put(budget())
     step = await harness.plan()
@@ -83,7 +83,7 @@ async def test_a_budget_that_reports_no_now_is_no_obstacle_to_a_plan() -> None:
     assert caught.value.code == 429
 
 
-async def test_a_429_keeps_its_words_where_budgets_cannot_be_listed() -> None:
+async def test_a_429_keeps_its_message_if_budgets_cannot_be_listed() -> None:
     harness = Harness()
     step = await harness.plan()
     harness.cluster.put(budget())
@@ -93,7 +93,7 @@ async def test_a_429_keeps_its_words_where_budgets_cannot_be_listed() -> None:
     assert caught.value.code == 429
 
 
-async def test_a_busy_server_is_no_budget_and_its_time_is_kept() -> None:
+async def test_a_busy_server_is_not_mistaken_for_a_budget_and_its_delay_is_kept() -> None:
     harness = Harness()
     step = await harness.plan()
     harness.cluster.put(budget(allowed=1))

@@ -77,7 +77,7 @@ def test_a_command_has_64_words_at_most() -> None:
 # --- Planning -------------------------------------------------------------------------------------
 
 
-async def test_planning_asks_for_the_right_and_runs_nothing() -> None:
+async def test_planning_checks_the_permission_and_runs_nothing() -> None:
     harness = Harness()
     draft = await harness.of.plan(harness.api)
     assert harness.cluster.calls == ["get", "review", "review"]
@@ -100,7 +100,7 @@ async def test_planning_asks_for_the_right_and_runs_nothing() -> None:
 
 
 @for_each("verb", ["get", "create"])
-async def test_a_missing_right_is_spelled_out(verb: str) -> None:
+async def test_a_missing_permission_is_named(verb: str) -> None:
     harness = Harness()
     harness.cluster.denied.add((verb, "pods/exec"))
     with pytest.raises(
@@ -110,7 +110,7 @@ async def test_a_missing_right_is_spelled_out(verb: str) -> None:
     assert caught.value.reason == "Forbidden"
 
 
-async def test_a_review_without_an_answer_is_a_no() -> None:
+async def test_an_access_review_without_a_result_counts_as_denied() -> None:
     harness = Harness()
 
     async def silent(*args: Any, **more: Any) -> JsonObject:
@@ -130,7 +130,7 @@ async def test_a_review_without_an_answer_is_a_no() -> None:
         (two_containers(annotations={DEFAULT: "side"}), "main", "main"),
     ],
 )
-async def test_the_container_is_kubectls_and_is_named(
+async def test_the_container_is_chosen_as_kubectl_does_and_named_in_the_plan(
     live: JsonObject, wanted: str | None, container: str
 ) -> None:
     harness = await Harness(live, container=wanted).planned()
@@ -139,7 +139,7 @@ async def test_the_container_is_kubectls_and_is_named(
     assert harness.cluster.ran == [(harness.path, container, COMMAND)]
 
 
-async def test_a_sidecar_and_a_debugging_container_will_do() -> None:
+async def test_sidecar_and_ephemeral_containers_are_accepted() -> None:
     live = pod()
     live["status"]["initContainerStatuses"] = [{"name": "proxy", "state": {"running": {}}}]
     live["status"]["ephemeralContainerStatuses"] = [{"name": "debug", "state": {"running": {}}}]
@@ -284,7 +284,7 @@ async def test_another_pod_of_the_name_is_not_touched() -> None:
     assert harness.cluster.ran == []
 
 
-async def test_a_container_that_stopped_or_another_default_is_signed_again() -> None:
+async def test_a_stopped_container_or_another_default_needs_a_new_approval() -> None:
     harness = await Harness(two_containers()).planned()
     harness.cluster.change(
         harness.path, lambda live: live["metadata"].update(annotations={DEFAULT: "side"})
@@ -306,7 +306,7 @@ async def test_errors_of_the_server_are_passed_on_as_they_are(fault: ApiError) -
     assert caught.value is fault
 
 
-async def test_of_a_pod_that_has_just_gone_is_reported_what_to_do() -> None:
+async def test_a_pod_that_has_just_been_deleted_is_reported_with_advice() -> None:
     harness = await Harness().planned()
     harness.cluster.endings.append(not_found('pods "web-abc-1"'))
     with pytest.raises(RejectedError, match="the command did not run") as caught:
@@ -316,7 +316,7 @@ async def test_of_a_pod_that_has_just_gone_is_reported_what_to_do() -> None:
     assert 'Pod shop/web-abc-1 no longer exists (pods "web-abc-1" not found)' in str(caught.value)
 
 
-async def test_a_404_of_someone_on_the_way_does_not_mean_that_the_pod_is_gone() -> None:
+async def test_a_404_from_a_proxy_does_not_mean_that_the_pod_is_gone() -> None:
     harness = await Harness().planned()
     fault = ApiError("404 page not found", code=404)
     harness.cluster.endings.append(fault)

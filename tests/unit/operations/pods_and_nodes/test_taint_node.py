@@ -113,7 +113,7 @@ def test_changes_and_summary_name_each_taint() -> None:
     assert "already" in taint(("dedicated=db:NoSchedule",)).summary(node(DB))
 
 
-def test_undo_puts_back_what_was() -> None:
+def test_undo_restores_the_previous_taints() -> None:
     operation = taint(("dedicated=x:NoSchedule", "new:NoSchedule"), ("old",), overwrite=True)
     back = operation.undo(node(DB, OLD))
     assert back == taint(
