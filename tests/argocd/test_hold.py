@@ -97,7 +97,7 @@ def tracking(request: pytest.FixtureRequest, cluster: Cluster, argocd: ArgoCD) -
 
 @pytest.mark.parametrize("self_heal", [True, False], ids=["self-heal", "no-self-heal"])
 @pytest.mark.parametrize("server_side", [False, True], ids=["client-side", "server-side"])
-def test_the_revert_of_a_merged_fix_arrives(
+def test_the_revert_of_a_merged_fix_is_applied(
     tracking: str,
     team: Team,
     repository: Repository,

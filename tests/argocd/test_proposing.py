@@ -69,7 +69,7 @@ def test_a_request_that_is_rejected_is_degraded_and_reports_why(
 
 
 @pytest.mark.parametrize("decision", ["Deny", "Cancel"])
-def test_a_request_that_users_turn_down_is_degraded(
+def test_a_request_that_approvers_deny_is_degraded(
     team: Team, repository: Repository, follow: Follow, decision: str
 ) -> None:
     repository.commit(request_in_git("restart-web"))
@@ -124,7 +124,7 @@ def test_a_request_taken_out_of_git_is_not_deleted(
     assert team.request("restart-web")["status"]["phase"] == "Succeeded"
 
 
-def test_argocd_has_no_right_to_delete_a_request(
+def test_argocd_has_no_permission_to_delete_a_request(
     team: Team, repository: Repository, follow: Follow
 ) -> None:
     wanted = request_in_git("restart-web")

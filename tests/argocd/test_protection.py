@@ -35,7 +35,7 @@ def as_pod(cluster: Cluster, team: Team) -> Iterator[None]:
     argocd.patch("Secret", "destination", {"data": {"config": before}})
 
 
-def test_a_protected_namespace_lives_on(
+def test_argocd_and_controllers_keep_working_in_a_protected_namespace(
     cluster: Cluster,
     team: Team,
     as_pod: None,

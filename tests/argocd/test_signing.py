@@ -82,7 +82,7 @@ def test_with_server_side_apply_signatures_of_git_and_of_users_add_up(
     assert set(signatures(team)) == {"alice", "carol", "dave"}
 
 
-def test_with_client_side_apply_argocd_cannot_drop_a_person_s_signature(
+def test_with_client_side_apply_argocd_cannot_drop_the_signature_of_a_user(
     team: Team, repository: Repository, follow: Follow
 ) -> None:
     wanted = request_in_git("restart-web", requiredSignatures=3, signatures=[merged("dave")])
@@ -112,7 +112,7 @@ def test_with_client_side_apply_argocd_cannot_drop_a_person_s_signature(
     ],
     ids=["without recordedBy", "recorded by another", "by the author", "by Argo CD itself"],
 )
-def test_git_cannot_bring_every_signature(
+def test_argocd_cannot_record_an_invalid_signature_from_git(
     team: Team, repository: Repository, follow: Follow, entry: JsonObject, why: str
 ) -> None:
     application = follow()

@@ -25,7 +25,7 @@ AFTER: JsonObject = {
 }
 
 
-def test_the_next_wave_comes_only_after_the_request_was_signed_and_executed(
+def test_the_next_wave_starts_only_after_the_request_is_approved_and_executed(
     team: Team, repository: Repository, follow: Follow
 ) -> None:
     application = waiting(team, repository, follow)

@@ -44,7 +44,7 @@ def test_alice_approves_on_a_phone_and_sees_the_deployment_restart(web: Team, op
     assert web.revisions() == 2
 
 
-def test_a_comment_that_a_policy_requires_is_asked_for_before_anything_is_signed(
+def test_a_comment_that_a_policy_requires_is_asked_for_before_the_approval(
     web: Team, opened: Open
 ) -> None:
     apply_policy(web, comment=True)
@@ -193,7 +193,7 @@ HOSTILE = (
 )
 
 
-def test_a_text_of_others_is_shown_as_text_and_changes_nothing(web: Team, opened: Open) -> None:
+def test_untrusted_text_is_shown_as_plain_text_and_changes_nothing(web: Team, opened: Open) -> None:
     web.propose("restart-web", action=RESTART, description=HOSTILE)
     web.planned("restart-web")
     page = opened("alice")

@@ -133,7 +133,9 @@ if SCREENSHOTS:
 
 
 @pytest.mark.parametrize(("scheme", "locale"), LOOKS)
-def test_the_first_screen_has_the_point(shop: Team, opened: Open, scheme: str, locale: str) -> None:
+def test_the_first_screen_shows_the_title_the_warning_and_the_reason(
+    shop: Team, opened: Open, scheme: str, locale: str
+) -> None:
     page = opened("carol", size=PHONE, scheme=scheme, locale=locale)
     for name, (title, alarm, text) in EXPECTED.items():
         page.set_viewport_size(PHONE)

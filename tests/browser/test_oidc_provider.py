@@ -18,7 +18,7 @@ from tests.support.services.oidc_provider import CLIENT, OidcProvider, log_in
 CALLBACK = "http://127.0.0.1:8080/callback"
 
 
-def test_the_api_server_knows_a_person_by_their_id_token(
+def test_the_api_server_identifies_a_user_by_their_id_token(
     cluster: Cluster, provider: OidcProvider, browser: Browser
 ) -> None:
     answer = who(cluster, id_token(provider, browser, "alice"))

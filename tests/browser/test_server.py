@@ -75,7 +75,7 @@ def visitor(browser: Browser) -> Iterator[Callable[[], Page]]:
         pytest.param(IMPERSONATION, id="impersonation"),
     ],
 )
-def test_who_has_logged_in_signs_under_the_name_they_have_in_kubectl(
+def test_a_logged_in_user_approves_under_the_same_name_as_in_kubectl(
     web: Team,
     start: Start,
     visitor: Callable[[], Page],
@@ -120,7 +120,9 @@ def test_a_strict_provider_lets_users_in_as_well(cluster: Cluster, tmp_path: Pat
     assert "<b>bob</b>" in page.text
 
 
-def test_no_one_gets_a_second_name(start: Start, visitor: Callable[[], Page]) -> None:
+def test_a_login_is_rejected_if_the_user_name_differs_from_that_in_kubectl(
+    start: Start, visitor: Callable[[], Page]
+) -> None:
     address = start(**IMPERSONATION | {"COUNTERSIGN_SERVER_USERNAME_PREFIX": "oidc:"})
     page = visitor()
     page.goto(address)
@@ -176,7 +178,9 @@ def test_a_session_ends_with_its_token(
     assert "Go ahead" not in page.url
 
 
-def test_the_server_can_do_nothing_by_itself_and_touch_no_pod_as_anybody(cluster: Cluster) -> None:
+def test_the_server_has_no_permissions_itself_and_cannot_access_pods_as_any_user(
+    cluster: Cluster,
+) -> None:
     cluster.kubectl("apply", "-f", "manifests/server/service-account.yaml")
     cluster.kubectl("apply", "-k", "manifests/server/impersonation")
     account = cluster.service_account_kubeconfig("countersign-system", "countersign-server")

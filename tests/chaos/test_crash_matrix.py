@@ -143,7 +143,7 @@ def test_a_command_never_runs_twice_and_an_unknown_outcome_is_reported(crash: Cr
 
 @pytest.mark.parametrize("crash", ["after-the-effect"], indirect=True)
 @pytest.mark.parametrize("case", TOUCHED, ids=named)
-def test_a_later_change_by_a_person_is_not_overwritten(crash: Crash, case: Case) -> None:
+def test_a_later_change_by_a_user_is_not_overwritten(crash: Crash, case: Case) -> None:
     stay = crash.of(case, touched=True)
     assert stay.status["phase"] in TERMINAL
     assert state_of(case.seen(stay.team)) == stay.by_hand

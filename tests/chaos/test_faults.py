@@ -137,7 +137,7 @@ CASES: dict[str, tuple[Happening, int, int]] = {
 
 
 @pytest.mark.parametrize("case", CASES)
-def test_the_effect_comes_once_whatever_happens_to_its_write(stage: Stage, case: str) -> None:
+def test_a_change_is_applied_once_whatever_happens_to_its_write(stage: Stage, case: str) -> None:
     happens, times, retries = CASES[case]
     stage.crowd.deploy(case)
     fault = stage.fault(effect_on(case), happens, times=times)
@@ -245,7 +245,7 @@ def test_a_plan_that_met_an_error_is_made_later(stage: Stage) -> None:
     stage.crowd.assert_each_took_effect_once(LATER)
 
 
-def test_knowledge_that_cannot_be_written_is_written_later(stage: Stage) -> None:
+def test_a_failed_write_to_the_knowledge_base_is_retried(stage: Stage) -> None:
     stage.crowd.when_all_ended(STORE_DOWN)
     stage.crowd.assert_each_took_effect_once(STORE_DOWN)
     stage.crowd.assert_one_event_each(STORE_DOWN)

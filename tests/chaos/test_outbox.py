@@ -138,7 +138,7 @@ def test_everything_is_recorded_once_after_a_kill_between_any_two_effects(
     assert crash.operator.alive()
 
 
-def test_each_execution_and_each_incident_is_in_the_knowledge_once(
+def test_each_execution_and_each_incident_is_in_the_knowledge_base_once(
     crash: Crash, cluster: Cluster
 ) -> None:
     for stay in crash.stays.values():

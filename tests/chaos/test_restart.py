@@ -169,7 +169,7 @@ def test_what_expired_while_no_operator_ran_is_found(crashed: Crashed) -> None:
     assert crashed.after("expires")["phase"] == "Expired"
 
 
-def test_a_later_change_by_a_person_is_not_overwritten(crashed: Crashed) -> None:
+def test_a_later_change_by_a_user_is_not_overwritten(crashed: Crashed) -> None:
     assert crashed.before["changed"]["phase"] == "Executing"
     status = crashed.after("changed")
     assert crashed.crowd.deployments()["changed"]["spec"]["replicas"] == 5
@@ -199,7 +199,7 @@ def peak_megabytes(operator: OperatorProcess) -> int:
 
 
 @pytest.mark.timeout(600)
-def test_hundreds_that_are_signed_at_once_take_little_memory(
+def test_hundreds_of_simultaneous_approvals_use_little_memory(
     cluster: Cluster, start_operator: StartOperator
 ) -> None:
     names = numbered(TOGETHER)

@@ -69,7 +69,7 @@ def test_a_standby_takes_over_when_the_leader_is_killed(
     assert leads(second)
 
 
-def test_a_leader_that_gets_sigterm_releases_its_lease_at_once(
+def test_a_leader_that_gets_sigterm_releases_its_lease_immediately(
     cluster: Cluster, start_operator: StartOperator
 ) -> None:
     first, second = leader_and_waiting(start_operator, LONG, "hand-over")

@@ -51,7 +51,7 @@ def test_requests_are_seen_although_the_watch_fails(
         assert operator.terminate() == 0
 
 
-def test_an_operator_whose_watch_reports_an_error_makes_way_for_the_next(
+def test_an_operator_whose_watch_reports_an_error_exits_and_the_next_takes_over(
     cluster: Cluster, start_operator: StartOperator
 ) -> None:
     with FaultProxy(cluster) as proxy, Crowd.gathered(cluster, ["unseen"]) as crowd:

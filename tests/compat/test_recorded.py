@@ -103,7 +103,7 @@ def when_its_pods_are_back(team: Team, deployment: JsonObject) -> None:
     team.settled(name)
 
 
-def test_the_api_server_gives_objects_back_whole(upgrade: Upgrade) -> None:
+def test_the_api_server_returns_stored_objects_unchanged(upgrade: Upgrade) -> None:
     for key, each in upgrade.written.items():
         if each["apiVersion"] == OWN:
             old = {part: each[part] for part in ("spec", "status") if part in each}

@@ -58,14 +58,14 @@ def ours() -> list[JsonObject]:
     return [each for each in every if each["apiVersion"] == OWN]
 
 
-def test_the_api_server_gives_objects_back_whole(restored: dict[str, JsonObject]) -> None:
+def test_the_api_server_returns_stored_objects_unchanged(restored: dict[str, JsonObject]) -> None:
     parts = ("spec", "status")
     for each in ours():
         old = {part: each[part] for part in parts if part in each}
         assert list(missing(old, restored[key_of(each)])) == [], key_of(each)
 
 
-def test_the_api_server_accepts_the_same_again(
+def test_the_api_server_accepts_the_stored_specs_in_new_objects(
     restored: dict[str, JsonObject], cluster: Cluster
 ) -> None:
     refused = {}
@@ -129,7 +129,9 @@ def test_an_interrupted_execution_is_finished_and_changes_its_target_once(
         ("shop/stale", "SignaturesMissing"),
     ],
 )
-def test_a_request_goes_on_waiting_for_the_same(name: str, why: str, upgraded: Cluster) -> None:
+def test_a_pending_request_keeps_waiting_for_the_same_reason(
+    name: str, why: str, upgraded: Cluster
+) -> None:
     team, short = place(upgraded, name)
     assert team.request(short)["status"]["phase"] == "Pending"
     assert reason(team.request(short)["status"]) == why
@@ -141,7 +143,7 @@ def test_what_was_stopped_starts_once_nothing_stops_it(upgraded: Cluster) -> Non
     assert team.ended("halted")["phase"] == "Succeeded"
 
 
-def test_users_can_withdraw_what_they_have_signed(upgraded: Cluster) -> None:
+def test_users_can_withdraw_their_approvals(upgraded: Cluster) -> None:
     team = Team(upgraded, "shop")
     body = {"apiVersion": OWN, "kind": "ApprovalRequest", "metadata": {"name": "not-before"}}
     left = team.by("bob").apply(body, "shop", manager="bob").accepted()

@@ -46,7 +46,7 @@ def server(people: People) -> Iterator[StdioServerParameters]:
     team.cluster.kubectl("delete", *role)
 
 
-async def test_an_agent_proposes_a_person_approves_and_the_agent_learns_the_outcome(
+async def test_an_agent_proposes_a_user_approves_and_the_agent_learns_the_outcome(
     people: People, server: StdioServerParameters
 ) -> None:
     team = people.team

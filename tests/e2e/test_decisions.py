@@ -160,7 +160,7 @@ def test_a_request_expires_by_itself(web: Team) -> None:
     assert untouched(web)
 
 
-def test_a_signed_request_waits_for_its_time_and_reports_until_when(web: Team) -> None:
+def test_an_approved_request_waits_for_its_time_and_reports_until_when(web: Team) -> None:
     web.propose("r", action=RESTART, notBefore="2999-01-01T00:00:00Z")
     web.planned("r")
     web.sign("r")
@@ -170,7 +170,7 @@ def test_a_signed_request_waits_for_its_time_and_reports_until_when(web: Team) -
     assert untouched(web)
 
 
-def test_a_signed_request_runs_when_its_time_has_come(web: Team) -> None:
+def test_an_approved_request_runs_when_its_time_has_come(web: Team) -> None:
     moment = datetime.now(UTC) + timedelta(seconds=4)
     web.propose("r", action=RESTART, notBefore=moment.isoformat())
     web.planned("r")

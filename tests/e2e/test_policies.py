@@ -70,7 +70,7 @@ def assert_told(team: Team, said: str, name: str = "r") -> None:
 # --- Who has to sign ------------------------------------------------------------------------------
 
 
-def test_a_policy_reports_how_many_sign_and_is_recorded_with_its_digest(web: Team) -> None:
+def test_a_policy_sets_the_number_of_approvals_and_is_recorded_with_its_digest(web: Team) -> None:
     name = apply_policy(web, signatures=2)
     assert propose(web)["signed"] == "0/2"
     web.sign("r", user="alice")
@@ -120,7 +120,7 @@ def test_of_two_policies_the_stricter_wins_in_each_thing(web: Team) -> None:
     assert {policy["name"] for policy in status["policies"]} >= {one, two}
 
 
-def test_a_policy_that_reports_one_signature_makes_high_risk_need_one(web: Team) -> None:
+def test_a_policy_that_requires_one_approval_makes_high_risk_need_one(web: Team) -> None:
     apply_policy(web, signatures=1)
     status = propose(web, action="kubectl scale deployment/web --replicas=0")
     assert (status["riskLevel"], status["signed"]) == ("high", "0/1")
@@ -164,7 +164,7 @@ def test_a_policy_lets_requests_expire(web: Team) -> None:
     assert untouched(web)
 
 
-def test_in_a_freeze_window_a_signed_request_waits_and_reports_until_when(web: Team) -> None:
+def test_in_a_freeze_window_an_approved_request_waits_and_reports_until_when(web: Team) -> None:
     ends = in_(3600)
     apply_policy(web, freezeWindows=[window(in_(-60), ends, timeZone="Europe/Berlin")])
     propose(web)
@@ -203,7 +203,7 @@ def test_a_target_is_left_alone_for_the_cooldown(web: Team) -> None:
     assert gap >= timedelta(seconds=3)
 
 
-def test_no_more_than_the_rate_are_approved_however_many_sign_at_once(web: Team) -> None:
+def test_the_rate_limit_holds_when_many_requests_are_approved_concurrently(web: Team) -> None:
     apply_policy(web, rateLimit={"count": 1, "per": "2s"})
     for name in ("one", "two"):
         propose(web, name, action=f"kubectl label deployment/web {name}=x")
@@ -508,7 +508,7 @@ REFUSED: dict[str, tuple[JsonObject, str]] = {
 
 
 @pytest.mark.parametrize("what", REFUSED)
-def test_the_api_server_rejects_a_policy_that_makes_no_sense(cluster: Cluster, what: str) -> None:
+def test_the_api_server_rejects_an_invalid_policy(cluster: Cluster, what: str) -> None:
     require, said = REFUSED[what]
     body = policy_object("refused", "nowhere", **require)
     answer = Caller(cluster).create(body, dryRun="All")

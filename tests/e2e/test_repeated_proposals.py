@@ -103,7 +103,7 @@ async def test_a_repeated_proposal_returns_the_open_request(
     assert web.revisions() == 2
 
 
-def test_users_are_told_that_the_same_was_denied(web: Team) -> None:
+def test_users_see_that_the_same_request_was_denied(web: Team) -> None:
     people = People(web)
     web.propose("again", action=RESTART)
     web.planned("again")

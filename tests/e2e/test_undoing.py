@@ -27,7 +27,7 @@ def replicas(team: Team) -> int:
 
 
 @pytest.mark.usefixtures("cluster_wide_roles")
-def test_alone_on_call_alice_takes_back_what_she_approved(web: Team) -> None:
+def test_alice_can_undo_what_she_approved_without_a_second_approver(web: Team) -> None:
     apply_policy(web, signatures=1, undoAlone={"within": "1h"})
     assert web.executed("more", user="alice", action=SCALE)["phase"] == "Succeeded"
     name = undo(web, "alice", "more")["metadata"]["name"]
@@ -50,7 +50,7 @@ def test_alone_on_call_alice_takes_back_what_she_approved(web: Team) -> None:
     assert "was undone before" in " ".join(said.err.split())
 
 
-def test_without_such_a_policy_someone_else_signs(web: Team) -> None:
+def test_without_such_a_policy_another_user_must_approve(web: Team) -> None:
     web.executed("more", user="alice", action=SCALE)
     name = undo(web, "alice", "more")["metadata"]["name"]
     web.planned(name)

@@ -20,12 +20,14 @@ class TestGitOps:
     def test_gitops_records_daves_signature(self, planned: Request) -> None:
         accepted(planned.sign("gitops", signer="dave", recordedBy="gitops"))
 
-    def test_gitops_takes_back_what_it_recorded(self, planned: Request) -> None:
+    def test_gitops_can_withdraw_a_signature_that_it_recorded(self, planned: Request) -> None:
         accepted(planned.sign("gitops", signer="dave", recordedBy="gitops"))
         accepted(planned.apply("gitops", {}))
         assert planned.signatures() == {}
 
-    def test_an_account_that_has_lost_sign_as_can_take_back_nothing(self, planned: Request) -> None:
+    def test_an_account_that_has_lost_sign_as_cannot_withdraw_a_signature(
+        self, planned: Request
+    ) -> None:
         flux = planned.acting_as("flux")
         grant(planned.cluster, planned.namespace, "flux", "approvalrequests", "get,patch")
         may_sign_as = grant(
@@ -47,7 +49,9 @@ class TestGitOps:
         spec = {"action": ACTION, "requestedBy": "alice", "signatures": [entry]}
         accepted(create(cluster, namespace, "gitops", spec))
 
-    def test_gitops_cannot_sign_for_dave_without_saying_so(self, planned: Request) -> None:
+    def test_gitops_cannot_approve_for_dave_without_setting_recorded_by(
+        self, planned: Request
+    ) -> None:
         said = forbidden(planned.sign("gitops", signer="dave"))
         assert "cannot approve or deny for dave" in said
         assert "by setting recordedBy to its own name" in said
@@ -102,7 +106,7 @@ class TestGitOps:
         accepted(planned.merge("dave", {"signatures": [{"signer": "dave", "decision": "Deny"}]}))
         assert "recordedBy" not in planned.signatures()["dave"]
 
-    def test_dave_needs_the_right_to_overrule_what_was_recorded_in_his_name(
+    def test_dave_needs_permission_to_overrule_what_was_recorded_in_his_name(
         self, proposed: Request
     ) -> None:
         accepted(proposed.plan("high").sign("gitops", signer="dave", recordedBy="gitops"))

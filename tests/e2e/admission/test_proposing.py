@@ -29,7 +29,9 @@ class TestProposing:
         accepted(request.apply("agent", {"action": ACTION}))
         assert request.get()["spec"]["requestedBy"] == "agent"
 
-    def test_one_may_name_oneself(self, cluster: Cluster, namespace: str) -> None:
+    def test_a_requester_can_set_requested_by_to_their_own_name(
+        self, cluster: Cluster, namespace: str
+    ) -> None:
         accepted(create(cluster, namespace, "agent", {"action": ACTION, "requestedBy": "agent"}))
 
     def test_no_one_can_propose_in_the_name_of_another(
@@ -45,7 +47,9 @@ class TestProposing:
     ) -> None:
         accepted(create(cluster, namespace, "gitops", {"action": ACTION, "requestedBy": "alice"}))
 
-    def test_not_even_gitops_can_propose_in_no_name(self, cluster: Cluster, namespace: str) -> None:
+    def test_gitops_cannot_propose_with_an_empty_requester(
+        self, cluster: Cluster, namespace: str
+    ) -> None:
         said = invalid(create(cluster, namespace, "gitops", {"action": ACTION, "requestedBy": ""}))
         assert "spec.requestedBy is empty. Set it to your user name" in said
 
@@ -80,8 +84,8 @@ class TestProposing:
         )
 
 
-class TestCallingOff:
-    def test_the_requester_calls_a_request_off_under_their_own_name(self, planned: Request) -> None:
+class TestCanceling:
+    def test_the_requester_cancels_a_request_under_their_own_name(self, planned: Request) -> None:
         wrong = ({"cancelledBy": "agent"}, {"cancelled": True, "cancelledBy": "alice"})
         for forged in (*wrong, {"cancelComment": "It is over"}):
             said = forbidden(planned.merge("agent", forged))
@@ -92,31 +96,33 @@ class TestCallingOff:
         for change in ({"cancelledBy": None}, {"cancelComment": "Another reason"}):
             forbidden(planned.merge("agent", change))
 
-    def test_an_approver_of_its_risk_calls_a_request_off(self, planned: Request) -> None:
+    def test_an_approver_for_its_risk_level_cancels_a_request(self, planned: Request) -> None:
         accepted(planned.merge("bob", {"cancelled": True}))
 
-    def test_gitops_calls_off_what_an_author_proposed_through_it(
+    def test_gitops_cancels_what_an_author_proposed_through_it(
         self, cluster: Cluster, namespace: str
     ) -> None:
         accepted(create(cluster, namespace, "gitops", {"action": ACTION, "requestedBy": "alice"}))
         accepted(Request(cluster, namespace, "fix").plan().merge("gitops", {"cancelled": True}))
 
-    def test_gitops_calls_off_nothing_else(self, planned: Request) -> None:
+    def test_gitops_cannot_cancel_other_requests(self, planned: Request) -> None:
         said = forbidden(planned.merge("gitops", {"cancelled": True}))
         assert "Only agent, who proposed this request" in said
 
-    def test_no_one_else_calls_a_request_off(self, proposed: Request) -> None:
+    def test_no_one_else_can_cancel_a_request(self, proposed: Request) -> None:
         said = forbidden(proposed.plan("high").merge("alice", {"cancelled": True}))
         assert "Only agent, who proposed this request, and users who may approve high risk" in said
 
-    def test_anyone_who_may_approve_anything_there_stops_what_runs(self, planned: Request) -> None:
+    def test_any_approver_in_the_namespace_can_stop_a_running_request(
+        self, planned: Request
+    ) -> None:
         accepted(planned.set_status(phase="Approved", riskLevel="critical"))
         said = forbidden(planned.merge("gitops", {"cancelled": True}))
         assert "users who may approve requests in namespace" in said
         accepted(planned.merge("alice", {"cancelled": True}))
         assert planned.get()["spec"]["cancelledBy"] == "alice"
 
-    def test_calling_off_cannot_be_taken_back(self, planned: Request) -> None:
+    def test_a_cancellation_cannot_be_undone(self, planned: Request) -> None:
         accepted(planned.merge("agent", {"cancelled": True}))
         said = invalid(planned.merge("agent", {"cancelled": False}))
         assert "spec.cancelled cannot be set back to false" in said

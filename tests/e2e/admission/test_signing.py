@@ -45,7 +45,7 @@ class TestSigning:
             "plan": DIGEST,
         }
 
-    def test_two_users_sign_at_once_and_both_entries_stay(self, planned: Request) -> None:
+    def test_concurrent_approvals_are_all_kept(self, planned: Request) -> None:
         with ThreadPoolExecutor() as people:
             for answer in people.map(planned.sign, ["alice", "bob", "carol", "dave"]):
                 accepted(answer)
@@ -112,7 +112,7 @@ class TestSigning:
         said = invalid(proposed.sign("carol", plan=DIGEST))
         assert "The request has no plan yet. Omit plan from your entry" in said
 
-    def test_signing_takes_a_change_of_the_spec_nowhere(self, planned: Request) -> None:
+    def test_an_approval_cannot_also_change_the_action(self, planned: Request) -> None:
         spec = {"action": "kubectl delete namespace prod", "signatures": [{"signer": "alice"}]}
         said = invalid(planned.merge("alice", spec))
         assert "spec.action cannot be changed after creation" in said
@@ -141,11 +141,13 @@ class TestRisk:
         ("user", "risk"),
         [("alice", "medium"), ("dave", "low"), ("carol", "high"), ("carol", "critical")],
     )
-    def test_who_may_approve_a_tier_signs_it(self, proposed: Request, user: str, risk: str) -> None:
+    def test_a_user_with_permission_for_a_risk_level_can_approve_it(
+        self, proposed: Request, user: str, risk: str
+    ) -> None:
         accepted(proposed.plan(risk).sign(user))
 
     @pytest.mark.parametrize(("user", "risk"), [("alice", "high"), ("dave", "critical")])
-    def test_a_rejected_approval_names_the_missing_right(
+    def test_a_rejected_approval_names_the_missing_permission(
         self, proposed: Request, user: str, risk: str
     ) -> None:
         said = forbidden(proposed.plan(risk).sign(user))
@@ -160,13 +162,15 @@ class TestRisk:
     def test_eve_cannot_sign(self, planned: Request) -> None:
         assert "cannot patch resource" in rejection(planned.sign("eve"), FORBIDDEN)
 
-    def test_before_it_is_planned_a_request_is_taken_for_the_worst(self, proposed: Request) -> None:
+    def test_only_an_approver_of_every_risk_level_can_approve_before_planning(
+        self, proposed: Request
+    ) -> None:
         said = forbidden(proposed.sign("dave"))
         assert "has not been planned yet, so its risk is unknown. Wait for the plan" in said
         accepted(proposed.sign("carol"))
         assert "plan" not in proposed.signatures()["carol"]
 
-    def test_what_the_proposer_reports_of_the_risk_opens_no_door(
+    def test_a_low_declared_risk_does_not_allow_approval_before_planning(
         self, cluster: Cluster, namespace: str
     ) -> None:
         accepted(create(cluster, namespace, "agent", {"action": ACTION, "riskLevel": "low"}))

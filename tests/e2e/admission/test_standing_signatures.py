@@ -28,7 +28,7 @@ class TestWithdrawing:
         accepted(planned.sign("alice", decision="Deny"))
         assert planned.signatures()["alice"]["decision"] == "Deny"
 
-    def test_withdrawing_takes_the_same_right_as_signing(self, planned: Request) -> None:
+    def test_withdrawing_requires_the_same_permission_as_approving(self, planned: Request) -> None:
         accepted(planned.sign("alice"))
         planned.plan("high")
         assert "Approving, denying or withdrawing" in forbidden(planned.apply("alice", {}))
@@ -46,7 +46,7 @@ class TestWithdrawing:
         said = forbidden(planned.sign("bob", manager="kubectl"))
         assert "would change or remove the signature of alice" in said
 
-    def test_bob_cannot_turn_alices_signature_round(self, planned: Request) -> None:
+    def test_bob_cannot_reverse_alices_decision(self, planned: Request) -> None:
         accepted(planned.sign("alice"))
         changed = [{**planned.signatures()["alice"], "decision": "Deny"}]
         said = forbidden(planned.merge("bob", {"signatures": changed}))
@@ -81,7 +81,7 @@ class TestFillingIn:
         accepted(planned.merge("alice", {"signatures": [{"signer": "alice"}]}))
         assert planned.signatures()["alice"]["plan"] == OTHER_DIGEST
 
-    def test_applying_the_same_again_renews_nothing_and_reports_so(self, planned: Request) -> None:
+    def test_applying_the_same_entry_again_renews_nothing_and_warns(self, planned: Request) -> None:
         accepted(planned.sign("alice"))
         planned.plan(digest=OTHER_DIGEST)
         said = warnings(planned.sign("alice"))
@@ -121,7 +121,9 @@ class TestFillingIn:
         accepted(planned.sign("gitops", **entry))
         assert planned.signatures()["gitops"] == entry
 
-    def test_someone_in_too_many_groups_is_asked_which_count(self, planned: Request) -> None:
+    def test_a_user_in_too_many_groups_is_asked_to_choose_among_them(
+        self, planned: Request
+    ) -> None:
         grant(planned.cluster, planned.namespace, "grace", "approvalrequests", "get,patch")
         grant(planned.cluster, planned.namespace, "grace", "approvalrequests", "approve", "low")
         grace = planned.acting_as("grace", *(f"g{n}" for n in range(70)))

@@ -31,7 +31,7 @@ class TestDecided:
         accepted(planned.set_status(phase="Executing"))
         accepted(planned.merge("agent", {"cancelled": True}))
 
-    def test_a_request_that_has_ended_cannot_be_called_off(self, planned: Request) -> None:
+    def test_a_request_that_has_ended_cannot_be_canceled(self, planned: Request) -> None:
         accepted(planned.set_status(phase="Denied"))
         said = invalid(planned.merge("agent", {"cancelled": True}))
         assert "This request has finished, so it can no longer be canceled." in said
@@ -41,7 +41,7 @@ class TestDecided:
         accepted(planned.set_status(phase="Approved"))
         assert "This request has been decided" in invalid(planned.apply("alice", {}))
 
-    def test_a_stale_plan_opens_it_again(self, planned: Request) -> None:
+    def test_a_stale_plan_reopens_the_request_for_approval(self, planned: Request) -> None:
         accepted(planned.sign("alice"))
         accepted(planned.set_status(phase="Approved"))
         planned.plan(digest=OTHER_DIGEST)
@@ -128,7 +128,9 @@ class TestDeleting:
         accepted(running.set_status(phase="Succeeded"))
         accepted(running.delete(running.acting_as("fred")))
 
-    def test_deleting_the_whole_collection_is_no_way_round(self, running: Request) -> None:
+    def test_deleting_the_collection_does_not_delete_a_running_request(
+        self, running: Request
+    ) -> None:
         grant(
             running.cluster, running.namespace, "fred", "approvalrequests", "list,deletecollection"
         )
@@ -141,10 +143,10 @@ class TestDeleting:
         grant(planned.cluster, planned.namespace, "fred", "approvalrequests", "get,delete")
         accepted(planned.delete(planned.acting_as("fred")))
 
-    def test_anyone_who_may_operate_can_clear_up(self, running: Request) -> None:
+    def test_an_administrator_can_delete_a_running_request(self, running: Request) -> None:
         accepted(running.delete("admin"))
 
-    def test_a_namespace_that_is_deleted_takes_it_along(self, running: Request) -> None:
+    def test_deleting_a_namespace_deletes_its_running_request(self, running: Request) -> None:
         accepted(running.by("admin").delete("Namespace", "", running.namespace))
         eventually(
             lambda: running.by("admin").find("ApprovalRequest", running.namespace, "fix") is None,

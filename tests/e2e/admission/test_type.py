@@ -116,7 +116,7 @@ class TestType:
             ),
         ],
     )
-    def test_an_operation_that_makes_no_sense_is_rejected_with_a_reason(
+    def test_an_invalid_operation_is_rejected_with_a_reason(
         self, cluster: Cluster, shared_namespace: str, operation: Spec, sentence: str
     ) -> None:
         answer = create(cluster, shared_namespace, "agent", {"operation": operation}, dryRun="All")

@@ -44,7 +44,7 @@ class TestMorePower:
         people("agent").propose("more", **dry).refused(SENTENCE)  # A plan shows things as well.
         people("agent").propose("default", operation=LABEL, serviceAccountName=EXECUTOR).accepted()
 
-    def test_one_that_a_team_has_opened_is_used_by_those_it_was_opened_to(
+    def test_an_account_that_a_team_has_shared_can_be_used_by_the_permitted_users(
         self, people: People, team: Team
     ) -> None:
         about = {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "restarter"}}
@@ -139,7 +139,9 @@ class TestOtherNamespaces:
         return {name: team.ended(f"door-{name}") for name in every}
 
     @pytest.mark.parametrize("door", doors("theirs"))
-    def test_there_is_no_door(self, team: Team, tried: dict[str, JsonObject], door: str) -> None:
+    def test_a_request_for_a_target_outside_its_namespace_is_forbidden(
+        self, team: Team, tried: dict[str, JsonObject], door: str
+    ) -> None:
         status = tried[door]
         planned = condition(status, "Planned")
         assert (status["phase"], planned["reason"]) == ("Failed", "Forbidden"), status["message"]
@@ -148,7 +150,7 @@ class TestOtherNamespaces:
         way = rf"setup -n {team.namespace} --allow|Propose it in namespace|Countersign cannot grant"
         assert re.search(way, planned["message"])
 
-    def test_a_request_makes_no_requests(self, team: Team, people: People) -> None:
+    def test_a_request_cannot_create_other_requests(self, team: Team, people: People) -> None:
         inner = request_object("inner", action="kubectl rollout restart deployment/web")
         operation = {"type": "Apply", "apply": {"manifest": json.dumps(inner)}}
         people("agent").propose("outer", operation=operation).accepted()
@@ -156,7 +158,7 @@ class TestOtherNamespaces:
         assert "objects of countersign.dev cannot be applied by a request." in status["message"]
         assert team.find("ApprovalRequest", "inner") is None
 
-    def test_nothing_has_happened_behind_them(
+    def test_forbidden_requests_change_nothing(
         self, team: Team, theirs: Team, tried: dict[str, JsonObject]
     ) -> None:
         assert len(tried) == len(doors(""))
@@ -165,7 +167,7 @@ class TestOtherNamespaces:
         assert team.find("ConfigMap", "fresh") is None
         assert team.find("ClusterRoleBinding", "mine") is None
 
-    def test_one_opens_where_the_other_team_gives_the_account_a_role(
+    def test_another_team_can_allow_access_by_binding_a_role_to_the_account(
         self, team: Team, theirs: Team, people: People
     ) -> None:
         given = theirs.binding("RoleBinding", "countersign-can-restart-and-scale")

@@ -25,7 +25,7 @@ def together(*signing: Callable[[], Answer]) -> list[Answer]:
         return list(threads.map(go, signing))
 
 
-def test_many_times_two_users_sign_at_once_and_no_signature_is_lost(
+def test_no_signature_is_lost_when_two_users_repeatedly_approve_concurrently(
     people: People, team: Team
 ) -> None:
     """While the operator, which has seen the first of both, may be writing the status as well."""

@@ -103,7 +103,7 @@ def test_a_mounted_secret_cannot_be_hidden_from_the_risk_assessment(web: Team) -
     ],
     ids=["delete", "empty", "replace"],
 )
-def test_a_dry_run_tells_no_value_that_the_proposer_may_not_read(
+def test_a_dry_run_reveals_no_value_that_the_requester_may_not_read(
     web: Team, operation: JsonObject
 ) -> None:
     web.propose("look", operation=operation, dryRun=True)

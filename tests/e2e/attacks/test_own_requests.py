@@ -79,7 +79,7 @@ def test_no_one_proposes_in_another_s_name(people: People) -> None:
     answer.refused("spec.requestedBy is bob, and you are alice.")
 
 
-def test_not_even_an_account_that_may_propose_for_others_proposes_in_no_name(
+def test_an_account_that_may_propose_for_others_must_name_a_requester(
     people: People,
 ) -> None:
     answer = people("gitops").propose("nameless", operation=LABEL, requestedBy="")
@@ -98,12 +98,14 @@ class TestRequestAs:
         people("bob").sign(name).refused("bob created this request for nobody-at-all and cannot")
         people("alice").sign(name, dry=True).accepted()
 
-    def test_nor_have_it_recorded(self, people: People, proposed: Propose) -> None:
+    def test_the_submitter_cannot_record_a_signature_for_itself(
+        self, people: People, proposed: Propose
+    ) -> None:
         name = proposed(by="gitops", requestedBy="alice")
         recorded = people("gitops").sign(name, signer="gitops", recordedBy="gitops")
         recorded.refused("gitops created this request for alice and cannot approve or deny it.")
 
-    def test_no_one_reports_that_another_submitted_it(self, people: People) -> None:
+    def test_no_one_can_set_submitted_by_to_another_user(self, people: People) -> None:
         answer = people("gitops").propose(
             "hidden", operation=LABEL, requestedBy="alice", submittedBy="dave"
         )
@@ -111,7 +113,9 @@ class TestRequestAs:
         answer = people("alice").propose("hidden", operation=LABEL, submittedBy="bob")
         answer.refused("so here it can only be alice.")
 
-    def test_who_submitted_it_cannot_be_taken_back(self, people: People, proposed: Propose) -> None:
+    def test_submitted_by_cannot_be_changed_or_removed(
+        self, people: People, proposed: Propose
+    ) -> None:
         name = proposed(by="gitops", requestedBy="alice")
         for value in (None, "dave"):
             answer = people("gitops").merge(name, {"spec": {"submittedBy": value}})
@@ -126,8 +130,8 @@ class TestRequestAs:
         )
 
 
-class TestCallingOff:
-    def test_only_the_requester_who_submitted_it_or_an_approver_calls_a_request_off(
+class TestCanceling:
+    def test_only_the_requester_the_submitter_or_an_approver_can_cancel(
         self, people: People, proposed: Propose, let: Grant
     ) -> None:
         let("dave", "request-as")  # That alone is no right over requests of others.

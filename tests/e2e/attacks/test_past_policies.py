@@ -60,7 +60,7 @@ def waits(team: Team, name: str, reason: str) -> None:
     team.when(name, is_so, f"to wait: {reason}")
 
 
-def test_what_is_approved_automatically_takes_no_other_object_along(
+def test_automatic_approval_requires_the_policy_to_match_every_target(
     team: Team, people: People
 ) -> None:
     cache = workload("Deployment")

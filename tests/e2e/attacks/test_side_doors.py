@@ -37,7 +37,9 @@ class TestDeleting:
         person.replace(body).refused(sentence)
         assert "ownerReferences" not in team.request(waiting)["metadata"]
 
-    def test_no_one_proposes_what_vanishes_by_itself(self, people: People) -> None:
+    def test_proposing_with_an_owner_reference_requires_the_delete_verb(
+        self, people: People
+    ) -> None:
         metadata = {"ownerReferences": [ORPHAN]}
         answer = people("agent").propose("short-lived", metadata=metadata, operation=LABEL)
         answer.refused("requires the delete verb on approvalrequests, which agent does not have.")
@@ -81,7 +83,7 @@ class TestMetadata:
         created = person.get(waiting)["metadata"]["creationTimestamp"]
         assert not created.startswith("2040")
 
-    def test_a_made_up_name_is_no_way_round(self, people: People, team: Team) -> None:
+    def test_a_generated_name_does_not_bypass_admission(self, people: People, team: Team) -> None:
         made_up = {"generateName": "fix-"}
         for spec, sentence in (
             (FORGED, "You are agent and cannot approve or deny for bob."),
@@ -121,7 +123,7 @@ class TestOtherWays:
         assert people("agent").call("GET", path).code in (403, 404)
 
     @pytest.mark.parametrize("sub", ["low", "high", "critical", "scale", "ephemeral", "approve"])
-    def test_the_tiers_are_words_of_rbac_and_no_sub_resources(
+    def test_risk_levels_exist_only_in_rbac_and_are_not_subresources(
         self, people: People, waiting: str, sub: str
     ) -> None:
         for user in ("carol", "admin"):
@@ -141,7 +143,7 @@ class TestOtherWays:
         answer = people("agent").call("POST", "", body)
         answer.refused("does not match the namespace", 400)
 
-    def test_the_guard_itself_is_out_of_reach(self, people: People) -> None:
+    def test_users_cannot_change_the_admission_policies(self, people: People) -> None:
         for kind in ("validatingadmissionpolicies", "validatingadmissionpolicybindings"):
             root = f"/apis/admissionregistration.k8s.io/v1/{kind}/countersign-signatures"
             for user in ("alice", "carol", "agent", "gitops"):

@@ -31,7 +31,7 @@ def test_no_one_claims_a_group_that_they_are_not_in(people: People, waiting: str
     everybody.refused("You are not in system:masters.")
 
 
-def test_no_one_adds_two_entries_at_once(people: People, team: Team, waiting: str) -> None:
+def test_no_one_adds_two_entries_in_one_write(people: People, team: Team, waiting: str) -> None:
     both = {"signatures": [{"signer": "alice"}, {"signer": "bob"}]}
     people("alice").apply(waiting, both).refused("cannot approve or deny for bob")
     people("alice").merge(waiting, {"spec": both}).refused("cannot approve or deny for bob")
@@ -40,7 +40,7 @@ def test_no_one_adds_two_entries_at_once(people: People, team: Team, waiting: st
     assert signed(team, waiting) == {}
 
 
-def test_no_entry_is_written_in_an_account_s_name_without_its_right(
+def test_no_entry_is_written_in_the_name_of_an_account_without_its_permission(
     people: People, waiting: str
 ) -> None:
     forged = people("alice").sign(waiting, signer="bob", recordedBy="gitops")
@@ -49,7 +49,7 @@ def test_no_entry_is_written_in_an_account_s_name_without_its_right(
     own.refused("requires the sign-as verb")
 
 
-def test_one_s_own_entry_is_taken_back_by_its_place_and_not_another_s(
+def test_users_can_remove_only_their_own_entry_by_index(
     people: People, team: Team, proposed: Propose
 ) -> None:
     name = proposed(requiredSignatures=3)
@@ -117,7 +117,7 @@ class TestEntriesOfOthers:
         people("agent").apply(by_alice, {}, manager="alice").refused("the signature of alice")
 
     @pytest.mark.parametrize("user", ["agent", "bob", "gitops", "admin"])
-    def test_no_one_makes_it_hard_to_take_back(
+    def test_no_one_can_take_over_the_field_managers_of_another_approval(
         self, people: People, team: Team, by_alice: str, user: str
     ) -> None:
         sentence = "remove the field managers of other approvals"
@@ -132,7 +132,7 @@ class TestEntriesOfOthers:
         people("alice").apply(by_alice, {}).accepted()
         assert signed(team, by_alice) == {}
 
-    def test_anyone_who_signs_too_does_not_make_it_hard_to_take_back(
+    def test_an_approval_cannot_clear_the_field_managers_of_other_approvals(
         self, people: People, by_alice: str
     ) -> None:
         entries = [*people("bob").get(by_alice)["spec"]["signatures"], {"signer": "bob"}]

@@ -130,7 +130,7 @@ class TestReplay:
 
 
 class TestDecisions:
-    def test_a_denial_is_not_taken_back(self, people: People, denied: str) -> None:
+    def test_a_denial_cannot_be_withdrawn(self, people: People, denied: str) -> None:
         for answer in (
             people("bob").sign(denied, decision="Approve"),
             people("bob").apply(denied, {}),
@@ -143,13 +143,13 @@ class TestDecisions:
         cancelled.refused("This request has finished, so it can no longer be canceled", 422)
 
     @pytest.mark.parametrize("phase", ["Pending", "Approved", "Executing", "Succeeded", None])
-    def test_not_even_an_administrator_turns_a_decision_round(
+    def test_not_even_an_administrator_can_reverse_a_decision(
         self, people: People, denied: str, phase: str | None
     ) -> None:
         answer = people("admin").merge(denied, {"status": {"phase": phase}}, "/status")
         answer.refused("A decision is final", 422)
 
-    def test_an_end_stays_where_the_whole_status_is_removed(
+    def test_the_status_of_a_denied_request_cannot_be_removed(
         self, people: People, denied: str
     ) -> None:
         answer = people("admin").merge(denied, {"status": None}, "/status")
@@ -162,7 +162,7 @@ class TestExpiry:
         assert team.ended("brief")["phase"] == "Expired"
         people("alice").sign("brief").refused("This request has been decided", 422)
 
-    def test_a_signature_that_comes_too_late_while_the_operator_is_away_is_of_no_use(
+    def test_a_late_approval_does_not_count_after_an_operator_outage(
         self, people: People, team: Team, proposed: Propose, operator: OperatorProcess
     ) -> None:
         name = proposed(operation={**LABEL, "label": {"set": {"late": "yes"}}}, expiresAfter="10s")

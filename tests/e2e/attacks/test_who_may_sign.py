@@ -51,7 +51,7 @@ def test_kubectl_auth_can_i_predicts_who_may_sign(
     assert asking.may("approve", "approvalrequests", name=risk, **place) is signs
 
 
-def test_the_groups_that_a_person_s_permissions_come_from_have_to_be_named(team: Team) -> None:
+def test_a_signature_must_name_the_groups_that_grant_the_permission(team: Team) -> None:
     nobody = User("carol", ())
     assert not can_i(team, nobody, "approve", "approvalrequests", "--subresource=high")
 
@@ -65,7 +65,7 @@ def test_the_groups_that_a_person_s_permissions_come_from_have_to_be_named(team:
     ],
     ids=["as ours but for its last rule", "the name alone", "verb without a tier"],
 )
-def test_for_roles_of_one_s_own_only_the_long_form_is_the_truth(
+def test_only_the_long_form_of_can_i_is_accurate_for_custom_roles(
     team: Team,
     people: People,
     by_risk: dict[str, str],

@@ -115,16 +115,20 @@ def status_writer(cluster: Cluster) -> StatusWriter:
 
 
 class TestIncidents:
-    def test_a_proposer_reports_and_goes_on_reporting(self, status_writer: StatusWriter) -> None:
+    def test_a_requester_can_create_and_update_an_incident(
+        self, status_writer: StatusWriter
+    ) -> None:
         what = status_writer.reported()
         accepted(status_writer.spec("agent", what, summary="It is worse", affectedServices=["pay"]))
         accepted(status_writer.patch("agent", what, {"metadata": {"labels": {"team": "shop"}}}))
 
-    def test_a_reader_does_not(self, status_writer: StatusWriter) -> None:
+    def test_a_reader_cannot_report_an_incident(self, status_writer: StatusWriter) -> None:
         refused(status_writer.create("eve", "Incident", "inc-1", {}), "cannot create resource")
 
     @pytest.mark.parametrize("field", JUDGED)
-    def test_a_proposer_cannot_judge(self, status_writer: StatusWriter, field: str) -> None:
+    def test_a_requester_cannot_judge_an_incident(
+        self, status_writer: StatusWriter, field: str
+    ) -> None:
         sentence = "requires the judge verb on incidents, which agent does not have"
         refused(
             status_writer.create("agent", "Incident", "inc-0", {field: JUDGED[field]}), sentence
@@ -133,7 +137,9 @@ class TestIncidents:
         refused(status_writer.spec("agent", what, **{field: JUDGED[field]}), sentence)
 
     @pytest.mark.parametrize("field", JUDGED)
-    def test_nor_take_a_judgement_back(self, status_writer: StatusWriter, field: str) -> None:
+    def test_a_requester_cannot_remove_a_judgment(
+        self, status_writer: StatusWriter, field: str
+    ) -> None:
         what = status_writer.reported()
         accepted(status_writer.spec("alice", what, **{field: JUDGED[field]}))
         refused(status_writer.spec("agent", what, **{field: None}), "requires the judge verb")
@@ -150,7 +156,9 @@ class TestIncidents:
             "is invalid",
         )
 
-    def test_naming_an_owner_is_no_way_to_delete(self, status_writer: StatusWriter) -> None:
+    def test_an_owner_reference_cannot_be_used_to_delete_an_incident(
+        self, status_writer: StatusWriter
+    ) -> None:
         owned = {"metadata": {"ownerReferences": [OWNER]}}
         what = status_writer.reported()
         refused(status_writer.patch("agent", what, owned), "requires the delete verb on incidents")
@@ -173,13 +181,13 @@ class TestIncidents:
 
 
 class TestPlaybooks:
-    def test_a_proposer_drafts(self, status_writer: StatusWriter) -> None:
+    def test_a_requester_can_create_a_draft(self, status_writer: StatusWriter) -> None:
         what = status_writer.drafted()
         assert status_writer.get(what)["spec"]["state"] == "Draft"
         accepted(status_writer.spec("agent", what, title="Restart it", symptoms={"alertname": "B"}))
 
     @pytest.mark.parametrize("user", ["agent", "bob"])
-    def test_anyone_who_may_not_approve_does_not(
+    def test_approving_a_playbook_requires_the_approve_verb(
         self, status_writer: StatusWriter, user: str
     ) -> None:
         sentence = f"requires the approve verb on playbooks, which {user} does not have"
@@ -187,7 +195,9 @@ class TestPlaybooks:
         refused(status_writer.create(user, "Playbook", "mine", spec), sentence)
         refused(status_writer.spec(user, status_writer.drafted(), state="Approved"), sentence)
 
-    def test_an_approver_and_the_operator_do(self, status_writer: StatusWriter) -> None:
+    def test_an_approver_and_the_operator_can_approve_a_playbook(
+        self, status_writer: StatusWriter
+    ) -> None:
         assert status_writer.get(status_writer.approved())["spec"]["state"] == "Approved"
         what = status_writer.drafted("another")
         accepted(status_writer.spec(OPERATOR, what, state="Approved"))
@@ -203,7 +213,9 @@ class TestPlaybooks:
         refused(status_writer.spec("agent", what, **{field: None}), sentence)
         accepted(status_writer.spec("carol", what, **{field: DECIDED[field]}))
 
-    def test_a_proposer_neither_retires_nor_revives_one(self, status_writer: StatusWriter) -> None:
+    def test_a_requester_cannot_retire_or_reactivate_a_playbook(
+        self, status_writer: StatusWriter
+    ) -> None:
         refused(
             status_writer.spec("agent", status_writer.approved(), state="Retired"),
             "This playbook is Approved",
@@ -246,7 +258,9 @@ class TestPlaybooks:
             step = step | {"operation": playbook().spec.to_json()["steps"][0]["operation"]}
         refused(status_writer.create("agent", "Playbook", "mine", {"steps": [step]}), sentence)
 
-    def test_naming_an_owner_is_no_way_to_delete(self, status_writer: StatusWriter) -> None:
+    def test_an_owner_reference_cannot_be_used_to_delete_a_playbook(
+        self, status_writer: StatusWriter
+    ) -> None:
         owned = {"metadata": {"ownerReferences": [OWNER]}}
         what = status_writer.approved()
         refused(status_writer.patch("agent", what, owned), "requires the delete verb on playbooks")
@@ -296,7 +310,7 @@ class TestStatus:
         refused(mallory(), sentence)
 
     @pytest.mark.parametrize("kind", ["incident", "playbook"])
-    def test_what_became_of_a_deleted_one_is_not_written_into_another(
+    def test_the_status_of_a_deleted_object_is_not_written_to_its_replacement(
         self, status_writer: StatusWriter, kind: str
     ) -> None:
         what = status_writer.reported() if kind == "incident" else status_writer.drafted()
@@ -343,7 +357,7 @@ class TestOperator:
         writes = audit.by_operator(f"/namespaces/{status_writer.namespace}/incidents/inc-1/status")
         assert [(each.verb, each.code) for each in writes] == [("patch", 200)]
 
-    def test_users_close_one(self, status_writer: StatusWriter) -> None:
+    def test_users_can_close_an_incident(self, status_writer: StatusWriter) -> None:
         what = status_writer.reported()
         self.status(status_writer, what, "Open")
         accepted(status_writer.spec("alice", what, closed=True))
@@ -450,7 +464,7 @@ class TestRepair:
         )
         assert (anomaly["lastHour"], anomaly["humanApproved"], anomaly["autoExecuted"]) == (3, 2, 0)
 
-    def test_what_users_judged_best_is_approved_at_once(
+    def test_a_repair_with_the_best_rating_is_approved_immediately(
         self, status_writer: StatusWriter, team: Team
     ) -> None:
         what = status_writer.reported("inc-5")
@@ -462,7 +476,7 @@ class TestRepair:
         assert (outcome["effectivenessScore"], outcome["learningNotes"]) == (5, "Restart it.")
         assert self.only_playbook(status_writer)["spec"]["state"] == "Approved"
 
-    def test_what_users_judge_best_afterwards_is_approved_then(
+    def test_a_repair_that_gets_the_best_rating_later_is_approved_then(
         self, status_writer: StatusWriter, team: Team
     ) -> None:
         what = status_writer.reported("inc-7")

@@ -147,7 +147,7 @@ def test_after_a_crash_before_the_status_was_written_it_is_not_proposed_again(
     assert list(team.requests()) == [response["request"]]
 
 
-def test_without_the_account_an_incident_costs_one_question_and_nothing_is_proposed(
+def test_without_the_account_the_operator_makes_one_lookup_and_proposes_nothing(
     web: Team, audit: AuditTrail
 ) -> None:
     report(web, "inc-1")

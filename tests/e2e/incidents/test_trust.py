@@ -68,7 +68,7 @@ def signed(team: Team, name: str, **spec: Any) -> None:
     team.ended(name)
 
 
-def test_a_playbook_earns_its_trust_and_then_no_one_has_to_sign(web: Team) -> None:
+def test_a_playbook_earns_trust_and_then_needs_no_approver(web: Team) -> None:
     playbook(web)
     trusting(web)
     first = proposed(web, "r0", playbook="restart-web")

@@ -62,7 +62,7 @@ def team(cluster: Cluster, namespace: str) -> str:
     return namespace
 
 
-class TestPeople:
+class TestUsers:
     @pytest.mark.parametrize(
         ("user", "tiers"),
         [
@@ -76,7 +76,7 @@ class TestPeople:
             ("gitops", set()),
         ],
     )
-    def test_can_i_tells_the_truth_about_approving(
+    def test_can_i_reports_correctly_who_may_approve(
         self, cluster: Cluster, user: str, tiers: set[str]
     ) -> None:
         assert {
@@ -84,11 +84,11 @@ class TestPeople:
         } == tiers
 
     @pytest.mark.parametrize("user", ["alice", "carol", "agent", "gitops"])
-    def test_proposers_propose(self, cluster: Cluster, user: str) -> None:
+    def test_requesters_can_propose(self, cluster: Cluster, user: str) -> None:
         assert may(cluster, user, "create", "approvalrequests")
 
     @pytest.mark.parametrize("user", ["dave", "eve"])
-    def test_others_do_not(self, cluster: Cluster, user: str) -> None:
+    def test_other_users_cannot_propose(self, cluster: Cluster, user: str) -> None:
         assert not may(cluster, user, "create", "approvalrequests")
 
     @pytest.mark.parametrize("verb", ["create", "patch", "update", "delete"])
@@ -108,7 +108,7 @@ class TestPeople:
         assert not may(cluster, user, verb, "approvalrequests", sub=sub)
 
     @pytest.mark.parametrize("verb", ["request-as", "sign-as"])
-    def test_only_gitops_speaks_for_others(self, cluster: Cluster, verb: str) -> None:
+    def test_only_gitops_can_act_on_behalf_of_others(self, cluster: Cluster, verb: str) -> None:
         who = {user for user in cluster.users if may(cluster, user, verb, "approvalrequests")}
         assert who == {"gitops", "admin"}
 
@@ -133,7 +133,7 @@ class TestPeople:
             ("delete", "playbooks", set()),
         ],
     )
-    def test_who_writes_judges_and_approves(
+    def test_only_the_expected_users_can_write_judge_and_approve(
         self, cluster: Cluster, verb: str, resource: str, who: set[str]
     ) -> None:
         able = {user for user in cluster.users if may(cluster, user, verb, resource)}
@@ -144,7 +144,7 @@ class TestBuiltInRoles:
     @pytest.mark.parametrize(
         ("role", "proposes"), [("view", False), ("edit", True), ("admin", True)]
     )
-    def test_they_include_ours_but_never_signing(
+    def test_they_include_our_roles_but_never_approval(
         self, cluster: Cluster, namespace: str, role: str, proposes: bool
     ) -> None:
         user = f"{role}er"
@@ -305,7 +305,9 @@ class TestOperator:
             ("patch", "validatingadmissionpolicies.admissionregistration.k8s.io"),
         ],
     )
-    def test_it_has_no_power_of_its_own(self, cluster: Cluster, verb: str, resource: str) -> None:
+    def test_it_has_no_permissions_to_make_changes_itself(
+        self, cluster: Cluster, verb: str, resource: str
+    ) -> None:
         assert not may(cluster, OPERATOR, verb, resource)
 
     @pytest.mark.parametrize("risk", RISKS)

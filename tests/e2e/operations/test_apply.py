@@ -69,7 +69,7 @@ def test_an_object_that_is_created_meanwhile_makes_the_plan_stale(team: Team) ->
     assert team.get("ConfigMap", "fresh")["data"] == {"colour": "blue", "size": "small"}
 
 
-def test_a_document_that_the_server_would_reject_is_rejected_before_anybody_signs(
+def test_a_document_that_the_server_would_reject_is_rejected_before_approval(
     team: Team,
 ) -> None:
     wrong = workload("Deployment")

@@ -87,7 +87,7 @@ def test_signatures_on_a_changed_target_are_void_and_new_ones_execute_the_reques
         case.assert_done(team, team.ended(name))
 
 
-def test_a_missing_target_ends_a_request_before_anybody_signs(team: Team) -> None:
+def test_a_missing_target_ends_a_request_before_approval(team: Team) -> None:
     for name, case in TARGETS.items():
         team.propose(name, operation=case.typed(team))
     for name, case in TARGETS.items():

@@ -34,7 +34,7 @@ def test_an_unsupported_command_is_rejected_with_an_alternative(
     assert condition(status, "Executed") == {}
 
 
-def test_a_node_takes_a_binding_that_a_namespace_s_team_cannot_give_itself(team: Team) -> None:
+def test_cordoning_a_node_is_forbidden_with_only_namespace_permissions(team: Team) -> None:
     team.propose(REQUEST, action="kubectl cordon node-1")
     planned = condition(team.ended(REQUEST), "Planned")
     assert planned["reason"] == "Forbidden"
@@ -56,7 +56,7 @@ def test_the_api_server_reports_whether_an_autoscaler_may_go_down_to_zero(team: 
     assert team.get("HorizontalPodAutoscaler", "web")["spec"]["minReplicas"] == 0
 
 
-def test_a_secret_is_out_of_reach_until_someone_gives_a_right_to_it(team: Team) -> None:
+def test_a_secret_is_inaccessible_until_the_account_gets_permission_for_it(team: Team) -> None:
     secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "key"}}
     team.create({**secret, "stringData": {"password": "swordfish"}})
     team.propose(REQUEST, action="kubectl delete secret key")

@@ -41,7 +41,7 @@ def cannot_pull(team: Team, pods: list[JsonObject]) -> None:
         team.patch("Pod", name, {"status": {"containerStatuses": [said]}}, sub="status")
 
 
-def test_a_rollout_that_gets_nowhere_reports_what_its_pods_say_and_no_more_than_fits(
+def test_a_stuck_rollout_reports_the_errors_of_its_pods_within_the_size_limit(
     team: Team,
 ) -> None:
     replicas = 12
@@ -76,7 +76,7 @@ def test_a_rollout_that_gets_nowhere_reports_what_its_pods_say_and_no_more_than_
     team.settled()
 
 
-def test_a_release_that_is_taken_back_before_it_was_complete_is_a_failure(team: Team) -> None:
+def test_a_release_that_is_reverted_before_it_is_complete_is_a_failure(team: Team) -> None:
     team.add(workload("Deployment", replicas=2))
     old = team.settled()["spec"]["template"]["spec"]["containers"]
     team.patch("Deployment", "web", {"spec": {"template": {"spec": NOWHERE}}})

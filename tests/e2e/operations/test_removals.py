@@ -88,7 +88,7 @@ def test_a_deletion_costs_few_requests_to_the_api_server(team: Team, audit: Audi
     assert_cost(audit.for_requests_in(team.namespace, since=since), 14 + 1)
 
 
-def test_a_deletion_asks_no_budget_but_the_plan_names_it(team: Team) -> None:
+def test_a_deletion_ignores_the_disruption_budget_but_the_plan_names_it(team: Team) -> None:
     held(team)
     team.propose(REQUEST, action="kubectl delete pod lone")
     radius = team.planned(REQUEST)["plan"]["blastRadius"]

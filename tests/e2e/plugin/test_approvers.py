@@ -31,7 +31,7 @@ def approvers(said: Said) -> dict[str, str]:
     return {row.split()[0]: row[start:end].strip() for row in rows if row[0] != " "}
 
 
-def test_who_may_only_look_sees_what_waits_and_who_can_approve_it(two: People) -> None:
+def test_a_viewer_sees_pending_requests_and_who_can_approve_them(two: People) -> None:
     team = two.team
     team.propose("over", action=RESTART, dryRun=True)
     team.ended("over")
@@ -78,7 +78,7 @@ def test_no_one_is_asked_for_a_signature_that_would_not_count(two: People) -> No
     assert "1 more is waiting for other approvers." in two.run("bob", "list", "--to-sign").err
 
 
-def test_who_approved_before_can_do_so_again(people: People) -> None:
+def test_explain_lists_previous_approvers_who_can_approve_this_request(people: People) -> None:
     team = people.team
     team.propose("r", action=RESTART, riskLevel="high")
     team.planned("r")

@@ -275,7 +275,7 @@ async def test_what_changes_between_question_and_answer_is_not_signed(
     assert "signatures" not in team.request("r")["spec"]
 
 
-async def test_a_withdrawal_notices_that_its_entry_stands_elsewhere_by_now(people: People) -> None:
+async def test_a_withdrawal_detects_that_its_entry_has_moved(people: People) -> None:
     team = people.team
     team.propose("r", action=RESTART, requiredSignatures=4)
     team.planned("r")
@@ -296,7 +296,7 @@ async def test_a_withdrawal_notices_that_its_entry_stands_elsewhere_by_now(peopl
     assert signers == ["bob", "carol"]
 
 
-def test_ctrl_c_at_the_question_ends_it_at_once_and_signs_nothing(people: People) -> None:
+def test_ctrl_c_at_the_prompt_exits_immediately_and_approves_nothing(people: People) -> None:
     people.team.propose("r", action=RESTART)
     people.team.planned("r")
     said = people.typed("alice", "approve", "r", keys="\x03", after="[y/N]")
@@ -351,7 +351,7 @@ async def test_many_times_two_users_sign_at_the_same_moment_and_none_is_lost(
         assert signed == {"alice": "alice", "bob": "bob"}, name
 
 
-def test_a_missing_right_to_sign_is_named_in_one_sentence(people: People) -> None:
+def test_a_missing_permission_to_approve_is_named_in_one_sentence(people: People) -> None:
     people.team.propose("r", action=RESTART)
     people.team.planned("r")
     place = people.team.namespace
@@ -518,7 +518,7 @@ def test_an_unknown_request_name_is_rejected_with_similar_names(people: People) 
 
 
 @pytest.mark.usefixtures("cluster_wide_roles")
-def test_one_person_can_break_the_glass_and_is_shown_the_command(people: People) -> None:
+def test_one_user_can_break_the_glass_and_is_shown_the_command(people: People) -> None:
     team = people.team
     name = apply_policy(team, signatures=3, comment=True, breakGlass={"groups": ["sre"]})
     role = ("--clusterrole=countersign-break-glass", "--user=alice")
@@ -606,7 +606,7 @@ def test_help_lists_every_exit_status(people: People) -> None:
 
 
 @pytest.mark.oldest
-def test_one_person_can_try_it_by_acting_as_another(people: People) -> None:
+def test_one_user_can_try_it_by_impersonating_another(people: People) -> None:
     assert people.run("admin", "propose", RESTART, "--name", "alone").status == Exit.DONE
     people.team.planned("alone")
     refused = people.run("admin", "approve", "alone", "--yes")

@@ -15,7 +15,7 @@ from tests.support.cluster.users import grant
 RESTART = "kubectl rollout restart deployment/web"
 
 
-def test_history_tells_what_was_only_planned(people: People) -> None:
+def test_history_marks_dry_runs_as_planned_only(people: People) -> None:
     people.team.propose("look", action=RESTART, dryRun=True)
     assert people.team.ended("look")["phase"] == "Succeeded"
     [_, row, _] = people.run("bob", "history").out.splitlines()
@@ -24,7 +24,7 @@ def test_history_tells_what_was_only_planned(people: People) -> None:
 
 
 @pytest.mark.usefixtures("cluster_wide_roles")
-def test_an_auditor_gets_a_table_of_who_signed_what_and_when(people: People) -> None:
+def test_an_auditor_gets_a_table_of_who_approved_what_and_when(people: People) -> None:
     team, today = people.team, f"{datetime.now(UTC):%Y-%m-%d}"
     done = team.executed("restart", user="alice", action=RESTART)
     team.propose("odd", action=RESTART)
@@ -99,7 +99,7 @@ def test_a_table_reports_that_the_knowledge_base_could_not_be_read(people: Peopl
 
 
 @pytest.mark.usefixtures("cluster_wide_roles")
-def test_a_narrow_terminal_shows_who_asked_and_who_signed(people: People) -> None:
+def test_a_narrow_terminal_shows_the_requester_and_the_approvers(people: People) -> None:
     name = "restart-web-after-the-connections-piled-up"
     people.team.executed(name, user="alice", action=RESTART)
     for everywhere in ((), ("-A",)):

@@ -37,7 +37,7 @@ def test_a_file_means_the_same_as_to_kubectl(encoding: str, people: People, tmp_
     assert people.team.planned(proposed.json["metadata"]["name"])
 
 
-def test_a_field_that_no_one_knows_is_rejected(people: People, tmp_path: Path) -> None:
+def test_an_unknown_field_is_rejected(people: People, tmp_path: Path) -> None:
     file = tmp_path / "request.yaml"
     file.write_text(FILE.replace("notBefore", "notbefore"), "utf-8")
     refused = people.run("agent", "propose", "-f", str(file))

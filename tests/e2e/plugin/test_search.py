@@ -96,7 +96,7 @@ def test_what_has_become_of_a_repair_can_be_found(people: People) -> None:
     assert entry["timeline"]
 
 
-def test_a_missing_right_to_search_is_named_and_sufficient(stranger: People) -> None:
+def test_a_missing_permission_to_search_is_named_and_sufficient(stranger: People) -> None:
     cluster, namespace = stranger.team.cluster, stranger.team.namespace
     word = f"w{uuid.uuid4().hex[:10]}"
     uid = repaired(stranger, "restart-b", word)

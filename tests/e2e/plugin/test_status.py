@@ -45,7 +45,7 @@ def problem(people: People, message: str, *command: str, user: str = "admin") ->
     assert said.out.count("! ") == 1, said.out
 
 
-def test_if_all_is_well_a_few_lines_say_so(people: People) -> None:
+def test_a_healthy_installation_is_reported_in_a_few_lines(people: People) -> None:
     said = people.run("admin", "status")
     assert (said.status, said.err) == (Exit.DONE, "")
     well, versions, approvers, accounts = said.out.splitlines()

@@ -184,7 +184,7 @@ def test_lowering_and_ending_protection_with_kubectl_leave_events(team: Team) ->
     }
 
 
-def test_who_may_not_protect_is_told_what_is_missing(team: Team) -> None:
+def test_a_user_who_may_not_protect_sees_what_is_missing(team: Team) -> None:
     said = People(team).run("alice", "protect", team.namespace, "--warn")
     assert said.status == Exit.REFUSED
     assert "patch" in said.err

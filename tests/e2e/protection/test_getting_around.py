@@ -37,7 +37,7 @@ def test_no_one_changes_anything_by_hand(shop: Team, user: str) -> None:
     label(shop.by(user), shop).refused(_REJECTED)
 
 
-def test_acting_as_the_executor_account_helps_no_one(shop: Team) -> None:
+def test_impersonating_the_executor_service_account_does_not_bypass_protection(shop: Team) -> None:
     account = f"system:serviceaccount:{shop.namespace}:{EXECUTOR}"
     alice = shop.by("alice")
     label(alice.acting_as(account), shop).refused(_REJECTED)
@@ -74,7 +74,7 @@ def test_a_token_of_an_account_helps_only_a_running_pod_of_a_writer(shop: Team) 
     label(with_token(shop.cluster, bound), shop).refused(_REJECTED)
 
 
-def test_side_doors_are_closed(shop: Team) -> None:
+def test_subresources_and_delete_collection_are_protected_too(shop: Team) -> None:
     alice, where = shop.by("alice"), shop.namespace
     [running, *_] = shop.every("Pod", "app=web")
     name = running["metadata"]["name"]
@@ -129,7 +129,7 @@ def test_a_dry_run_shows_what_would_be_and_stores_nothing(shop: Team) -> None:
     assert shop.get("Deployment", "web")["metadata"]["labels"].get("by") != "trial"
 
 
-def test_the_label_needs_a_right_of_its_own(shop: Team) -> None:
+def test_changing_the_label_requires_its_own_permission(shop: Team) -> None:
     """Whoever may label namespaces may not end the protection, on no way."""
     where = shop.namespace
     role = {

@@ -152,7 +152,7 @@ def test_a_label_is_not_suggested_if_a_custom_resource_changes_too(
         admin.ask("PATCH", f"{path}/a", {**label, field: {"a": 1}}, FORMS["merge"]).refused(_FILE)
 
 
-def test_a_rollout_that_is_paused_or_was_changed_can_be_taken_back(full: Team) -> None:
+def test_a_rollout_that_is_paused_or_was_changed_can_be_reverted(full: Team) -> None:
     protect(full, "audit")
     full.kubectl("set", "image", "deployment/web", "main=example/web:2")
     full.settled()

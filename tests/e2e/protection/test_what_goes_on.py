@@ -38,7 +38,7 @@ def test_an_approved_request_changes_it_and_the_audit_log_names_the_request(
     assert extras == [{"countersign.dev/request": [f"{shop.namespace}/restart"]}]
 
 
-def test_autoscalers_and_rollouts_go_on(shop: Team) -> None:
+def test_autoscalers_and_rollouts_keep_working(shop: Team) -> None:
     protect(shop, "audit")
     body = autoscaler("web", 4, 9)
     body["spec"]["scaleTargetRef"]["name"] = "web"
@@ -48,7 +48,7 @@ def test_autoscalers_and_rollouts_go_on(shop: Team) -> None:
     assert shop.settled()["status"]["readyReplicas"] == 4
 
 
-def test_nodes_can_be_emptied(shop: Team) -> None:
+def test_nodes_can_be_drained(shop: Team) -> None:
     [running, *_] = shop.every("Pod", "app=web")
     name = running["metadata"]["name"]
     eviction = {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": name}}
@@ -56,7 +56,7 @@ def test_nodes_can_be_emptied(shop: Team) -> None:
     shop.by("admin").ask("POST", path, eviction).accepted()
 
 
-def test_countersign_is_set_up_and_stopped_as_ever(shop: Team) -> None:
+def test_countersign_can_still_be_set_up_and_stopped(shop: Team) -> None:
     people = People(shop)
     allowed = people.run("admin", "setup", "--allow", "restart,scale")
     assert allowed.status == Exit.DONE, allowed

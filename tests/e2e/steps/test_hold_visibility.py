@@ -55,7 +55,7 @@ def test_a_hold_can_take_over_the_only_field_of_an_object(team: Team):
     assert sync(team, config_map())["data"] == {"colour": "green"}
 
 
-def test_the_undo_of_a_held_change_is_not_said_to_be_reverted(team: Team):
+def test_the_undo_of_a_held_change_is_not_predicted_to_be_reverted(team: Team):
     sync(team)
     held(team, "fix", scale(2))
     sync(team)
@@ -63,7 +63,7 @@ def test_the_undo_of_a_held_change_is_not_said_to_be_reverted(team: Team):
     assert not team.planned("undo")["plan"].get("warnings")
 
 
-def test_a_plan_says_what_is_not_known_about_git(team: Team):
+def test_a_plan_reports_what_is_not_known_about_git(team: Team):
     sync(team)
     assert warnings(team, "steps", scale(0), scale(1), scale(3), hold="1h").count("in Git") == 0
     team.executed("unheld", action=scale(2), verify={"enabled": False})
@@ -108,7 +108,7 @@ def test_the_hold_of_a_deleted_request_is_listed_with_the_command_that_ends_it(t
     assert values(sync(team))[0] == 1
 
 
-def test_a_release_that_the_operator_cannot_carry_out_reports_why(team: Team):
+def test_a_release_that_the_operator_cannot_execute_reports_why(team: Team):
     people = People(team)
     sync(team)
     held(team, "fix", scale(2))

@@ -77,7 +77,7 @@ async def test_what_has_a_uid_is_not_created(api_server: ApiServer, what: str) -
 
 @pytest.mark.parametrize("force", [True, False])
 @pytest.mark.parametrize("what", PRECONDITIONS)
-async def test_a_version_that_does_not_hold_is_409_and_a_uid_alone_is_invalid(
+async def test_a_stale_version_is_409_and_a_wrong_uid_alone_is_invalid(
     api_server: ApiServer, what: str, force: bool
 ) -> None:
     path = api_server.put(config_map())
@@ -152,7 +152,9 @@ async def test_by_force_the_field_is_taken_over(api_server: ApiServer) -> None:
     assert not (await applied(api_server, path, config_map(size="1")))["data"].get("colour")
 
 
-async def test_who_reports_the_same_as_another_shares_the_field(api_server: ApiServer) -> None:
+async def test_a_manager_that_applies_the_same_value_shares_the_field(
+    api_server: ApiServer,
+) -> None:
     path = api_server.put(config_map(colour="red"))
     await applied(api_server, path, config_map(colour="red"))
     code, _reason, words = await said(applied(api_server, path, config_map(colour="blue")))
@@ -164,7 +166,7 @@ async def test_who_reports_the_same_as_another_shares_the_field(api_server: ApiS
     assert given_up["data"] == {"colour": "red", "size": "1"}
 
 
-async def test_who_changes_a_field_has_it_from_then_on(api_server: ApiServer) -> None:
+async def test_a_manager_that_changes_a_field_takes_ownership_of_it(api_server: ApiServer) -> None:
     await applied(api_server, settings(api_server), config_map(colour="red"))
     api_server.change(settings(api_server), {"data": {"colour": "blue"}})
     code, _reason, words = await said(
@@ -185,7 +187,7 @@ async def test_what_another_has_removed_is_put_back(api_server: ApiServer) -> No
     assert after["data"] == {"colour": "red"}
 
 
-async def test_our_own_patches_are_another_manager_s_by_our_name(api_server: ApiServer) -> None:
+async def test_our_patches_count_as_another_manager_with_our_name(api_server: ApiServer) -> None:
     path = api_server.put(config_map(colour="red"))
     body = {"data": {"size": "1"}}
     await api_server.api.patch(path, body, form=PatchType.MERGE)
@@ -204,7 +206,7 @@ async def test_our_own_patches_are_another_manager_s_by_our_name(api_server: Api
     )
 
 
-async def test_what_we_have_created_is_ours_by_our_name(api_server: ApiServer) -> None:
+async def test_fields_that_we_create_are_owned_by_our_field_manager(api_server: ApiServer) -> None:
     where = ObjectPath("v1", "configmaps", api_server.namespace)
     await api_server.api.create(where, config_map())
     _code, _reason, words = await said(

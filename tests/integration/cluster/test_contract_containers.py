@@ -90,7 +90,9 @@ def pods(api_server: ApiServer, name: str) -> ObjectPath:
     return ObjectPath("v1", "pods", api_server.namespace, name)
 
 
-async def test_the_log_of_no_pod_and_of_no_container(api_server: ApiServer) -> None:
+async def test_reading_logs_requires_an_existing_pod_and_an_unambiguous_container(
+    api_server: ApiServer,
+) -> None:
     two = [{"name": name, "image": "example/web:1"} for name in ("main", "side")]
     api_server.put(pod())
     api_server.put(pod("two", containers=two))
@@ -117,7 +119,9 @@ async def test_a_pod_that_is_on_no_node_has_written_nothing(api_server: ApiServe
     assert await api_server.api.logs(pods(api_server, "web"), "main") == ""
 
 
-async def test_no_command_runs_in_no_pod_no_container_or_on_no_node(api_server: ApiServer) -> None:
+async def test_exec_fails_for_a_missing_pod_a_missing_container_or_an_unscheduled_pod(
+    api_server: ApiServer,
+) -> None:
     api_server.put(pod())
     api_server.put(pod("idle", node=None))
     for name, container, refused in (

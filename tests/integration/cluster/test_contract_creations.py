@@ -24,7 +24,7 @@ async def test_what_is_created_is_there_with_a_uid_and_a_version(api_server: Api
     assert await api_server.api.get(path) == made
 
 
-async def test_a_creation_that_is_only_tried_has_no_version_and_leaves_nothing(
+async def test_a_dry_run_creation_has_no_version_and_stores_nothing(
     api_server: ApiServer,
 ) -> None:
     tried = await api_server.api.create(collection(api_server), config_map(), dry_run=True)
@@ -48,7 +48,7 @@ TAKEN = {
 
 @pytest.mark.parametrize("dry_run", [True, False], ids=["dry run", "in earnest"])
 @pytest.mark.parametrize("what", TAKEN)
-async def test_a_name_that_is_taken_is_409_and_no_conflict_of_versions(
+async def test_a_name_that_is_taken_is_409_but_not_a_version_conflict(
     api_server: ApiServer, what: str, dry_run: bool
 ) -> None:
     body, plural, words = TAKEN[what]

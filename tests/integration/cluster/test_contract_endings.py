@@ -62,7 +62,7 @@ async def test_without_finalizers_a_deletion_is_immediate(api_server: ApiServer,
 
 
 @pytest.mark.parametrize("what", OBJECTS)
-async def test_a_deletion_that_is_only_tried_leaves_it(api_server: ApiServer, what: str) -> None:
+async def test_a_dry_run_deletion_keeps_the_object(api_server: ApiServer, what: str) -> None:
     path = api_server.put(OBJECTS[what])
     before = await api_server.api.get(path)
     assert succeeded(await deleted(api_server, path, dry_run=True))
@@ -119,7 +119,7 @@ async def test_finalizers_hold_an_object_until_they_are_gone(
     assert not await is_there(api_server, path)
 
 
-async def test_a_deletion_of_what_finalizers_hold_reports_so_when_it_is_only_tried(
+async def test_a_dry_run_deletion_reports_that_finalizers_hold_the_object(
     api_server: ApiServer,
 ) -> None:
     path = api_server.put(held(config_map()))
@@ -132,7 +132,7 @@ HOLDING = {"Foreground": "foregroundDeletion", "Orphan": "orphan"}
 
 
 @pytest.mark.parametrize("policy", ["Background", *HOLDING])
-async def test_what_becomes_of_its_own_objects_may_hold_it(
+async def test_the_propagation_policy_can_add_a_finalizer(
     api_server: ApiServer, policy: str
 ) -> None:
     path = api_server.put(config_map())
@@ -160,7 +160,7 @@ KINDS: dict[str, tuple[bool, JsonObject]] = {
 
 
 @pytest.mark.parametrize("kind", KINDS)
-async def test_of_some_kinds_the_answer_is_the_object_though_it_is_gone(
+async def test_deleting_some_kinds_returns_the_object_although_it_is_gone(
     api_server: ApiServer, kind: str
 ) -> None:
     with_object, rest = KINDS[kind]
@@ -174,7 +174,7 @@ async def test_of_some_kinds_the_answer_is_the_object_though_it_is_gone(
 # --- Pods -----------------------------------------------------------------------------------------
 
 
-async def test_a_pod_on_a_node_is_given_time(api_server: ApiServer) -> None:
+async def test_a_scheduled_pod_gets_a_grace_period(api_server: ApiServer) -> None:
     path = api_server.put(pod())
     answer = await deleted(api_server, path)
     assert answer["kind"] == "Pod"
@@ -193,7 +193,7 @@ async def test_a_pod_has_the_time_that_it_asks_for(api_server: ApiServer) -> Non
     assert answer["metadata"]["deletionGracePeriodSeconds"] == 7
 
 
-async def test_a_deletion_of_a_pod_that_is_only_tried_answers_with_the_pod(
+async def test_a_dry_run_deletion_of_a_pod_returns_the_pod(
     api_server: ApiServer,
 ) -> None:
     path = api_server.put(pod())
@@ -210,7 +210,7 @@ GONE: dict[str, tuple[JsonObject, JsonObject]] = {
 
 
 @pytest.mark.parametrize("what", GONE)
-async def test_a_pod_that_need_not_be_waited_for_is_gone_at_once(
+async def test_a_pod_that_needs_no_grace_period_is_deleted_immediately(
     api_server: ApiServer, what: str
 ) -> None:
     spec, options = GONE[what]
@@ -223,7 +223,9 @@ async def test_a_pod_that_need_not_be_waited_for_is_gone_at_once(
 
 
 @pytest.mark.parametrize("phase", ["Succeeded", "Failed"])
-async def test_a_pod_that_has_ended_is_gone_at_once(api_server: ApiServer, phase: str) -> None:
+async def test_a_pod_that_has_ended_is_deleted_immediately(
+    api_server: ApiServer, phase: str
+) -> None:
     path = api_server.put(pod())
     api_server.change(replace(path, subresource="status"), {"status": {"phase": phase}})
     assert (await deleted(api_server, path))["kind"] == "Pod"

@@ -78,14 +78,14 @@ async def test_an_eviction_that_no_budget_holds_ends_the_pod(api_server: ApiServ
     assert live["metadata"]["deletionGracePeriodSeconds"] == 3
 
 
-async def test_an_eviction_that_is_only_tried_leaves_the_pod(api_server: ApiServer) -> None:
+async def test_a_dry_run_eviction_keeps_the_pod(api_server: ApiServer) -> None:
     path = running(api_server)
     before = await api_server.api.get(path)
     assert succeeded(await evicted(api_server, path, dry_run=True))
     assert await api_server.api.get(path) == before
 
 
-async def test_an_eviction_of_no_pod_is_404(api_server: ApiServer) -> None:
+async def test_an_eviction_of_a_missing_pod_is_404(api_server: ApiServer) -> None:
     path = ObjectPath("v1", "pods", api_server.namespace, "none")
     assert await said(evicted(api_server, path)) == (404, "NotFound", 'pods "none" not found')
 
@@ -113,7 +113,7 @@ async def test_a_budget_that_allows_nothing_is_429(api_server: ApiServer) -> Non
     assert "deletionTimestamp" not in (await api_server.api.get(path))["metadata"]
 
 
-async def test_an_eviction_counts_against_the_budget_unless_it_is_only_tried(
+async def test_an_eviction_counts_against_the_budget_unless_it_is_a_dry_run(
     api_server: ApiServer,
 ) -> None:
     path, other = running(api_server), running(api_server, "other", node=NOWHERE)
@@ -129,7 +129,7 @@ async def test_an_eviction_counts_against_the_budget_unless_it_is_only_tried(
     assert (await rejection(evicted(api_server, other))).code == 429
 
 
-async def test_a_pod_of_two_budgets_is_evicted_by_no_one(api_server: ApiServer) -> None:
+async def test_a_pod_with_two_budgets_cannot_be_evicted(api_server: ApiServer) -> None:
     path = running(api_server)
     api_server.put(budget("one", "web", 0))
     api_server.put(budget("two", "web", 0))
@@ -144,7 +144,9 @@ async def test_a_pod_of_two_budgets_is_evicted_by_no_one(api_server: ApiServer) 
 
 
 @pytest.mark.parametrize("phase", ["Pending", "Succeeded"])
-async def test_a_budget_holds_no_pod_that_is_not_at_work(api_server: ApiServer, phase: str) -> None:
+async def test_a_budget_does_not_protect_a_pod_that_is_not_running(
+    api_server: ApiServer, phase: str
+) -> None:
     path = api_server.put(pod())
     if phase != "Pending":
         api_server.change(replace(path, subresource="status"), {"status": {"phase": phase}})

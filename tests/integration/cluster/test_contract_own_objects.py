@@ -189,7 +189,7 @@ async def test_a_patch_writes_keys_and_removes_them_and_answers_with_all(
     assert (await config_map_contract.patch({"d": "5"}))["data"] == {"d": "5"}
 
 
-async def test_those_are_listed_that_bear_all_of_the_labels_in_the_order_of_their_names(
+async def test_config_maps_with_all_of_the_labels_are_listed_in_name_order(
     config_map_contract: ConfigMapContract,
 ) -> None:
     for name in ("b", "c", "a"):
@@ -237,9 +237,7 @@ async def test_more_than_three_mebibytes_are_not_even_read(
 
 
 @pytest.mark.parametrize("key", ["with space", "a/b", "", "x" * 254, "..", "ü"])
-async def test_a_key_that_is_none_is_rejected(
-    config_map_contract: ConfigMapContract, key: str
-) -> None:
+async def test_an_invalid_key_is_rejected(config_map_contract: ConfigMapContract, key: str) -> None:
     await config_map_contract.create({"a": "1"})
     code, reason, words = await said(config_map_contract.patch({key: "2"}))
     assert (code, reason) == (422, "Invalid")
@@ -248,6 +246,6 @@ async def test_a_key_that_is_none_is_rejected(
 
 
 @pytest.mark.parametrize("key", ["x" * 253, "A.b-c_1", "-", "0f.execution"])
-async def test_a_key_that_is_one_is_kept(config_map_contract: ConfigMapContract, key: str) -> None:
+async def test_a_valid_key_is_stored(config_map_contract: ConfigMapContract, key: str) -> None:
     await config_map_contract.create({"a": "1"})
     assert (await config_map_contract.patch({key: "2"}))["data"] == {"a": "1", key: "2"}

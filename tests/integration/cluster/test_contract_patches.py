@@ -161,7 +161,7 @@ async def test_no_patch_renames_or_moves_an_object(api_server: ApiServer, field:
 
 @pytest.mark.parametrize("value", ["2020-01-01T00:00:00Z", None])
 @pytest.mark.parametrize("field", ["creationTimestamp", "generation", "uid", "resourceVersion"])
-async def test_what_the_server_keeps_account_of_no_patch_changes(
+async def test_a_patch_cannot_change_fields_that_the_server_manages(
     api_server: ApiServer, field: str, value: Any
 ) -> None:
     path = api_server.put(template())
@@ -188,7 +188,7 @@ async def test_no_patch_begins_a_deletion(api_server: ApiServer) -> None:
 # --- Sub-resources --------------------------------------------------------------------------------
 
 
-async def test_the_status_is_written_apart_from_the_rest(api_server: ApiServer) -> None:
+async def test_the_status_is_written_separately_from_the_rest(api_server: ApiServer) -> None:
     path = api_server.put(template())
     moment = "2026-03-01T12:00:00Z"
     both = {"spec": {"schedule": "0 0 31 2 *"}, "status": {"lastScheduleTime": moment}}
@@ -202,7 +202,7 @@ async def test_the_status_is_written_apart_from_the_rest(api_server: ApiServer) 
     assert status_only["metadata"]["generation"] == 2
 
 
-async def test_a_kind_without_a_status_apart_has_it_written_with_the_rest(
+async def test_a_kind_without_a_status_subresource_has_it_written_with_the_rest(
     api_server: ApiServer,
 ) -> None:
     path = api_server.put(gizmo(spec={"size": 1}, status={"state": "new"}))

@@ -88,7 +88,7 @@ async def test_a_collection_comes_in_the_order_of_its_names_and_no_further_than_
     assert await names(api_server, where, labels="of=others") == []
 
 
-async def test_the_items_of_a_list_bear_no_kind_where_it_is_kubernetes_own(
+async def test_list_items_of_a_built_in_kind_have_no_kind_field(
     api_server: ApiServer,
 ) -> None:
     api_server.put(config_map(labels={"of": "ours"}))
@@ -100,7 +100,7 @@ async def test_the_items_of_a_list_bear_no_kind_where_it_is_kubernetes_own(
     assert (other["kind"], other["apiVersion"]) == ("Gizmo", GIZMO.api_version)
 
 
-async def test_without_a_namespace_it_is_the_whole_cluster_s(api_server: ApiServer) -> None:
+async def test_a_list_without_a_namespace_covers_the_whole_cluster(api_server: ApiServer) -> None:
     api_server.put(config_map(labels={"of": api_server.namespace}))
     where = ObjectPath("v1", "configmaps", None)
     assert await names(api_server, where, labels=f"of={api_server.namespace}") == ["settings"]
@@ -147,9 +147,7 @@ async def test_label_selectors_are_read_alike(api_server: ApiServer) -> None:
 @pytest.mark.parametrize(
     "selector", ["app in web", "app=web,", "app in (web", "=web", "app=web db", "tier>many", "-a=b"]
 )
-async def test_a_label_selector_that_makes_no_sense_is_400(
-    api_server: ApiServer, selector: str
-) -> None:
+async def test_an_invalid_label_selector_is_400(api_server: ApiServer, selector: str) -> None:
     api_server.put(config_map(labels={"tier": "1"}))
     error = await rejection(api_server.api.select(config_maps(api_server), labels=selector))
     assert (error.code, error.reason) == (400, "BadRequest")
@@ -186,7 +184,9 @@ async def test_fields_and_labels_select_together_and_the_limit_counts_what_fits(
     assert await names(api_server, where, fields=on_node, labels="app in (a, c)") == ["c"]
 
 
-async def test_a_field_that_is_not_there_has_its_kind_s_own_value(api_server: ApiServer) -> None:
+async def test_a_field_selector_uses_the_default_value_of_a_missing_field(
+    api_server: ApiServer,
+) -> None:
     api_server.put({"kind": "Node", "metadata": {"name": api_server.namespace}, "spec": {}})
     where, me = ObjectPath("v1", "nodes", None), f"metadata.name={api_server.namespace}"
     assert await names(api_server, where, fields=f"spec.unschedulable=false,{me}") == [
@@ -206,7 +206,9 @@ UNKNOWN_FIELDS = {
 
 
 @pytest.mark.parametrize("plural", UNKNOWN_FIELDS)
-async def test_a_field_that_is_none_to_select_by_is_400(api_server: ApiServer, plural: str) -> None:
+async def test_an_unsupported_field_in_a_selector_is_400(
+    api_server: ApiServer, plural: str
+) -> None:
     version, words = UNKNOWN_FIELDS[plural]
     where = ObjectPath(version, plural, api_server.namespace)
     for each in (None, pod(), config_map(), template(), gizmo()):

@@ -171,7 +171,7 @@ async def test_effects_are_written_one_by_one(requests: RequestsOnServer) -> Non
 # --- Whose object ---------------------------------------------------------------------------------
 
 
-async def test_a_claim_is_of_the_version_that_was_read_or_not_made_at_all(
+async def test_a_claim_succeeds_only_on_the_version_that_was_read(
     requests: RequestsOnServer,
 ) -> None:
     of = requests.made()
@@ -190,7 +190,7 @@ async def test_a_claim_is_of_the_version_that_was_read_or_not_made_at_all(
     assert again.status.message == "again"
 
 
-async def test_whatever_else_is_written_makes_a_claim_late_but_no_save(
+async def test_another_write_makes_a_claim_conflict_but_not_a_save(
     requests: RequestsOnServer,
 ) -> None:
     of = requests.made()
@@ -296,7 +296,7 @@ async def test_a_phase_is_not_removed(requests: RequestsOnServer) -> None:
     )
 
 
-async def test_a_late_write_leaves_nothing_to_be_done_about_what_is_complete(
+async def test_a_late_write_cannot_add_a_pending_task_to_a_complete_request(
     requests: RequestsOnServer,
 ) -> None:
     of = requests.made()
@@ -332,7 +332,7 @@ async def test_an_event_that_is_posted_twice_is_there_once(requests: RequestsOnS
     ]
 
 
-async def test_an_event_tells_what_fits_of_a_long_message_in_any_language(
+async def test_a_long_event_message_is_truncated_in_any_language(
     requests: RequestsOnServer,
 ) -> None:
     of = requests.made()

@@ -74,7 +74,7 @@ async def test_a_deletion_before_the_watch_is_404_too(api_server: ApiServer) -> 
         assert (await rejection(following(versions))).code == 404
 
 
-async def test_a_pod_that_is_given_time_is_a_version_before_it_is_gone(
+async def test_a_watch_reports_a_terminating_pod_before_its_deletion(
     api_server: ApiServer,
 ) -> None:
     path = api_server.put(pod())

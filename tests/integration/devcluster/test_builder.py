@@ -74,7 +74,7 @@ def test_what_is_in_the_cache_is_not_built_again(
     assert (fake_go_folder / "built").read_text("utf-8").split() == ["control-plane"]
 
 
-def test_a_failed_build_tells_what_go_reported_and_leaves_nothing(
+def test_a_failed_build_shows_the_output_of_go_and_leaves_nothing(
     tmp_path: Path, find_fake_go: FindGo, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("FAKE_GO", "fail")

@@ -113,7 +113,9 @@ def test_a_service_account_gets_a_kubeconfig_of_its_own(cluster: Cluster, namesp
     assert name == f"system:serviceaccount:{namespace}:robot"
 
 
-def test_the_audit_log_tells_a_person_s_requests_from_the_harness_s(cluster: Cluster) -> None:
+def test_the_audit_log_distinguishes_user_requests_from_those_of_the_harness(
+    cluster: Cluster,
+) -> None:
     cluster.kubectl(
         "get", "--raw", "/api/v1/namespaces/kube-public/configmaps", user="bob", check=False
     )

@@ -147,7 +147,7 @@ def test_a_free_port_is_below_those_of_outgoing_connections() -> None:
     assert all(18_000 <= free_port() < 30_000 for _ in range(20))
 
 
-def test_waiting_gives_up_with_a_sentence() -> None:
+def test_a_wait_that_times_out_fails_with_a_message() -> None:
     with pytest.raises(StartError, match="gave up after 0 s: the moon"):
         wait_until(lambda: False, timeout=0.0, what="the moon")
 

@@ -34,7 +34,7 @@ async def test_every_anomaly_counts_for_itself(store: Store) -> None:
         assert await store.frequency(text, NOW) == Frequency(1, 2, 2)
 
 
-async def test_an_occurrence_is_no_entry(store: Store) -> None:
+async def test_an_occurrence_is_not_an_entry(store: Store) -> None:
     await store.add_occurrence(occurrence(1, NOW))
     assert await store.latest(10) == []
     assert await store.get(uid(1)) is None

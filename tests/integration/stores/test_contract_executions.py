@@ -32,7 +32,7 @@ async def test_an_execution_that_was_saved_can_be_read(store: Store) -> None:
     assert await every_execution(store) == [whole]
 
 
-async def test_an_entry_alone_is_no_execution(store: Store) -> None:
+async def test_an_entry_alone_is_not_an_execution(store: Store) -> None:
     await store.save(entry(1))
     assert await every_execution(store) == []
 
@@ -99,7 +99,7 @@ async def test_half_a_character_is_replaced_and_the_rest_can_be_read(store: Stor
     assert len(await store.search(Query("a"))) == 1
 
 
-async def test_saves_at_the_same_time_do_not_get_into_each_others_way(store: Store) -> None:
+async def test_concurrent_saves_do_not_interfere_with_each_other(store: Store) -> None:
     await asyncio.gather(
         every_execution(store),
         *(store.save(entry(n), execution(n), [happening(n)]) for n in range(20)),

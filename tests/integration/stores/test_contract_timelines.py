@@ -69,7 +69,7 @@ async def test_an_event_is_there_once_and_what_was_there_stays(store: Store) -> 
     assert await store.timeline(uid(1)) == [happening(number) for number in range(1, 6)]
 
 
-async def test_what_is_noted_before_there_is_an_entry_is_none(store: Store) -> None:
+async def test_timeline_events_alone_do_not_create_an_entry(store: Store) -> None:
     await store.add_events(uid(1), [happening(1, "latency")])
     assert await store.get(uid(1)) is None
     assert await store.latest(10) == []
@@ -78,7 +78,7 @@ async def test_what_is_noted_before_there_is_an_entry_is_none(store: Store) -> N
     assert await every_execution(store) == []
 
 
-async def test_nothing_that_is_noted_changes_nothing(store: Store) -> None:
+async def test_adding_no_events_changes_nothing(store: Store) -> None:
     await store.add_events(uid(1), [])
     assert await store.timeline(uid(1)) == []
 
@@ -102,7 +102,7 @@ async def test_an_event_with_any_text_is_kept(store: Store, text: str) -> None:
     assert await store.timeline(uid(1)) == [event]
 
 
-async def test_events_a_microsecond_apart_are_two_and_in_two_zones_one(store: Store) -> None:
+async def test_event_times_are_compared_to_the_microsecond_across_time_zones(store: Store) -> None:
     first, second = happening(1, "x"), happening(1, "x", time=after(1.000001))
     abroad = happening(1, "x", time=after(1).astimezone(TAIPEI))
     await store.add_events(uid(1), [second, abroad, first])

@@ -54,7 +54,7 @@ async def test_of_common_words_alone_the_entries_with_all_of_them_come_first(url
     assert await found(url, "alpha beta", limit=8) == ["alpha beta"] * 7 + ["alpha"]
 
 
-async def test_a_title_is_a_candidate_before_any_number_of_contents(url: str) -> None:
+async def test_a_match_in_the_title_or_tags_ranks_above_matches_in_the_content(url: str) -> None:
     async with opened(url) as store:
         await store.save(entry(1, title="latency"))
         await store.save(entry(2, tags=("latency",)))

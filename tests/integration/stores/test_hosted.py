@@ -69,7 +69,7 @@ COPIED = {
 
 
 @for_each("provider", COPIED)
-async def test_urls_work_as_they_are_copied(provider: str, certificate: Path) -> None:
+async def test_urls_of_providers_work_as_they_are_copied(provider: str, certificate: Path) -> None:
     url = COPIED[provider].replace("CERTIFICATE", str(certificate))
     async with opened(url, migrate=False) as store:
         await store.latest(1)
@@ -85,7 +85,7 @@ UNSAFE = {
 
 
 @for_each("what", UNSAFE)
-async def test_no_connection_is_less_safe_than_its_url_reports(what: str) -> None:
+async def test_no_connection_is_less_secure_than_its_url_specifies(what: str) -> None:
     place, why = UNSAFE[what]
     url = f"postgresql://{LOGIN}@{place}".replace("OTHER", "/etc/ssl/certs/ca-certificates.crt")
     async with opened(url, migrate=False) as store:

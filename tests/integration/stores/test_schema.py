@@ -19,7 +19,7 @@ from tests.support.objects.store_records import entry
 from tests.support.services.databases import opened
 
 
-async def test_several_replicas_that_start_at_once_migrate_once(url: str) -> None:
+async def test_replicas_that_start_concurrently_migrate_once(url: str) -> None:
     stores = [open_store(StoreOptions(url=url)) for _ in range(4)]
     try:
         await asyncio.gather(*(store.save(entry(n)) for n, store in enumerate(stores)))
@@ -28,7 +28,7 @@ async def test_several_replicas_that_start_at_once_migrate_once(url: str) -> Non
         await asyncio.gather(*(store.close() for store in stores))
 
 
-async def test_the_schema_is_what_the_tables_say(url: str) -> None:
+async def test_the_schema_matches_the_table_definitions(url: str) -> None:
     def differences(connection: Connection) -> list[object]:
         ours = {*METADATA.tables, VERSION_TABLE}
         options = {
