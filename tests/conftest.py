@@ -18,8 +18,8 @@ from tests.support.cluster.audit_trail import AuditTrail
 from tests.support.cluster.roles import set_cluster_wide_roles
 from tests.support.cluster.team import Team
 
-# A busy machine is no defect. ``max_examples``: percent of what a property asks for. Only "random"
-# tries other examples each time: a change is not to fail for what was wrong before.
+# A busy machine must not fail a test. ``max_examples`` is a percentage of a property's count. Only
+# "random" varies the examples, so that a change does not fail because of an older bug.
 _UNTIMED = settings(
     deadline=None,
     suppress_health_check=[HealthCheck.too_slow],
@@ -44,9 +44,9 @@ def pytest_configure() -> None:
 
 @pytest.hookimpl(wrapper=True)
 def pytest_collection() -> Generator[None, object, object]:
-    """Keep the garbage collector from looking again and again at modules and thousands of tests.
+    """Keep the garbage collector from repeatedly scanning modules and thousands of tests.
 
-    They stay to the end. What the tests themselves leave behind is found, but less often looked for.
+    They live until the end. Garbage from the tests is still collected, but less often.
     """
     gc.disable()
     try:
@@ -101,14 +101,14 @@ def operator(cluster: Cluster) -> OperatorProcess:
 
 @pytest.fixture
 def team(cluster: Cluster, operator: OperatorProcess) -> Team:
-    """A namespace of the test's own, with an executing service account; the operator runs."""
+    """A namespace of the test's own, with an executor service account; the operator runs."""
     assert operator.alive(), operator.log_path.read_text()[-2000:]
     return Team.new(cluster)
 
 
 @pytest.fixture
 def audit(cluster: Cluster) -> AuditTrail:
-    """What the API server has been asked, and by whom."""
+    """The requests to the API server, and their users."""
     if cluster.audit_log is None:
         pytest.skip("an existing cluster writes its audit log elsewhere")
     return AuditTrail(cluster.audit_log)

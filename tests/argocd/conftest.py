@@ -14,7 +14,7 @@ from tests.support.cluster.roles import set_cluster_wide_roles
 from tests.support.cluster.team import Team
 from tests.support.services.gitops import Application, Repository
 
-# What Argo CD may do in a team's namespace besides ApprovalRequests is for the team to say.
+# Each team decides what Argo CD may do in its namespace besides ApprovalRequests.
 CONFIG_MAPS = {
     "apiVersion": "rbac.authorization.k8s.io/v1",
     "kind": "Role",
@@ -44,7 +44,7 @@ def repository(tmp_path: Path) -> Repository:
 
 @pytest.fixture
 def team(cluster: Cluster, operator: OperatorProcess, argocd: ArgoCD) -> Team:
-    """A namespace with a Deployment that stands still."""
+    """A namespace with a Deployment that is rolled out."""
     assert operator.alive(), operator.log_path.read_text()[-2000:]
     argocd.check()
     team = Team.new(cluster)

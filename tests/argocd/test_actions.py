@@ -1,4 +1,4 @@
-"""Argo CD's own Lua judges and changes live requests as its server would."""
+"""Argo CD's own Lua scripts assess and change live requests as its server would."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ def test_a_pending_request_can_be_canceled_by_argocd(team: Team, overrides: Over
         "<   cancelled: false",
         ">   cancelled: true",
     ]
-    # Argo CD sends the difference, as whom it deploys.
+    # Argo CD sends the difference as the user that it deploys with.
     patch = '{"spec":{"cancelled":true}}'
     team.kubectl("patch", "approval", "restart-web", "--type=merge", "-p", patch, user="gitops")
     assert team.ended("restart-web")["phase"] == "Cancelled"

@@ -1,4 +1,4 @@
-"""A request is a hook, so that each sync asks people anew."""
+"""A request is a hook, so that each sync asks for a new approval."""
 
 from __future__ import annotations
 

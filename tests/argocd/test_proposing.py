@@ -1,4 +1,4 @@
-"""A commit proposes; Argo CD shows what became of it."""
+"""A commit proposes a request, and Argo CD shows its outcome."""
 
 from __future__ import annotations
 

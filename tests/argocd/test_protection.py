@@ -1,4 +1,4 @@
-"""Argo CD and other programs go on writing in a protected namespace, and people do not."""
+"""Argo CD and other programs can still write in a protected namespace, but users cannot."""
 
 from __future__ import annotations
 
@@ -83,7 +83,7 @@ def test_argocd_and_controllers_keep_working_in_a_protected_namespace(
 
 
 def refused(team: Team, user: str = "admin") -> bool:
-    """Whether a person cannot change anything by hand."""
+    """Whether manual changes by a user are rejected."""
     body = {"metadata": {"labels": {"by": uuid.uuid4().hex}}}  # Repeating a value changes nothing.
     path = f"/apis/apps/v1/namespaces/{team.namespace}/deployments/web"
     form = "application/merge-patch+json"
@@ -91,7 +91,7 @@ def refused(team: Team, user: str = "admin") -> bool:
 
 
 def refusals(cluster: Cluster, namespace: str, since: str) -> list[str]:
-    """What programs were refused in a namespace."""
+    """The writes of programs that were rejected in a namespace."""
     assert cluster.audit_log is not None
     entries = map(json.loads, cluster.audit_log.read_text().splitlines())
     return [

@@ -1,4 +1,4 @@
-"""Signatures by merge, signatures by people, and Argo CD between them."""
+"""Signatures from merges and from users, and how Argo CD treats them."""
 
 from __future__ import annotations
 

@@ -44,7 +44,7 @@ class Interrupted:
         self.team.planned("r")
 
     def interrupt(self, proxy: EffectProxy) -> Callable[[], object]:
-        """Approve the request; the result tells whether it has reached its boundary."""
+        """Approve the request; the result reports whether it has reached its boundary."""
         name = self.team.namespace
         if self.boundary == "in-a-retry-delay":
             proxy.inject(Fault(of(name, is_effect), refused(503)))

@@ -1,4 +1,4 @@
-"""A sync wave waits for people."""
+"""A sync wave waits for approval."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ def test_a_request_that_is_denied_ends_the_sync_before_the_next_wave(
     team.sign("restart-web", decision="Deny", comment="Not during the sale.")
     status = application.when(is_done("Failed"), "the sync to fail")
     assert "Not during the sale" in said(status) or "denied" in said(status).lower()
-    # It stays in its wave, and so in the way of what comes later.
+    # It stays in its wave, so it blocks later waves.
     revision = repository.commit({**AFTER, "data": {"colour": "blue"}})
     application.refresh()
     application.when(
@@ -69,7 +69,7 @@ def test_a_merge_does_not_reach_a_sync_that_waits(
     assert is_done("Running")(status)
     assert last_synced(status) != revision
     assert "signatures" not in team.request("restart-web")["spec"]
-    # A person's signature does.
+    # A user's signature does.
     team.sign("restart-web", user="bob")
     application.health("restart-web", "Healthy")
 
@@ -91,7 +91,7 @@ def waiting(team: Team, repository: Repository, follow: Follow) -> Application:
 
 
 def is_done(phase: str) -> Callable[[JsonObject], bool]:
-    """Whether the last sync stands so."""
+    """Whether the last sync has this phase."""
     return lambda status: operation_of(status).get("phase") == phase
 
 

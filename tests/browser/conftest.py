@@ -1,4 +1,4 @@
-"""Chromium, and for each person the page that `kubectl countersign ui` serves."""
+"""Chromium, and for each user the web UI that `kubectl countersign ui` serves."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def browser() -> Iterator[Browser]:
 
 @dataclass(frozen=True)
 class Site:
-    """The page of one person."""
+    """The web UI of one user."""
 
     login: str
 
@@ -61,7 +61,7 @@ class Site:
 
 @pytest.fixture
 def serve(cluster: Cluster) -> Iterator[Callable[[str], Site]]:
-    """Start the page as a person."""
+    """Start the web UI as a user."""
     running = []
 
     def start(user: str) -> Site:
@@ -83,7 +83,7 @@ def serve(cluster: Cluster) -> Iterator[Callable[[str], Site]]:
 
 @pytest.fixture
 def opened(browser: Browser, serve: Callable[[str], Site]) -> Iterator[Callable[..., Page]]:
-    """Open the page as a person, with nothing blocked and no error in its console."""
+    """Open the page as a user, with nothing blocked and no error in its console."""
     contexts, errors = [], []
 
     def open_(

@@ -1,4 +1,4 @@
-"""People approve on the page, in a real browser."""
+"""Users approve in the web UI, in a real browser."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def show(page: Page, team: Team, name: str) -> None:
 
 
 def approve(page: Page, comment: str = "") -> None:
-    """Approve, which asks first."""
+    """Approve, and confirm the decision."""
     page.locator("#ask-approve").click()
     if comment:
         page.get_by_label("Comment").fill(comment)
@@ -35,7 +35,7 @@ def test_alice_approves_on_a_phone_and_sees_the_deployment_restart(web: Team, op
     page.locator(f"a[href='/requests/{web.namespace}/restart-web']").click()
     expect(page.locator("blockquote")).to_have_text("It leaks memory.")
     assert page.evaluate("document.documentElement.scrollWidth") == PHONE["width"]
-    page.locator("#ask-deny").click()  # Neither decision does anything before it has asked.
+    page.locator("#ask-deny").click()  # Both decisions require a confirmation.
     page.locator("#ask-deny").click()
     approve(page, "Go ahead.")
     expect(page.get_by_role("status")).to_contain_text("Succeeded")
@@ -54,7 +54,7 @@ def test_a_comment_that_a_policy_requires_is_asked_for_before_the_approval(
     show(page, web, "restart-web")
     comment = page.get_by_label("Comment (required by a policy)")
     approve(page)
-    expect(comment).to_be_focused()  # The browser says that it has to be filled in.
+    expect(comment).to_be_focused()  # The browser reports that the field is required.
     comment.fill(" ")
     page.get_by_role("button", name="Yes: ").click()
     expect(page.get_by_role("alert")).to_contain_text("A policy requires a comment")
@@ -66,7 +66,7 @@ def test_a_comment_that_a_policy_requires_is_asked_for_before_the_approval(
     web.planned("again")
     show(page, web, "again")
     page.locator("#ask-deny").click()
-    page.get_by_role("button", name="Deny permanently").click()  # That takes no comment.
+    page.get_by_role("button", name="Deny permanently").click()  # That requires no comment.
     expect(page.get_by_role("status")).to_contain_text("Denied")
     delete_policies(web)
 
@@ -158,12 +158,12 @@ def test_a_plan_that_changes_while_it_is_read_is_shown_and_asked_about_again(
     show(page, web, "scale-web")
     before = page.locator("main").get_attribute("data-plan")
     page.locator("#ask-approve").click()
-    # The page looks for itself whether the target is still as planned.
+    # The page itself checks whether the target still matches the plan.
     scale = {"spec": {"replicas": 4}}
     web.by("admin").merge("Deployment", web.namespace, "web", scale).accepted()
     web.settled()
     expect(page.locator(".decide")).to_contain_text("has changed since the plan")
-    # The first signature lets the operator find out, who makes a new plan.
+    # After the first approval, the operator detects the change and makes a new plan.
     web.sign("scale-web", user="bob")
     changed = page.locator("#note-changed")
     expect(changed).to_be_in_viewport()  # Wherever the reader is.
@@ -173,7 +173,7 @@ def test_a_plan_that_changes_while_it_is_read_is_shown_and_asked_about_again(
     page.get_by_text("Previous plan").click()
     expect(page.locator("#before del")).to_have_text("3")
     expect(page.locator("#changes > .rows-of-plan del")).to_have_text("4")
-    # In one go: the page may be updated at any time, and would then have the new plan again.
+    # In one call: the page may be updated at any time, and would then have the new plan again.
     page.evaluate(
         """(digest) => {
             const form = document.querySelector("form[action$='/approve']");

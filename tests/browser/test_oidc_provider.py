@@ -1,4 +1,4 @@
-"""The provider that the tests of the web page use: people log in, and the API server knows them."""
+"""The identity provider of the web UI tests: users log in, and the API server accepts them."""
 
 from __future__ import annotations
 

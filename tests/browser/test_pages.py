@@ -1,4 +1,4 @@
-"""What people find on the other pages, with the real API server."""
+"""The other pages of the web UI, with the real API server."""
 
 from __future__ import annotations
 

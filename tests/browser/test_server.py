@@ -1,4 +1,4 @@
-"""The page as the cluster serves it: people log in, and the API server knows them by their names."""
+"""The web UI in the cluster: users log in, and the API server knows them by their names."""
 
 from __future__ import annotations
 
@@ -170,7 +170,7 @@ def test_a_session_ends_with_its_token(
         lambda: httpx.get(address, cookies=cookies).status_code == 401, what="the session to end"
     )
     page.get_by_role("button", name="Yes: ").click()
-    # The provider still knows her and leads back, and the comment is still there.
+    # The identity provider still has her session and redirects back. The comment is kept.
     expect(page.locator("#note-unsent")).to_be_visible()
     assert "signatures" not in web.request("restart-web")["spec"]
     page.locator("#ask-approve").click()

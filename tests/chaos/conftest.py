@@ -1,4 +1,4 @@
-"""The shared cluster, without its operator: those of these tests are killed, and servers too."""
+"""The shared cluster without its operator, because these tests kill operators and servers."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from devcluster import Cluster, OperatorProcess
 from tests.support.cluster.own_operators import without_operator
 
 SETTINGS = {"COUNTERSIGN_SWEEP_SECONDS": "5"}
-"""With the Lease of 15 seconds that people have: a busy machine loses shorter ones."""
+"""With the usual Lease of 15 seconds, because a busy machine loses shorter ones."""
 
 
 @pytest.fixture(scope="package")
@@ -32,7 +32,7 @@ class StartOperator(Protocol):
 
 @pytest.fixture
 def start_operator(cluster: Cluster) -> Iterator[StartOperator]:
-    """Whatever a test starts is gone when it ends, also if it fails: the next one leads alone."""
+    """Stop what a test starts, even if it fails, so that the next operator leads alone."""
     with ExitStack() as stack:
 
         def start_one(

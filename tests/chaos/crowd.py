@@ -1,4 +1,4 @@
-"""Many approvals at once, written and read through the API itself: kubectl would be the load."""
+"""Many concurrent approvals. They use the API directly, because kubectl would dominate the load."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ _PEOPLE = ("admin", "agent", "alice")
 
 
 def api_client(cluster: Cluster, user: str) -> httpx.Client:
-    """The API server, spoken to as one of its people."""
+    """A client of the API server for one of its users."""
     return httpx.Client(
         base_url=cluster.server,
         headers={"Authorization": f"Bearer {cluster.token(user)}"},
@@ -48,19 +48,19 @@ class Crowd:
     @classmethod
     @contextmanager
     def gathered(cls, cluster: Cluster, names: Iterable[str] = ()) -> Iterator[Crowd]:
-        """A namespace with an executing account and a Deployment of each name."""
+        """A namespace with an executor service account and a Deployment of each name."""
         with ExitStack() as stack:
             people = {user: stack.enter_context(api_client(cluster, user)) for user in _PEOPLE}
             crowd = cls(Team.new(cluster), people)
             crowd.deploy(*names)
             yield crowd
 
-    # --- What people do -----------------------------------------------------------------------
+    # --- What users do ------------------------------------------------------------------------
 
     def deploy(self, *names: str, replicas: int = 0, **spec: Any) -> None:
         """Create Deployments and wait until each has its first revision.
 
-        Those of no replicas cost next to nothing, and a restart makes a new revision all the same.
+        Without replicas they cost almost nothing, and a restart still creates a new revision.
         """
         for name in names:
             body = _deployment(name, replicas, spec)
@@ -88,7 +88,7 @@ class Crowd:
             self._post("agent", self._requests, body)
 
     def sign(self, *names: str) -> None:
-        """Alice signs, as kubectl apply --server-side would send it."""
+        """Approve as Alice, with the request that kubectl apply --server-side would send."""
         for name in names:
             body = {
                 "apiVersion": "countersign.dev/v1alpha1",
@@ -104,7 +104,7 @@ class Crowd:
             )
             assert answer.is_success, answer.text
 
-    # --- What there is ------------------------------------------------------------------------
+    # --- Current state ------------------------------------------------------------------------
 
     def request(self, name: str) -> JsonObject:
         """One request as it is now."""
@@ -112,7 +112,7 @@ class Crowd:
         return cast("JsonObject", answer.raise_for_status().json())
 
     def statuses(self) -> dict[str, JsonObject]:
-        """The status of every request; {} while the API server is not there."""
+        """The status of every request; {} while the API server is unavailable."""
         try:
             found = self._list(self._requests)
         except httpx.HTTPError:
@@ -134,14 +134,14 @@ class Crowd:
         return Counter(item["metadata"]["labels"]["app"] for item in found)
 
     def end_events(self) -> Counter[str]:
-        """How many Events say that a request has succeeded."""
+        """How many Events report that a request has succeeded."""
         found = self._list(f"/apis/events.k8s.io/v1/namespaces/{self.namespace}/events")
         return Counter(e["regarding"]["name"] for e in found if e["reason"] == "Succeeded")
 
     def knowledge(self) -> Counter[str]:
         """How many entries of one knowledge base there are about each request, by its UID.
 
-        Of two operators with a base each, both may have written one.
+        If two operators each have a knowledge base, both may have written an entry.
         """
         maps = self._people["admin"].get(
             "/api/v1/configmaps", params={"labelSelector": "countersign.dev/store=knowledge"}
@@ -155,15 +155,15 @@ class Crowd:
     # --- Waiting ------------------------------------------------------------------------------
 
     def when_all_planned(self, *names: str, meanwhile: Meanwhile = lambda: None) -> None:
-        """Wait until each of them can be signed."""
+        """Wait until each of them can be approved."""
         self._when_all(names, is_planned, "every request to be planned", meanwhile)
 
     def when_all_ended(self, *names: str, meanwhile: Meanwhile = lambda: None) -> None:
-        """Wait until each of them is over and has been written down."""
+        """Wait until each request has ended and is recorded."""
         self._when_all(names, is_over, "every request to end", meanwhile)
 
     def executed(self, name: str, **spec: Any) -> JsonObject:
-        """Propose, sign, and wait for the end. Returns the status."""
+        """Propose, approve, and wait for the end. Returns the status."""
         self.propose(name, **spec)
         self.when_all_planned(name)
         self.sign(name)
@@ -172,7 +172,7 @@ class Crowd:
         return status
 
     def _when_all(self, names: Iterable[str], is_so: Any, what: str, meanwhile: Meanwhile) -> None:
-        """One after the other: a list of all of them, again and again, would be the load."""
+        """Poll one request at a time, because repeated lists would dominate the load."""
         for name in names:
 
             def look(name: str = name) -> bool:
@@ -185,16 +185,16 @@ class Crowd:
                 raise AssertionError(f"{error}: {name} {self._status(name)}") from None
 
     def _status(self, name: str) -> JsonObject:
-        """The status of one request; {} while the API server is not there."""
+        """The status of one request; {} while the API server is unavailable."""
         try:
             return self.request(name).get("status") or {}
         except httpx.HTTPError:
             return {}
 
-    # --- The promise --------------------------------------------------------------------------
+    # --- The guarantee ------------------------------------------------------------------------
 
     def assert_each_took_effect_once(self, *names: str) -> None:
-        """One new revision for each request, by its own hand, and all of it written down."""
+        """Each request has created exactly one new revision, and is recorded."""
         requests, deployments, revisions = self.requests(), self.deployments(), self.revisions()
         knowledge = self.knowledge()
         for name in names:
@@ -225,18 +225,18 @@ class Crowd:
 
 
 def is_planned(status: JsonObject) -> bool:
-    """Whether a request with this status can be signed."""
+    """Whether a request with this status can be approved."""
     return condition(status, "Planned").get("status") == "True"
 
 
 def is_over(status: JsonObject) -> bool:
-    """Whether nothing is left to be done about a request with this status."""
+    """Whether a request with this status is complete."""
     recorded = condition(status, "Recorded")
     return status.get("phase") in TERMINAL and recorded.get("status", "True") == "True"
 
 
 def numbered(count: int) -> tuple[str, ...]:
-    """Names for so many."""
+    """Generate the given number of names."""
     return tuple(f"r{number:02d}" for number in range(count))
 
 

@@ -18,7 +18,7 @@ LEASES = "/apis/coordination.k8s.io/v1/namespaces/{namespace}/leases"
 
 
 class History:
-    """A context manager: it watches from its beginning to its end, by a thread of its own."""
+    """A context manager that watches in its own thread while it is entered."""
 
     def __init__(self, cluster: Cluster, collection: str) -> None:
         self._client = api_client(cluster, "admin")
@@ -51,14 +51,14 @@ class History:
         return _without_repetition([phase for phase in found if phase])
 
     def holders(self, name: str) -> list[str]:
-        """Who held a Lease; empty where it was given back."""
+        """The holders of a Lease; empty where it was released."""
         return _without_repetition(
             [item["spec"].get("holderIdentity") or "" for item in self.versions(name)]
         )
 
     def _watch(self) -> None:
         while not self._stopping.is_set():
-            # Short ones, so that the end is seen soon. The server goes away at times: go on.
+            # Watches are short, so that the thread stops soon. Retry if the server is unavailable.
             query = {"watch": "true", "resourceVersion": self._version, "timeoutSeconds": "1"}
             try:
                 with self._client.stream("GET", self._collection, params=query) as answer:
@@ -68,12 +68,12 @@ class History:
                         continue
             except (httpx.HTTPError, json.JSONDecodeError):
                 pass  # The next watch goes on from the version that was seen last.
-            # It is away, or only just coming back. Each connection that it resets before TLS has
-            # begun is a socket that CPython leaves open: not as many as a loop can make.
+            # The server is down or restarting. CPython leaks a socket for each connection that is
+            # reset before TLS has begun, so do not retry in a tight loop.
             self._stopping.wait(0.2)
 
     def _note(self, event: JsonObject) -> None:
-        if event["type"] == "ERROR":  # A server that is just back does not know the past.
+        if event["type"] == "ERROR":  # A restarted server has no earlier versions.
             self._version = ""
         elif event["type"] != "DELETED":
             self._seen[event["object"]["metadata"]["name"]].append(event["object"])
@@ -81,7 +81,7 @@ class History:
 
 
 def is_a_life(phases: list[str]) -> bool:
-    """Whether a request that ended well went through these, forwards and once."""
+    """Whether a successful request went through these phases in order, each once."""
     whole = ["Pending", "Approved", "Executing", "Succeeded"]
     return phases[-1:] == ["Succeeded"] and phases == [p for p in whole if p in phases]
 

@@ -16,7 +16,7 @@ _SEED = "COUNTERSIGN_CHAOS_SEED"
 
 
 def chance() -> random.Random:
-    """A generator whose seed is shown with a failure, and can be given back by the environment."""
+    """A generator whose seed is shown with a failure, and can be set through the environment."""
     seed = os.environ.get(_SEED) or str(random.SystemRandom().randrange(2**32))
     print(f"{_SEED}={seed}")
     return random.Random(seed)
@@ -35,13 +35,13 @@ class Footsteps:
         self._log.close()
 
     def new(self) -> int:
-        """How many since the last look, its Lease aside."""
+        """The number of requests since the last call, except those for the Lease."""
         lines = (self._half_line + self._log.read()).split("\n")
         self._half_line = lines.pop()
         return sum(OPERATOR in line and "/leases/" not in line for line in lines)
 
     def wait_for(self, steps: int, *, or_until: Callable[[], bool], seconds: float = 120.0) -> bool:
-        """True as soon as so many are made; False where there is nothing left to do."""
+        """True as soon as that many requests were made; False if no work is left."""
         deadline, made, looks = time.monotonic() + seconds, self.new(), 0
         while made < steps:
             assert time.monotonic() < deadline, f"{made} of {steps} steps in {seconds:g} s"
@@ -54,5 +54,5 @@ class Footsteps:
 
 
 def steps_to_next(moments_left: int, steps_left: int, dice: random.Random) -> int:
-    """How far the first of so many moments is, all of them uniform over the steps that are left."""
+    """The distance to the first of several moments, uniform over the remaining steps."""
     return max(1, round(steps_left * (1 - dice.random() ** (1 / moments_left))))

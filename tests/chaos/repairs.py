@@ -1,4 +1,4 @@
-"""A request that repairs an incident, and what has to be there in the end: once."""
+"""A request that repairs an incident, and the records that must exist exactly once at the end."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ class Repair:
         return repair
 
     def begin(self) -> None:
-        """Everything up to the signature."""
+        """Prepare the request up to its approval."""
         body = {
             "apiVersion": "countersign.dev/v1alpha1",
             "kind": "Incident",
@@ -51,7 +51,7 @@ class Repair:
         counted = "anomaly" in incident.get("status", {})
         return str(incident["metadata"]["uid"]) if counted else None
 
-    # --- What there is in the end -----------------------------------------------------------------
+    # --- Final state ------------------------------------------------------------------------------
 
     def recorded(self) -> JsonObject:
         """Wait until nothing is left to be done."""

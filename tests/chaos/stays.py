@@ -1,4 +1,4 @@
-"""Every operation in a namespace of its own, for what goes wrong around its effect."""
+"""Every operation in its own namespace, for tests of faults around its effect."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from tests.support.objects.store_records import entries_about
 
 REQUEST = "do-it"
 REMOVED = ("delete-ConfigMap", "delete-Pod", "evict-Pod")
-"""What is gone afterwards: a second look does not show who has removed it."""
+"""Operations that remove an object: reading it again does not show who removed it."""
 
 
 DRAIN = ONE_OF_EACH["DrainNode"]
@@ -46,18 +46,18 @@ class Stay:
     entries: int = 0
 
     def begin(self) -> None:
-        """Everything up to its plan."""
+        """Prepare the request up to its plan."""
         self.case.prepare(self.team)
         made = self.team.propose(REQUEST, operation=self.case.typed(self.team), retry=self.retry)
         self.uid = made["metadata"]["uid"]
         self.team.planned(REQUEST)
 
     def sign(self) -> None:
-        """As many as it takes."""
+        """Give as many approvals as the request requires."""
         self.team.approve(REQUEST)
 
     def touch(self) -> None:
-        """What somebody changes by hand while no operator runs."""
+        """A manual change by a user while no operator runs."""
         if self.touched:
             self.case.change_target(self.team)
             self.by_hand = state_of(self.case.seen(self.team))
@@ -68,7 +68,7 @@ class Stay:
         return 2 if self.case is DRAIN else 1
 
     def assert_done_once(self, *, retries: int) -> None:
-        """The effect is there, came once, and all that is to be written has been written once."""
+        """The change was made exactly once, and every record was written exactly once."""
         self.case.assert_done(self.team, self.status)
         assert self.effects == self.wanted_effects
         assert len(self.status["attempts"]) - 1 == retries
@@ -79,9 +79,9 @@ class Stay:
 
 
 def wait_for_the_end(cluster: Cluster, stays: Sequence[Stay], effects: Mapping[str, int]) -> None:
-    """Of each, and of what came of it; ``effects`` are counted by namespaces.
+    """Check each request and its outcome; ``effects`` are counted by namespace.
 
-    One after the other: who asks for all of them at once takes the operator's time.
+    They are checked one at a time, because concurrent reads would slow the operator down.
     """
     for stay in stays:
         stay.status = stay.team.ended(REQUEST)

@@ -1,4 +1,4 @@
-"""The API server goes away in the middle of the work and comes back."""
+"""The API server stops during an execution and starts again."""
 
 from __future__ import annotations
 

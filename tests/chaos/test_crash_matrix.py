@@ -1,7 +1,7 @@
-"""kill -9 at each boundary of each operation: done once, ended rightly, nobody's work undone.
+"""kill -9 at each boundary of each operation: it runs once, ends correctly and overwrites nothing.
 
-One run carries every operation to the same boundary at once; the proxy holds them there, the
-operator is killed, and a new one has to make sense of what it finds.
+One run takes all operations to the same boundary, where the proxy holds them. The operator is
+killed, and a new one has to recover from that state.
 """
 
 from __future__ import annotations
@@ -28,13 +28,13 @@ RETRY = {"limit": 2, "delay": "3s"}
 BOUNDARIES = ("before-the-effect", "after-the-effect", "in-verification", "in-a-retry-delay")
 ENV = {
     **SETTINGS,
-    "COUNTERSIGN_REQUEST_TIMEOUT": "90",  # What is held is not to time out.
+    "COUNTERSIGN_REQUEST_TIMEOUT": "90",  # Held requests must not time out.
     "COUNTERSIGN_PARALLEL": "64",
 }
 TOUCHED = tuple(
     case for case in REPEATABLE if isinstance(case.later_change, tuple) and case.name != "run-job"
 )
-"""Operations whose effect somebody can change by hand afterwards."""
+"""Operations whose effect a user can change by hand afterwards."""
 
 
 @dataclass(frozen=True)
@@ -54,7 +54,7 @@ def _key(case: Case, *, touched: bool) -> str:
 
 
 def _arrived_at(boundary: str, proxy: EffectProxy, stays: list[Stay]) -> Any:
-    """Arm the proxy; says when every operation has come to the boundary."""
+    """Arm the proxy. The result reports when every operation has reached the boundary."""
     teams = {stay.team.namespace for stay in stays}
     if boundary == "in-a-retry-delay":
         for stay in stays:
@@ -75,7 +75,7 @@ def _arrived_at(boundary: str, proxy: EffectProxy, stays: list[Stay]) -> Any:
 
 
 def _standing(stays: list[Stay], operator: OperatorProcess) -> str:
-    """Where each operation stands, and what the operator said last of all."""
+    """The state of each operation, and the operator's last output."""
     statuses = {stay.case.name: stay.team.request(REQUEST).get("status") or {} for stay in stays}
     lines = [
         f"{name}: {status.get('phase')}, {len(status.get('attempts') or [])} attempts, "
@@ -134,7 +134,7 @@ def test_a_command_never_runs_twice_and_an_unknown_outcome_is_reported(crash: Cr
     assert stay.effects == ran
     reason = condition(stay.status, "Executed")["reason"]
     if crash.boundary == "in-a-retry-delay":
-        # Refused before it began: known not to have run, and not repeatable.
+        # Rejected before it began: it is known not to have run, and cannot be repeated.
         assert reason != "OutcomeUnknown"
     else:
         assert reason == "OutcomeUnknown"

@@ -1,8 +1,8 @@
-"""A network that fails around the effect of each operation: once is still once.
+"""Each operation is executed once, even if the network fails around its effect.
 
-One run holds all of it, each pair of operation and trouble in a namespace of its own: of every way
-to carry out there is one operation that meets all troubles; the others, which share its code, meet
-the worst, an effect whose answer is lost.
+One run covers all cases, with a namespace for each pair of operation and fault. For each way of
+executing, one operation gets every fault. The others share its code, and get only the worst fault:
+an effect whose response is lost.
 """
 
 from __future__ import annotations
@@ -44,7 +44,7 @@ REQUEST_TIMEOUT = 20.0
 
 @dataclass(frozen=True)
 class Trouble:
-    """What happens, to which request, how many retries it takes, and what a command comes to."""
+    """The fault, the request that it affects, the number of retries, and a command's outcome."""
 
     happens: Happening
     retries: int
@@ -78,7 +78,7 @@ PAIRS = tuple(
 
 @dataclass(frozen=True)
 class Storm:
-    """What became of all of them."""
+    """The outcomes of all requests."""
 
     stays: dict[tuple[str, str], Stay]
     operator: OperatorProcess
@@ -103,7 +103,7 @@ def storm(cluster: Cluster) -> Iterator[Storm]:
             (case.name, trouble): Stay(case, team, RETRY)
             for (case, trouble), team in zip(PAIRS, teams, strict=True)
         }
-        # A watch that is silent is given up after 15 s: the others meet their troubles meanwhile.
+        # A silent watch is abandoned after 15 s. The other faults happen in the meantime.
         for some in (SILENT, TROUBLES.keys() - SILENT):
             met = {pair: stay for pair, stay in stays.items() if pair[1] in some}
             list(pool.map(Stay.begin, met.values()))
@@ -122,7 +122,7 @@ def _fault(stay: Stay, name: str) -> Fault:
 
 
 def _retries(case: Case, trouble: str) -> int:
-    """How many it takes, of ours: a DELETE whose connection breaks is repeated by aiohttp."""
+    """The number of our retries. aiohttp itself repeats a DELETE whose connection breaks."""
     if case.name in ("delete-ConfigMap", "delete-Pod") and trouble.startswith("reset"):
         return 0
     if case.name == "run-job" and trouble == "conflict":

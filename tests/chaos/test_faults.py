@@ -1,4 +1,4 @@
-"""A network that fails between the operator and the API server: once is still once."""
+"""A change is executed once, even if the network between the operator and the API server fails."""
 
 from __future__ import annotations
 
@@ -27,10 +27,10 @@ from tests.support.network.fault_proxy import (
 )
 
 LATER, STORE_DOWN = "plan-met-an-error", "store-down"
-"""Tried again half a minute later; their tests come last, so that nobody waits for that."""
+"""Retried after 30 seconds. Their tests come last, so that no other test waits for that."""
 RETRY = {"limit": 2, "delay": "100ms"}
 REQUEST_TIMEOUT = 10.0
-"""Longer than anything here takes on a busy machine, but for the slow answer."""
+"""Longer than anything here takes on a busy machine, except for the slow answer."""
 ENV = {
     "COUNTERSIGN_REQUEST_TIMEOUT": str(REQUEST_TIMEOUT),
     "COUNTERSIGN_SWEEP_SECONDS": "5",
@@ -46,7 +46,7 @@ class Stage:
     operator: OperatorProcess
 
     def fault(self, fits: Callable[[Asked], bool], happens: Happening, *, times: int = 1) -> Fault:
-        """Something goes wrong from now on."""
+        """Inject a fault from now on."""
         return self.proxy.inject(Fault(fits, happens, times))
 
 
@@ -69,7 +69,7 @@ def stage(cluster: Cluster) -> Iterator[Stage]:
 
 
 def effect_on(name: str) -> Callable[[Asked], bool]:
-    """The write that carries an action out."""
+    """The write that executes an action."""
 
     def fits(request: Asked) -> bool:
         is_target = request.path.endswith(f"/deployments/{name}")
@@ -79,7 +79,7 @@ def effect_on(name: str) -> Callable[[Asked], bool]:
 
 
 def watch_of(name: str) -> Callable[[Asked], bool]:
-    """What an outcome is seen by."""
+    """The request by which the operator observes an outcome."""
 
     def fits(request: Asked) -> bool:
         selected = request.query.get("fieldSelector") == f"metadata.name={name}"
@@ -96,18 +96,18 @@ def reading(name: str) -> Callable[[Asked], bool]:
 
 
 def saving(request: Asked) -> bool:
-    """What writes knowledge down."""
+    """The write to the knowledge base."""
     return request.method == "PATCH" and "/configmaps/countersign-knowledge" in request.path
 
 
 def is_unwritten(status: dict[str, Any]) -> bool:
-    """Whether it is over, but for its knowledge."""
+    """Whether the request is complete, except for its knowledge entry."""
     recorded = condition(status, "Recorded").get("status")
     return status.get("phase") == "Succeeded" and recorded == "False"
 
 
 def assert_told(status: dict[str, Any], retries: int) -> None:
-    """Each retry is in the attempts, in the timeline and in the outcome's sentence."""
+    """Each retry is in the attempts, in the timeline and in the outcome's message."""
     assert len(status["attempts"]) == retries + 1
     assert [a.get("transient") for a in status["attempts"]] == [True] * retries + [None]
     warnings = [e for e in status["timeline"] if (e["type"], e["status"]) == ("exec", "warning")]
@@ -200,9 +200,7 @@ def test_a_permanent_error_is_not_retried(stage: Stage, name: str, reason: str) 
     }[name]
     fault = stage.fault(effect_on(name), refused(403, said), times=99)
     status = stage.crowd.executed(name, retry=RETRY)
-    assert (
-        fault.met == 2
-    )  # A 403 is believed on asking a ready server once more; no attempt follows.
+    assert fault.met == 2  # A 403 is confirmed once with a ready server, and not retried.
     assert status["phase"] == "Failed"
     executed = condition(status, "Executed")
     assert (executed["status"], executed["reason"]) == ("False", reason)
@@ -238,7 +236,7 @@ def test_a_rollout_is_seen_to_be_done_although_its_watch_fails(
 
 
 def test_a_plan_that_met_an_error_is_made_later(stage: Stage) -> None:
-    """Nobody has signed yet, so there is no hurry."""
+    """No one has approved yet, so there is no hurry."""
     stage.crowd.when_all_planned(LATER)
     stage.crowd.sign(LATER)
     stage.crowd.when_all_ended(LATER)

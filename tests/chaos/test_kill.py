@@ -1,4 +1,4 @@
-"""kill -9 of the operator, again and again, while it carries approvals out."""
+"""Repeated kill -9 of the operator while it executes approved requests."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ class Killer:
         self._dice = dice
 
     def revive(self) -> None:
-        """As a Deployment would, where it has left by itself: its Lease could not be renewed."""
+        """Restart it as a Deployment would, if it has exited after losing its Lease."""
         if not self._operator.alive():
             self._operator.start()
 

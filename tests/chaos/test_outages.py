@@ -1,4 +1,4 @@
-"""A store and a channel that are down while something is carried out: all is written in the end."""
+"""A store and a channel are down during an execution, and receive everything afterward."""
 
 from __future__ import annotations
 

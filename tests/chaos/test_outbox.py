@@ -1,7 +1,7 @@
-"""What follows an execution, on the real API server: written once, whatever was killed or down.
+"""The records of an execution are written once on the real API server, despite crashes and outages.
 
-One run carries a request to each boundary between two effects; the proxy holds them there, the
-operator is killed with ``kill -9``, and a new one has to go on from what it finds.
+One run takes a request to each boundary between two effects, where the proxy holds it. The operator
+is killed with ``kill -9``, and a new one has to continue from that state.
 """
 
 from __future__ import annotations
@@ -26,12 +26,12 @@ from tests.support.objects.store_records import entries_about
 from tests.support.services.http_receivers import Hook
 
 ENV = {**SETTINGS, "COUNTERSIGN_REQUEST_TIMEOUT": "90"}
-"""What is held is not to time out."""
+"""Held requests must not time out."""
 
 
 @dataclass
 class Stay(Repair):
-    """One that is held at a boundary."""
+    """A request that is held at a boundary."""
 
     boundary: str = ""
     acted: bool = False
@@ -49,7 +49,7 @@ class Stay(Repair):
         return asked.method in ("PATCH", "POST") and BOUNDARIES[self.boundary](self, asked)
 
     async def hold(self, exchange: Exchange) -> Answer:
-        """Nothing more is heard of it."""
+        """Hold the request, and never respond."""
         if self.acted:
             await exchange.passed_on()
         self.reached = True

@@ -85,7 +85,7 @@ def test_a_new_operator_reads_no_request_that_was_complete_long_before(
     }
     assert answers == {"waits", "marker"}
     others = [a for a in audit.by_operator(since=moment) if "marker" not in a.uri]
-    # Once a start: what is open, the policies there are, and what was approved lately.
+    # Once per start: the open requests, the policies, and the recent approvals.
     started = [a for a in others if "/events" not in a.uri]
     assert sorted({(a.verb, a.resource) for a in started}) == [
         ("list", "approvalpolicies"),
@@ -128,7 +128,7 @@ def test_executions_before_a_restart_count_for_flapping_cooldowns_and_rates(
 
 @dataclass(frozen=True)
 class Crashed:
-    """What became of them after the next start."""
+    """Their outcomes after the next start."""
 
     crowd: Crowd
     before: dict[str, JsonObject]
@@ -188,7 +188,7 @@ def test_a_crash_gives_no_one_more_attempts(crashed: Crashed) -> None:
 
 TOGETHER = 200
 MOST_MEGABYTES = 35
-"""More than a process that has nothing to do; without any limits it is 60."""
+"""The growth over an idle process. Without any limits it is 60."""
 
 
 def peak_megabytes(operator: OperatorProcess) -> int:

@@ -1,4 +1,4 @@
-"""Two operators at once: one leads and one waits, or, at the worst, both think they lead."""
+"""Two operators: one leads and one waits or, in the worst case, both act as the leader."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def is_ready(operator: OperatorProcess) -> bool:
 def leader_and_waiting(
     start_operator: StartOperator, env: Mapping[str, str], name: str
 ) -> tuple[OperatorProcess, OperatorProcess]:
-    """Started side by side: one of them comes first."""
+    """Both start together, and one of them becomes the leader."""
     names = (f"{name}-one", f"{name}-other")
     both = [named(start_operator, each, env, wait=False) for each in names]
     for each in both:
@@ -80,7 +80,7 @@ def test_a_leader_that_gets_sigterm_releases_its_lease_immediately(
         assert first.terminate() == 0
         crowd.executed("after")
         assert leads(second)
-    # Given back, and only then taken: nobody waited for the sixty seconds to run out.
+    # The Lease was released and then acquired: the standby did not wait 60 seconds for it.
     kinds = [holder.partition("_")[0] for holder in history.holders(LEASE)]
     assert kinds[-3:] == [first.name, "", second.name]
 
@@ -132,7 +132,7 @@ def test_two_operators_that_both_lead_execute_nothing_twice(
         crowd.when_all_planned(*names)
         crowd.sign(*names)
         crowd.when_all_ended(*names)
-        # A request more, start to end: what the slower of the two still had to say is said.
+        # Run one more request to its end, so that the slower operator finishes its writes.
         crowd.deploy("marker")
         crowd.executed("marker")
         crowd.assert_each_took_effect_once(*names)

@@ -1,4 +1,4 @@
-"""The operator's own watch of requests ends, or falls silent without a word."""
+"""The operator's own watch of requests ends, or stops delivering events without an error."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def own_watch(request: Asked) -> bool:
     [
         pytest.param(end, id="ended"),
         pytest.param(silence, id="silent"),
-        # An API server that has just started knows nobody for a moment.
+        # An API server that has just started briefly rejects all users.
         pytest.param(refused(401), id="unauthorized"),
     ],
 )

@@ -44,7 +44,7 @@ RESTART = "kubectl rollout restart deployment/web"
 
 @pytest.fixture
 def team(cluster: Cluster) -> Iterator[Team]:
-    """A Deployment; policies go with the test."""
+    """A Deployment. Policies are deleted after the test."""
     team = Team.new(cluster)
     team.deploy("web", replicas=1)
     team.settled()

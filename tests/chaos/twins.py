@@ -1,4 +1,4 @@
-"""What it takes to run two operators that both lead."""
+"""Helpers to run two operators that both lead."""
 
 from __future__ import annotations
 

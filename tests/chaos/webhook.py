@@ -41,5 +41,5 @@ def cut_off_writes(team: Team, name: str) -> None:
 
 
 def open_writes(team: Team) -> None:
-    """Take it away again."""
+    """Remove the webhook."""
     team.kubectl("delete", "validatingwebhookconfiguration", team.namespace)

@@ -1,4 +1,4 @@
-"""What a real Prometheus makes of the operator's metrics, with the alerts and the dashboard of the samples."""
+"""The sample alerts and dashboard, on the operator's metrics in a real Prometheus."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ QUIET = {"Failed attempts in the last hour A", "Failed attempts in the last hour
 
 @pytest.fixture
 def rules(tmp_path: Path) -> Path:
-    """The rules as a file for Prometheus, as the sample says."""
+    """The rules as a file for Prometheus, as the sample describes."""
     file = tmp_path / "rules.yaml"
     file.write_text(yaml.safe_dump(RULES["spec"]), "utf-8")
     return file
@@ -74,7 +74,7 @@ def test_the_queries_name_only_metrics_and_labels_that_the_operator_has() -> Non
 def prometheus(cluster: Cluster, rules: Path, tmp_path: Path) -> Iterator[str]:
     """The URL of a Prometheus that reads the metrics of an operator, which has done something."""
     with Hook() as hook:
-        hook.answer = 410  # Gone for good, so messages are given up.
+        hook.answer = 410  # Permanently gone, so messages are dropped.
         operator = cluster.start_operator(env=hook.environment(tmp_path))
         port = free_port()
         config = {

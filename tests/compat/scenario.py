@@ -70,7 +70,7 @@ class Users:
     def disturb(
         self, team: Team, deployment: str, happens: Happening, times: int = _ALWAYS
     ) -> Fault:
-        """Let something happen to the next changes that the operator makes to a Deployment."""
+        """Inject a fault into the next changes that the operator makes to a Deployment."""
         path = f"/namespaces/{team.namespace}/deployments/{deployment}"
         fault = Fault(
             lambda asked: (

@@ -108,7 +108,7 @@ def test_its_operator_continues_after_a_downgrade(upgraded: Cluster, release: st
 
 
 def sign_by_both(team: Team, name: str) -> None:
-    """Sign the plan, and wait until the request has ended or has another plan."""
+    """Approve the plan, and wait until the request has ended or has another plan."""
     signed = team.planned(name)["plan"]["digest"]
     for user in ("alice", "bob"):
         team.sign(name, user=user)

@@ -84,7 +84,7 @@ def test_its_operator_executes_no_part_of_a_sequence(upgraded, release):
 
 
 def test_a_request_that_0_3_0_planned_keeps_its_rollback(upgraded):
-    """It reverses a changed list with `rollout undo`, and does not say that a policy requires it."""
+    """It reverses a changed list with `rollout undo`, and omits that a policy requires it."""
     team = Team.new(upgraded, "all")
     team.add(workload("Deployment"))
     before = team.get("Deployment", "web")["spec"]

@@ -1,4 +1,4 @@
-"""What users of the first release have left goes on under this version's operator."""
+"""Objects of the first release continue to work under this version's operator."""
 
 from __future__ import annotations
 

@@ -38,7 +38,7 @@ BOUNDARIES: dict[str, tuple[Callable[[Asked], bool], bool]] = {
     "after-the-command": (is_command, True),
     "in-verification": (lambda asked: is_watch(asked) or is_final_status(asked), False),
 }
-"""The request to hold, and whether the API server carries it out first."""
+"""The request to hold, and whether the API server executes it first."""
 RETRYING = "in-a-retry-delay"
 Key = tuple[str, str, bool]
 KEYS: list[Key] = [

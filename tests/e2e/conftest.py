@@ -1,4 +1,4 @@
-"""What several tests of the operator begin with."""
+"""Fixtures that several tests of the operator share."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from tests.support.cluster.team import Team
 
 @pytest.fixture
 def web(team: Team) -> Iterator[Team]:
-    """A namespace with a Deployment of one replica; its policies go with the test."""
+    """A namespace with a Deployment of one replica; its policies are deleted after the test."""
     team.deploy("web", replicas=1)
     team.settled()
     yield team

@@ -24,7 +24,7 @@ COMMAND = "kubectl exec -n bastion bastion-0 -- ssh root@gitea-1 docker restart 
 
 @pytest.fixture(scope="module")
 def bastion(cluster: Cluster, operator: OperatorProcess) -> Team:
-    """Its namespace, once the pod runs. Pod Security ``restricted`` would refuse a pod that may more."""
+    """Its namespace, once the pod runs. Pod Security ``restricted`` rejects a privileged pod."""
     assert operator.alive(), operator.log_path.read_text()[-2000:]
     cluster.kubectl("apply", "-f", str(BASTION))
     keys = ("--from-literal=id_ed25519=x", "--from-literal=known_hosts=x")

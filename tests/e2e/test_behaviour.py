@@ -1,8 +1,8 @@
 """What follows an approval, row by row: outcome, timeline, message, knowledge, incident, playbook.
 
-Every combination of success and failure, a person and ``auto_approve``, with an incident (named, or
-only mentioned) and without, with a blast radius and without. All of them are carried out at once,
-by one operator; then each is looked at by itself.
+Every combination of success and failure, a user and ``auto_approve``, with an incident (named, or
+only mentioned) and without, with a blast radius and without. One operator executes all of them
+concurrently, and each is then checked separately.
 """
 
 from __future__ import annotations
@@ -61,7 +61,7 @@ class Case:
 
     @property
     def mode(self) -> str:
-        """The tag that says who wanted it."""
+        """The tag that names the requester."""
         return "auto_executed" if self.automatic else "human_approved"
 
     @property
@@ -71,7 +71,7 @@ class Case:
 
     @property
     def description(self) -> str:
-        """Why; it may mention an incident."""
+        """The description, which may mention an incident."""
         mentioned = f" See INC-{self.name.upper()}." if self.incident == "mentioned" else ""
         return f"Connections pile up.{mentioned}"
 
@@ -117,7 +117,7 @@ with_incident = pytest.mark.parametrize(
 
 @dataclass
 class Record:
-    """Two namespaces: in ``bad`` the executing account loses its rights before people sign."""
+    """Two namespaces. In ``bad``, the executor loses its permissions before the approval."""
 
     cluster: Cluster
     good: Team
@@ -125,11 +125,11 @@ class Record:
     hook: Hook
 
     def of(self, case: Case) -> Team:
-        """Where a case is carried out."""
+        """The namespace in which a case is executed."""
         return self.good if case.success else self.bad
 
     def request(self, case: Case) -> JsonObject:
-        """The request, once all there is to be written about it has been written."""
+        """The request, once it is fully recorded."""
 
         def recorded() -> JsonObject | None:
             found = self.of(case).request(case.name)
@@ -177,11 +177,11 @@ def record(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterat
 
 
 def carry_out(team: Team, cases: list[Case]) -> None:
-    """Propose all, sign all, wait for all; without rights where they are to fail."""
+    """Propose, approve and wait for all requests. Those that must fail have no permissions."""
     for case in cases:
         team.deploy(case.name, replicas=1)
     for case in cases:
-        team.settled(case.name)  # How many pods a restart takes is measured when it is planned.
+        team.settled(case.name)  # The pods of a restart are counted during planning.
     incidents = [case.incident_object() for case in cases if case.incident != "none"]
     team.create(*incidents)
     team.create(*(case.request() for case in cases if case.automatic), user="gitops")

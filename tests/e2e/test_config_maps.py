@@ -1,4 +1,4 @@
-"""The store in ConfigMaps, on the real API server: what it takes as keys, texts and sizes."""
+"""The ConfigMap store on the real API server: the keys, texts and sizes that it accepts."""
 
 from __future__ import annotations
 

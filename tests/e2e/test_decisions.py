@@ -1,4 +1,4 @@
-"""How requests are decided, by people and by time."""
+"""How requests are decided, by users and by time."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ OTHER_PLAN = "sha256:" + "0" * 64
 
 @pytest.fixture
 def web(team: Team) -> Team:
-    """A namespace with a Deployment at rest."""
+    """A namespace with a Deployment that is rolled out."""
     team.deploy("web", replicas=1)
     team.settled()
     return team
@@ -28,7 +28,7 @@ def untouched(team: Team) -> bool:
 
 
 def withdraw(team: Team, name: str, user: str) -> None:
-    """Server-side apply of no signature takes one's own back."""
+    """A server-side apply without a signature withdraws the user's own."""
     body = request_object(name, signatures=[])
     team.by(user).apply(body, team.namespace, manager=user).accepted()
 
@@ -38,7 +38,7 @@ def call_off(team: Team, name: str, user: str) -> None:
     team.by(user).merge("ApprovalRequest", team.namespace, name, change).accepted()
 
 
-# --- People ---------------------------------------------------------------------------------------
+# --- Users ----------------------------------------------------------------------------------------
 
 
 def test_one_denial_decides(web: Team) -> None:

@@ -28,7 +28,7 @@ RESTART = "kubectl rollout restart deployment/web"
 
 @dataclass(frozen=True)
 class Replicas:
-    """Two servers behind one address: each request goes to the other one."""
+    """Two servers behind one address: each request goes to the next one in turn."""
 
     ports: tuple[int, int]
 

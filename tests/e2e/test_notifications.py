@@ -27,9 +27,9 @@ KEY = base64.b64encode(b"a key of this test's own").decode()
 
 
 class Hook(BaseHTTPRequestHandler):
-    """Keeps what it is sent; while it is down it keeps nothing but the ids.
+    """Records what it receives. While it is down, it records only the IDs.
 
-    Then it answers 503, or 410 where it is gone for good.
+    It then responds with 503, or with 410 if it is permanently gone.
     """
 
     received: list[tuple[dict[str, str], bytes]]
@@ -53,7 +53,7 @@ class Hook(BaseHTTPRequestHandler):
         self.end_headers()
 
     def log_message(self, *_: object) -> None:
-        """Nothing."""
+        """Log nothing."""
 
 
 @dataclass
@@ -192,7 +192,7 @@ def test_a_channel_that_was_down_gets_all_messages_once_it_is_back(setup: Setup)
     setup.down.clear()
     eventually(lambda: len(setup.events(uid)) == 3, what="all three")
     ids = [headers["webhook-id"] for headers, _ in setup.received if uid in headers["webhook-id"]]
-    assert len(ids) == len(set(ids)) == 3  # At least once; and here once.
+    assert len(ids) == len(set(ids)) == 3  # Delivery is at least once; here exactly once.
     notified = team.when("late", lambda status: states(status) == ["Done"] * 3)["effects"]
     assert not any(each.get("message") for name, each in notified.items() if "message-" in name)
 
@@ -215,7 +215,7 @@ def test_the_status_names_a_message_that_a_channel_rejects(setup: Setup) -> None
     setup.gone.clear()
     setup.down.clear()
     assert status["phase"] == "Succeeded"
-    # The phones have it; who has not is named, and not how to reach them.
+    # The phones got the message. The channel that did not is named, without its address.
     assert status["effects"]["message-executed"]["message"] == "Abandoned: audit."
     uid = team.get("approval", "lost")["metadata"]["uid"]
     assert any(f"{uid}/executed" in body.decode() for body in setup.phones)
@@ -235,7 +235,7 @@ def test_the_database_finds_executed_requests_in_either_language(setup: Setup) -
         found, *_ = setup.search(words)  # The best match comes first.
         assert found["id"] == uid
         assert found["title"].startswith("[人工修復] ")
-    assert setup.search("kubeflow") == []  # Of the words of a query one is enough.
+    assert setup.search("kubeflow") == []  # One matching word of a query is enough.
 
 
 def test_no_secret_is_in_the_log(setup: Setup) -> None:

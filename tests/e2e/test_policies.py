@@ -1,4 +1,4 @@
-"""ApprovalPolicies on the real control plane: who has to sign what, and when it may run."""
+"""ApprovalPolicies on the real control plane: who has to approve what, and when it may run."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ LABEL = "kubectl label deployment/web team=a"
 
 @pytest.fixture
 def web(team: Team) -> Iterator[Team]:
-    """A namespace with a Deployment; its policies go with the test."""
+    """A namespace with a Deployment; its policies are deleted after the test."""
     team.deploy("web", replicas=1)
     team.settled()
     team.allow("Label", "RestartRollout", "Scale", "SetImage")
@@ -62,12 +62,12 @@ def moment(text: str) -> datetime:
 
 
 def assert_told(team: Team, said: str, name: str = "r") -> None:
-    """The timeline of a request says this, and an Event does or will."""
+    """The timeline of a request contains this text, and an Event eventually does too."""
     assert said in [each.get("description") for each in team.request(name)["status"]["timeline"]]
     eventually(lambda: said in [each["note"] for each in team.events(name)], what="its Event")
 
 
-# --- Who has to sign ------------------------------------------------------------------------------
+# --- Who has to approve ---------------------------------------------------------------------------
 
 
 def test_a_policy_sets_the_number_of_approvals_and_is_recorded_with_its_digest(web: Team) -> None:
@@ -220,7 +220,7 @@ def test_the_rate_limit_holds_when_many_requests_are_approved_concurrently(web: 
     assert "Approved" in reasons
 
 
-# --- Nobody, or nobody ever -----------------------------------------------------------------------
+# --- Automatic approval and denial ----------------------------------------------------------------
 
 
 def test_what_a_policy_approves_automatically_is_marked_so_everywhere(web: Team) -> None:
@@ -229,7 +229,7 @@ def test_what_a_policy_approves_automatically_is_marked_so_everywhere(web: Team)
     name = apply_policy(web, from_=[{"name": "SRE", "groups": ["sre"]}], autoApprove=auto)
     propose(web, "other", action=LABEL)
     waits_for(web, "SignaturesMissing", "other")
-    web.propose("r", user="alice", action=RESTART)  # A person, who states no confidence.
+    web.propose("r", user="alice", action=RESTART)  # A user, who states no confidence.
     status = web.ended("r")
     assert status["phase"] == "Succeeded"
     assert condition(status, "Approved")["reason"] == "AutoApproved"
@@ -294,7 +294,7 @@ def test_what_was_approved_but_has_not_begun_is_held_back_by_the_kill_switch(web
     propose(web)
     web.sign("r")
     status = waits_for(web, "Suspended")
-    # As an operator leaves it that is stopped between the claim and the effect.
+    # The state that an operator leaves if it stops between the claim and the effect.
     claimed = [
         {**each, "status": "True", "reason": "QuorumReached"}
         if each["type"] == "Approved"

@@ -1,4 +1,4 @@
-"""What people see of a policy that they have just applied: warnings, and what it does."""
+"""What users see after they apply a policy: its warnings and its effect."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ WEEKEND = {"days": ["Saturday", "Sunday"], "from": "00:00", "to": "24:00"}
 
 @pytest.fixture
 def policies(team: Team) -> Iterator[Team]:
-    """A namespace whose policies go with the test."""
+    """A namespace whose policies are deleted after the test."""
     yield team
     delete_policies(team)
 

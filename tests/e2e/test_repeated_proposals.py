@@ -1,4 +1,4 @@
-"""What was proposed several times is done once, unless people want it again."""
+"""A repeated proposal is executed once, unless users want it again."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ REPEATED = "does the same. Cancel this request if it is a duplicate."
 
 
 def freeze(team: Team, seconds: float) -> None:
-    """Restarts need no people, but wait for so long, unless an owner signs."""
+    """Restarts need no approval, but wait for this long unless an owner approves."""
     begins, ends = (datetime.now(UTC) + timedelta(seconds=each) for each in (-60, seconds))
     times = {"from": begins.isoformat(), "to": ends.isoformat()}
     window = {"name": "release", "absolute": times, "overrideGroups": ["owners"]}
@@ -112,6 +112,6 @@ def test_users_see_that_the_same_request_was_denied(web: Team) -> None:
     said = people.run("agent", "propose", RESTART)
     told = "again proposed the same. Denied by alice: Not during the sale."
     assert told in said.err
-    # So is who is about to approve it.
+    # A user who is about to approve it also sees the denial.
     [new] = set(web.requests()) - {"again"}
     assert told in " ".join(people.run("bob", "show", new).out.split())

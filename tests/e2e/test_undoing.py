@@ -1,4 +1,4 @@
-"""What may be done may be undone; alone, if a policy says so."""
+"""An allowed action can be undone, without a second user if a policy permits it."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ SCALE = "kubectl scale deployment/web --replicas=2"
 
 
 def undo(team: Team, user: str, name: str) -> JsonObject:
-    """`kubectl countersign undo`, by somebody: the new request."""
+    """Run `kubectl countersign undo` as a user, and return the new request."""
     said = People(team).run(user, "undo", name, "-o", "json")
     assert said.status == 0, said.err
     made: JsonObject = said.json

@@ -141,7 +141,7 @@ def when_all_requests_are_read(team: Team, leader: Pod) -> None:
 
 
 def signed_until_it_ends(team: Team, name: str) -> JsonObject:
-    """Sign whatever plan people are asked about, and return the last status."""
+    """Approve each plan that waits for approval, and return the last status."""
 
     def look() -> JsonObject | None:
         request = team.request(name)

@@ -34,7 +34,7 @@ from tests.support.objects.builders import (
 from tests.support.virtual_time import START
 
 OPERATOR = ("countersign-system", "countersign-operator")
-"""Its own account: so its rights are seen to be enough."""
+"""The operator's own account, which shows that its permissions are sufficient."""
 
 
 @dataclass

@@ -25,7 +25,7 @@ def eventually(look: Callable[[], T | None], *, what: str) -> T:
             return value
         waited = time.monotonic() - started
         assert waited < PATIENCE, f"waited {PATIENCE:g} s for {what}"
-        # Each look takes CPU time from what is awaited, so a long wait looks less often.
+        # Each poll takes CPU time from what is awaited, so a long wait polls less often.
         time.sleep(min(max(0.05, waited / 8), 0.4))
 
 

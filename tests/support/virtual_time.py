@@ -1,4 +1,4 @@
-"""Time that passes only when everybody waits: an event loop for tests of waiting code."""
+"""Time that passes only when all tasks wait: an event loop for tests of waiting code."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 START = datetime(2026, 3, 1, 12, 0, tzinfo=UTC)
-"""What ``FakeClock`` says at first, and ``LoopClock`` at the loop's time 0."""
+"""What ``FakeClock`` returns at first, and ``LoopClock`` at the loop's time 0."""
 
 
 _MOST_ROUNDS = 100_000
-"""Rounds of the loop without anybody waiting: far more than any honest test needs."""
+"""Iterations of the loop in which no task waits: far more than a correct test needs."""
 
 
 class FakeClock:

@@ -33,7 +33,7 @@ from tests.twin.twins import grant_nodes_and_widgets
 
 WRITES = 10
 RELEASE_AFTER_MERGE = "release"
-"""A plan that cannot tell when Git agrees says so with this command."""
+"""A plan that cannot detect when Git agrees shows this command."""
 
 
 class DivergedError(Exception):

@@ -139,7 +139,7 @@ def _name(step) -> str:
 
 
 def _may_last(step, lasting) -> bool:
-    """Restarts, Jobs, deletions, and what the API server does not take back."""
+    """Restarts, Jobs, deletions, and what the API server does not let you revert."""
     operation = step["operation"]["type"]
     if operation in IRREVERSIBLE:
         return True

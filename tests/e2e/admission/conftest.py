@@ -1,7 +1,8 @@
-"""A control plane without the operator, and a request on it as far as people have brought it.
+"""A control plane without the operator, and requests in several stages.
 
-The people are those of the test cluster: alice and bob may sign low and medium, carol and erin every
-tier, dave low and medium (but propose nothing); agent only proposes, eve only reads, gitops records.
+The users are those of the test cluster. alice and bob may approve low and medium risk, and carol
+and erin every level. dave may approve low and medium risk, but not propose. agent only proposes,
+eve only reads, and gitops records signatures.
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ from tests.support.cluster.roles import bind_team_roles
 
 
 def new_namespace(cluster: Cluster) -> str:
-    """A namespace; it goes with the cluster."""
+    """A namespace that is removed with the cluster."""
     name, admin = f"admission-{uuid.uuid4().hex[:8]}", Caller(cluster)
     admin.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}).accepted()
     bind_team_roles(cluster, name)
@@ -41,14 +42,14 @@ def namespace(cluster: Cluster) -> str:
 
 @pytest.fixture
 def proposed(cluster: Cluster, namespace: str) -> Request:
-    """A request of agent's that nobody has planned yet."""
+    """A request by agent that is not planned yet."""
     accepted(create(cluster, namespace, "agent", {"action": ACTION}))
     return Request(cluster, namespace, "fix")
 
 
 @pytest.fixture
 def planned(proposed: Request) -> Request:
-    """A request of agent's, planned, of low risk."""
+    """A planned low-risk request by agent."""
     return proposed.plan()
 
 

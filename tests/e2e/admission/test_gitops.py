@@ -1,4 +1,4 @@
-"""What an account may record for others that applies what is in Git."""
+"""What an account that applies manifests from Git may record for others."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""No request vanishes from a list because there are many newer ones: here more than any limit."""
+"""An old request stays in every list, even if there are more newer ones than any limit."""
 
 from __future__ import annotations
 

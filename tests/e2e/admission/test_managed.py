@@ -1,4 +1,4 @@
-"""A proposer cannot make a request from Git look like one that the archive may delete."""
+"""A requester cannot make a request from Git look like one that the archive may delete."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""By another version of the API, should the type ever have one, the same rules hold."""
+"""The same rules apply through a second API version, if the type ever gets one."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _MERGE = "application/merge-patch+json"
 
 @pytest.fixture
 def other_version(cluster: Cluster, namespace: str) -> Iterator[str]:
-    """The path of the requests of a namespace in a second version of the same shape, served."""
+    """Serve a second version with the same schema. Returns the path of a namespace's requests."""
     admin = Person(cluster, namespace, "admin")
     path = f"/apis/countersign.dev/{OTHER}/namespaces/{namespace}/approvalrequests"
     versions = admin.call("GET", _CRD).accepted()["spec"]["versions"]

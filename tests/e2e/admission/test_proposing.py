@@ -1,4 +1,4 @@
-"""Who may propose, in whose name, and who may call a request off."""
+"""Who may propose, in whose name, and who may cancel a request."""
 
 from __future__ import annotations
 

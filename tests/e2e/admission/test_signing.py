@@ -1,4 +1,4 @@
-"""Who may sign what, and what a signature binds to."""
+"""Who may approve what, and what a signature binds to."""
 
 from __future__ import annotations
 

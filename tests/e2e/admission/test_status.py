@@ -1,4 +1,4 @@
-"""The status is the operator's alone; what was decided stays decided, and what runs is not deleted."""
+"""Only the operator writes the status, decisions are final, and running requests are kept."""
 
 from __future__ import annotations
 
@@ -111,7 +111,7 @@ class TestStatus:
 class TestDeleting:
     @pytest.fixture
     def running(self, planned: Request) -> Request:
-        """A request that is being carried out, and fred, who may delete requests."""
+        """A running request, and fred, who may delete requests."""
         accepted(planned.set_status(phase="Approved"))
         grant(planned.cluster, planned.namespace, "fred", "approvalrequests", "get,delete")
         return planned

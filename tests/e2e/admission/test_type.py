@@ -1,4 +1,4 @@
-"""The type as people find it: what can be written, what stays as it was, and how it is shown."""
+"""The type as users see it: what can be written, what is immutable, and how it is shown."""
 
 from __future__ import annotations
 

@@ -23,7 +23,7 @@ LABEL: JsonObject = {
 
 @pytest.fixture(scope="module")
 def team(cluster: Cluster, operator: OperatorProcess) -> Iterator[Team]:
-    """A namespace with a Deployment and an executing account, for the attacks of a file."""
+    """A namespace with a Deployment and an executor service account, for the attacks of a file."""
     assert operator.alive(), operator.log_path.read_text()[-2000:]
     opened = Team.new(cluster, account="all")
     opened.add(workload("Deployment"))
@@ -33,15 +33,15 @@ def team(cluster: Cluster, operator: OperatorProcess) -> Iterator[Team]:
 
 @pytest.fixture(scope="module")
 def people(team: Team) -> People:
-    """Somebody in that namespace, by name."""
+    """A user in that namespace, by name."""
     return lambda user: Person(team.cluster, team.namespace, user)
 
 
 @pytest.fixture(scope="module")
 def proposed(team: Team, people: People) -> Propose:
-    """Have somebody propose to label the Deployment, and wait for the plan; the request's name.
+    """Propose a label for the Deployment, wait for the plan, and return the request's name.
 
-    Its risk is low, or what `riskLevel` says.
+    Its risk is low unless `riskLevel` is set.
     """
 
     def propose(by: str = "agent", **spec: object) -> str:
@@ -61,5 +61,5 @@ def counted(team: Team, name: str, signed: str) -> None:
 
 @pytest.fixture(scope="module")
 def waiting(proposed: Propose) -> str:
-    """One request that waits for two signatures, for attacks that come to nothing."""
+    """One request that waits for two signatures, for attacks that have no effect."""
     return proposed(requiredSignatures=2)

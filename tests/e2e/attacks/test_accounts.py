@@ -1,4 +1,4 @@
-"""Attacks on power: a service account that may do more, and namespaces of others."""
+"""Privilege escalation through a more privileged service account or another team's namespace."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ class TestMorePower:
             answer = people(user).propose("more", operation=LABEL, serviceAccountName="restarter")
             answer.refused(f'{SENTENCE}. User "{user}" cannot use resource "serviceaccounts"')
         dry = {"operation": LABEL, "serviceAccountName": "restarter", "dryRun": True}
-        people("agent").propose("more", **dry).refused(SENTENCE)  # A plan shows things as well.
+        people("agent").propose("more", **dry).refused(SENTENCE)  # A plan also reveals data.
         people("agent").propose("default", operation=LABEL, serviceAccountName=EXECUTOR).accepted()
 
     def test_an_account_that_a_team_has_shared_can_be_used_by_the_permitted_users(
@@ -132,7 +132,7 @@ class TestOtherNamespaces:
     @pytest.fixture(scope="module")
     @classmethod
     def tried(cls, team: Team, theirs: Team, people: People) -> dict[str, JsonObject]:
-        """Every door, tried at once; the statuses."""
+        """Propose all of these requests together, and return their statuses."""
         every = doors(theirs.namespace)
         for name, spec in every.items():
             people("agent").propose(f"door-{name}", **spec).accepted()

@@ -1,4 +1,4 @@
-"""Two people who sign at the same moment: no signature is lost."""
+"""No signature is lost when two users approve at the same time."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ TIMES = 20
 
 
 def together(*signing: Callable[[], Answer]) -> list[Answer]:
-    """Let people go at the same moment."""
+    """Start the users' calls at the same time."""
     barrier = Barrier(len(signing))
 
     def go(sign: Callable[[], Answer]) -> Answer:
@@ -28,7 +28,7 @@ def together(*signing: Callable[[], Answer]) -> list[Answer]:
 def test_no_signature_is_lost_when_two_users_repeatedly_approve_concurrently(
     people: People, team: Team
 ) -> None:
-    """While the operator, which has seen the first of both, may be writing the status as well."""
+    """The operator may be writing the status at the same time, having seen the first approval."""
     names = [f"race-{number}" for number in range(TIMES)]
     for name in names:
         people("agent").propose(name, operation=LABEL, requiredSignatures=3).accepted()

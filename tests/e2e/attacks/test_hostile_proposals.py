@@ -1,4 +1,4 @@
-"""Attacks by proposing alone: nobody has to sign anything for them to do harm."""
+"""Attacks that require only a proposal, and no approval."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ def web(cluster: Cluster, operator: OperatorProcess) -> Iterator[Team]:
 
 
 def may(role: str) -> JsonObject:
-    """Gives the executing account one of the ready-made roles."""
+    """Gives the executor service account one of the built-in roles."""
     group = "rbac.authorization.k8s.io"
     return {
         "apiVersion": f"{group}/v1",

@@ -1,4 +1,4 @@
-"""Attacks on four eyes: approving what one has proposed."""
+"""Attacks on the four-eyes principle: approving your own request."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def let(team: Team, people: People) -> Grant:
 
 
 def may(person: Person, verb: str) -> bool:
-    """What `kubectl auth can-i VERB approvalrequests` would say."""
+    """What `kubectl auth can-i VERB approvalrequests` would report."""
     attributes = {
         "group": "countersign.dev",
         "resource": "approvalrequests",
@@ -87,7 +87,7 @@ def test_an_account_that_may_propose_for_others_must_name_a_requester(
 
 
 class TestRequestAs:
-    """Whoever may propose for others cannot sign under their own name what they have made up."""
+    """Anyone who may propose for others cannot approve those requests under their own name."""
 
     def test_anyone_who_submitted_a_request_in_a_made_up_name_cannot_sign_it(
         self, people: People, proposed: Propose, let: Grant
@@ -134,7 +134,7 @@ class TestCanceling:
     def test_only_the_requester_the_submitter_or_an_approver_can_cancel(
         self, people: People, proposed: Propose, let: Grant
     ) -> None:
-        let("dave", "request-as")  # That alone is no right over requests of others.
+        let("dave", "request-as")  # That alone grants nothing on other requests.
         for_alice = {"by": "gitops", "requestedBy": "alice", "riskLevel": "high"}
         name = proposed(**for_alice)
         for user in ("agent", "bob", "dave"):

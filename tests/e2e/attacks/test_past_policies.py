@@ -1,4 +1,4 @@
-"""Ways past policies: an object taken along, another namespace, and a request that nobody can read."""
+"""Attempts to bypass policies: an extra target, another namespace, and an unreadable request."""
 
 from __future__ import annotations
 

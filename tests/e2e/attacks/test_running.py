@@ -1,4 +1,4 @@
-"""Attacks on what runs: delete a request that is being carried out, and create it again."""
+"""Attacks on a running request: deleting it and creating it again."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def let_pods_run(team: Team, *, allowed: bool) -> None:
 
 
 def propose(people: People) -> str:
-    """The agent proposes it; its UID."""
+    """Propose the request as the agent, and return its UID."""
     made = people("agent").propose(NAME, action=RESTART)
     uid: str = made.accepted()["metadata"]["uid"]
     return uid
@@ -67,7 +67,7 @@ def test_created_again_it_is_planned_and_signed_anew_and_the_old_run_writes_noth
     people: People, team: Team, held: JsonObject, audit: AuditTrail
 ) -> None:
     old = held["uid"]
-    people("admin").delete(NAME).accepted()  # Whoever may `operate` may: nobody else.
+    people("admin").delete(NAME).accepted()  # This requires the `operate` verb.
     new = propose(people)
     assert new != old
     planned = team.planned(NAME)
@@ -91,7 +91,7 @@ def test_created_again_it_is_planned_and_signed_anew_and_the_old_run_writes_noth
     live = team.get("Deployment", "stuck")
     assert live["metadata"]["annotations"][STAMP].count(old) == 1
     assert new not in live["metadata"]["annotations"][STAMP]
-    # Signed, it is carried out: for itself.
+    # Once it is approved, it has its own execution.
     let_pods_run(team, allowed=False)
     people("bob").sign(NAME).accepted()
     team.when(NAME, lambda status: status.get("phase") == "Executing", "to run as well")

@@ -1,4 +1,4 @@
-"""Attacks beside the spec: metadata, dry runs, other versions, collections, sub-resources."""
+"""Attacks outside the spec: metadata, dry runs, other versions, collections, sub-resources."""
 
 from __future__ import annotations
 

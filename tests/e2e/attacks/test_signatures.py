@@ -68,7 +68,7 @@ def test_users_can_remove_only_their_own_entry_by_index(
 class TestEntriesOfOthers:
     @pytest.fixture
     def by_alice(self, people: People, team: Team, proposed: Propose) -> str:
-        """A request that alice has signed and nobody else yet."""
+        """A request that only alice has approved so far."""
         name = proposed(requiredSignatures=2)
         plan = team.request(name)["status"]["plan"]["digest"]
         people("alice").sign(name, comment="looks right", plan=plan).accepted()

@@ -1,4 +1,4 @@
-"""Attacks on the status: only the operator says what became of a request."""
+"""Attacks on the status: only the operator reports the outcome of a request."""
 
 from __future__ import annotations
 
@@ -83,7 +83,7 @@ def test_a_role_with_ordinary_verbs_on_everything_does_not_let_one_write_it(
         lambda: sentence in eve.merge(waiting, APPROVED, "/status").message,
         what="eve's Role to be in force",
     )
-    # Nor to sign, to record, to propose for others, or to choose an account.
+    # Nor does the role allow approving, recording, proposing for others, or choosing an account.
     eve.sign(waiting).refused('cannot approve resource "approvalrequests/')
     eve.sign(waiting, signer="bob", recordedBy="eve").refused("requires the sign-as verb")
     action = {"action": "kubectl rollout restart deployment/web"}

@@ -1,4 +1,4 @@
-"""Attacks on what was signed: change it, lower it, replay it, turn its decision round."""
+"""Attacks on what was approved: changing, lowering or replaying it, or reversing the decision."""
 
 from __future__ import annotations
 
@@ -79,7 +79,7 @@ def test_an_action_is_not_edited_after_a_signature(
 def test_confidence_is_not_raised_once_a_request_is_there(
     people: People, proposed: Propose
 ) -> None:
-    """At creation it is only a claim: what may be approved on it is for a policy to say."""
+    """At creation it is only a claim. A policy decides what may be approved based on it."""
     low, none = proposed(confidence=0.3), proposed()
     for name in (low, none):
         answer = people("agent").merge(name, {"spec": {"confidence": 1}})
@@ -173,7 +173,7 @@ class TestExpiry:
         os.kill(operator.pid, signal.SIGSTOP)
         try:
             eventually(lambda: datetime.now(UTC) > expires, what="the request to expire")
-            people("alice").sign(name).accepted()  # The API server knows no time to refuse it by.
+            people("alice").sign(name).accepted()  # Admission cannot check the time.
         finally:
             os.kill(operator.pid, signal.SIGCONT)
         status: JsonObject = team.ended(name)

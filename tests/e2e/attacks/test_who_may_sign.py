@@ -1,4 +1,4 @@
-"""`kubectl auth can-i` is the truth about signing, for each person and each tier."""
+"""`kubectl auth can-i` correctly predicts who may approve, for each user and risk level."""
 
 from __future__ import annotations
 
@@ -19,12 +19,12 @@ RISKS = ("low", "medium", "high", "critical")
 
 @pytest.fixture(scope="module")
 def by_risk(proposed: Propose) -> dict[str, str]:
-    """A planned request of each tier, proposed by nobody who signs."""
+    """A planned request of each risk level, proposed by a user who is not an approver."""
     return {risk: proposed(by="gitops", requestedBy="nobody", riskLevel=risk) for risk in RISKS}
 
 
 def can_i(team: Team, user: User, *question: str) -> bool:
-    """What kubectl says of a user, asked by an administrator."""
+    """What kubectl reports about a user when an administrator asks."""
     known_by = (f"--as={user.name}", *(f"--as-group={group}" for group in user.groups))
     place = ("--namespace", team.namespace)
     said = team.cluster.kubectl("auth", "can-i", *question, *known_by, *place, check=False)

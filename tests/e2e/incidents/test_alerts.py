@@ -1,4 +1,4 @@
-"""Alertmanager's messages become incidents, with the rights of the account that sends them."""
+"""Alertmanager's messages become incidents, with the permissions of the account that sends them."""
 
 from __future__ import annotations
 
@@ -59,7 +59,7 @@ def sender(url: str, monitoring: Team) -> Sender:
 
 
 def alert(minute: int, *, ended: bool = False, text: str = "", **labels: str) -> JsonObject:
-    """An alert that fires since a minute."""
+    """An alert that has been firing for a minute."""
     return ALERT | {
         "status": "resolved" if ended else "firing",
         "labels": {"alertname": "KubePodCrashLooping", **labels},

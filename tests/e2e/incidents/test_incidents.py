@@ -1,7 +1,7 @@
-"""Incidents and playbooks on a real API server: who may write what, and what the operator makes of it.
+"""Incidents and playbooks on a real API server: who may write what, and how the operator reacts.
 
-Of the people of the test cluster, alice and bob judge incidents, carol does that and approves
-playbooks; agent reports incidents and drafts playbooks; eve only reads.
+In the test cluster, alice and bob judge incidents, and carol also approves playbooks. agent reports
+incidents and drafts playbooks, and eve only reads.
 """
 
 from __future__ import annotations
@@ -42,7 +42,7 @@ OWNER = {"apiVersion": "v1", "kind": "ConfigMap", "name": "gone", "uid": "gone"}
 
 @dataclass(frozen=True)
 class StatusWriter:
-    """A namespace, and what people do to the incidents and playbooks in it."""
+    """A namespace, and what users do to the incidents and playbooks in it."""
 
     cluster: Cluster
     namespace: str
@@ -90,7 +90,7 @@ class StatusWriter:
         return what
 
     def by(self, user: str) -> Caller:
-        """One of the people; whom the cluster does not know, an administrator acts as."""
+        """A user. An administrator impersonates users that the cluster does not know."""
         known = user in self.cluster.users
         return Caller(self.cluster, user) if known else Caller(self.cluster).acting_as(user)
 
@@ -321,7 +321,7 @@ class TestStatus:
 class TestOperator:
     @pytest.fixture
     def status_writer(self, team: Team) -> StatusWriter:
-        """Where the operator runs."""
+        """A namespace with a running operator."""
         return StatusWriter(team.cluster, team.namespace)
 
     def status(self, status_writer: StatusWriter, what: str, phase: str) -> JsonObject:
@@ -389,19 +389,19 @@ class TestOperator:
 
 
 class TestRepair:
-    """From an alert to a playbook: what a success and a failure make of an incident."""
+    """From an alert to a playbook: how a success and a failure affect an incident."""
 
     ACTION = "kubectl rollout restart deployment/web"
 
     @pytest.fixture
     def status_writer(self, team: Team) -> StatusWriter:
-        """Where the operator runs, and a Deployment."""
+        """A namespace with a running operator and a Deployment."""
         team.deploy()
         team.settled()
         return StatusWriter(team.cluster, team.namespace)
 
     def recorded(self, team: Team, name: str, **spec: Any) -> JsonObject:
-        """A request that is signed, carried out, and of which nothing is left to be written."""
+        """A request that is approved, executed and fully recorded."""
         usual = {"action": self.ACTION, "verify": {"enabled": False}}
         return team.executed(name, **(usual | spec))
 

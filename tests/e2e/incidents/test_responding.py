@@ -52,7 +52,7 @@ def opened(team: Team, name: str) -> JsonObject:
 
 @pytest.fixture
 def web(team: Team) -> Iterator[Team]:
-    """A namespace with a Deployment and a playbook that restarts it; its policies go with the test."""
+    """A namespace with a Deployment and a playbook that restarts it. Cleans up its policies."""
     team.deploy(replicas=1)
     team.settled()
     approve_playbook(team, "restart-web")

@@ -1,4 +1,4 @@
-"""Trust on the real control plane: earned by what went well, and lent to nothing else."""
+"""Trust on the real control plane: successes earn it, and it applies to nothing else."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ pytestmark = pytest.mark.usefixtures("cluster_wide_roles_in_module")
 RESTART = "kubectl rollout restart deployment/web"
 UNWATCHED = {"verify": {"enabled": False}}
 ENOUGH = 0.4
-"""Three that went well: 0.44; two: 0.34."""
+"""Three successes score 0.44, and two score 0.34."""
 
 
 def case(kind: str, name: str, **spec: Any) -> JsonObject:
@@ -46,7 +46,7 @@ def trusting(team: Team) -> None:
 
 
 def proposed(team: Team, name: str, **spec: Any) -> JsonObject:
-    """A request that has come as far as it does by itself."""
+    """A request that has progressed as far as it can without a user."""
     team.propose(name, **{"action": RESTART, **UNWATCHED, **spec})
     return team.when(
         name,
@@ -61,7 +61,7 @@ def _said(status: JsonObject) -> str:
 
 
 def signed(team: Team, name: str, **spec: Any) -> None:
-    """One that a person approves, and that went well and is all written down."""
+    """A request that a user approves, and that has succeeded and is fully recorded."""
     team.propose(name, **{"action": RESTART, **UNWATCHED, **spec})
     team.planned(name)
     team.sign(name)

@@ -1,4 +1,4 @@
-"""What people apply, as they apply it: the whole of manifests/, on a real API server."""
+"""All of manifests/, applied to a real API server in the way that users apply it."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ FLOW_SCHEMAS = "/apis/flowcontrol.apiserver.k8s.io/v1/flowschemas"
 
 @pytest.fixture(scope="module")
 def applied(cluster: Cluster) -> Iterator[str]:
-    """`kubectl apply -k manifests/`, and what the API server had to say about it."""
+    """`kubectl apply -k manifests/`, and the API server's warnings."""
     answer = cluster.kubectl("apply", "--kustomize", MANIFESTS)
     yield answer.stderr
     cluster.kubectl("delete", "--kustomize", MANIFESTS / "operator", "--wait=false")
@@ -48,7 +48,7 @@ def test_the_operators_pods_fit_the_restricted_pod_security_standard(
 
 
 def test_the_servers_pods_fit_it_as_well(cluster: Cluster, applied: str) -> None:
-    """The API server warns of a Deployment whose pods it would refuse."""
+    """The API server warns of a Deployment whose pods it would reject."""
     deployment = MANIFESTS / "server" / "deployment.yaml"
     assert cluster.kubectl("apply", "--dry-run=server", "--filename", deployment).stderr == ""
     [root] = documents(deployment)
@@ -86,7 +86,7 @@ def test_the_ports_of_the_deployment_are_what_the_operator_serves(
 def test_the_renewal_of_the_lease_goes_before_the_operators_other_requests(
     cluster: Cluster,
 ) -> None:
-    """What the API server says it took a request for: the Lease's are few and in no queue."""
+    """How the API server classifies requests: those for the Lease are few and are not queued."""
     admin = Caller(cluster)
     own = admin.acting_as(f"system:serviceaccount:{SYSTEM[1]}:countersign-operator")
     first = admin.ask("GET", f"{FLOW_SCHEMAS}/countersign-lease").accepted()

@@ -1,4 +1,4 @@
-"""Promise 7, from the audit log: whatever is read or done for a request, its account does it.
+"""The audit log shows that every read and write for a request uses its account.
 
 The one exception is the account itself: the operator checks that it exists.
 """
@@ -26,7 +26,7 @@ OWN = (
     "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies/countersign-incident-links",
     "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicybindings/countersign-incident-links",
 )
-"""Its own kinds, Events, knowledge, Lease, what it may, and who may approve."""
+"""Its own kinds, Events, the knowledge base, its Lease, and access reviews."""
 FORBIDDEN = 403
 DISCOVERY = {"/readyz", "/version", "/api", "/apis", "/api/v1", "/api/v1/namespaces"}
 """What every authenticated account may read, and the names and labels of namespaces, which policies
@@ -51,7 +51,7 @@ def is_own(asked: Asked) -> bool:
     return (
         path in DISCOVERY
         or is_group
-        # Which accounts it may read is RBAC's business: tests that run beside this one allow others.
+        # RBAC decides which accounts it may read, and concurrent tests allow others.
         or (asked.verb == "get" and asked.resource == "serviceaccounts")
         or any(f"{path}/".startswith(own) for own in OWN)
     )
@@ -76,7 +76,7 @@ def test_every_operation_reads_and_writes_as_the_account_of_its_request(
     strangers = [each for each in asked if each.impersonated is None and not is_own(each)]
     accounts = [a for a in asked if a.resource == "serviceaccounts" and team.namespace in a.uri]
     assert all(each.uri.partition("?")[0].endswith(f"/{EXECUTOR}") for each in accounts)
-    # An impersonation that is refused is logged without the account; so is what others tried here.
+    # A rejected impersonation is logged without the account, as are attempts by other users.
     assert [each for each in strangers if each.code != FORBIDDEN] == []
     ours = [each for each in asked if each.impersonated == account]
     seen = {(each.verb, each.resource) for each in ours}

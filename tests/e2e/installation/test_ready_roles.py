@@ -1,4 +1,4 @@
-"""`manifests/cluster/executors.yaml`: each role is enough for its operations, and for no more."""
+"""`manifests/cluster/executors.yaml`: each role allows its operations and no others."""
 
 from __future__ import annotations
 
@@ -25,19 +25,19 @@ ROLES = {
 _WORKLOADS = ("deployments", "statefulsets", "daemonsets", "replicasets")
 _READING = ("get", "list", "watch")
 USED_ELSEWHERE = {
-    ("patch", "cronjobs"),  # By another image for a CronJob
+    ("patch", "cronjobs"),  # To set the image of a CronJob
     ("patch", "pods"),  # or a pod.
-    ("patch", "jobs"),  # By stopping one.
-    ("update", "cronjobs/finalizers"),  # By OwnerReferencesPermissionEnforcement.
-    ("create", "pods/exec"),  # By the API server, beside the `get` of a WebSocket.
+    ("patch", "jobs"),  # To stop one.
+    ("update", "cronjobs/finalizers"),  # For OwnerReferencesPermissionEnforcement.
+    ("create", "pods/exec"),  # Checked besides the `get` of a WebSocket.
 }
-"""Rights that none of these requests uses, and other ones do."""
+"""Permissions that only requests outside of this test use."""
 Right = tuple[str, str]
 
 
 @pytest.fixture
 def team(cluster: Cluster, operator: OperatorProcess) -> Iterator[Team]:
-    """A namespace with everything to work on, and an executing account that may do nothing."""
+    """A namespace with all targets, and an executor service account without permissions."""
     assert operator.alive(), operator.log_path.read_text()[-2000:]
     opened = Team.new(cluster, account="none")
     add_objects(opened)
@@ -52,7 +52,7 @@ def given(team: Team, role: Role) -> None:
 
 
 def propose(team: Team, *, dry_run: Iterable[str]) -> None:
-    """Propose every operation at once, these without executing them."""
+    """Propose all operations together. The given ones are not executed."""
     for type_, case in ONE_OF_EACH.items():
         team.propose(type_.lower(), operation=case.typed(team), dryRun=type_ in dry_run)
 
@@ -83,7 +83,7 @@ def test_a_role_suffices_for_its_operations_and_the_rejection_of_others_names_th
 
 
 def assert_told(team: Team, status: JsonObject) -> None:
-    """Who lacks what, and what to do about it."""
+    """The message names the account, the missing permission and the fix."""
     planned = condition(status, "Planned")
     assert planned["reason"] == "Forbidden", planned
     assert f"kubectl countersign setup -n {team.namespace} --allow " in planned["message"]
@@ -91,7 +91,7 @@ def assert_told(team: Team, status: JsonObject) -> None:
 
 
 def may_write(role: Role) -> set[Right]:
-    """Verb and resource of all changes that a role allows; of the kinds of workloads, one for all."""
+    """The verb and resource of each change that a role allows. Workload kinds count as one."""
     rules = manifest(role)["rules"]
     return {
         (verb, _kind(resource))
@@ -103,7 +103,7 @@ def may_write(role: Role) -> set[Right]:
 
 
 def written(team: Team, audit: AuditTrail) -> set[Right]:
-    """What the account has asked for, and got."""
+    """The account's requests that were allowed."""
     account = f"system:serviceaccount:{team.namespace}:{EXECUTOR}"
     return {
         (asked.verb, _kind(asked.resource))

@@ -16,7 +16,7 @@ RESTART = "kubectl rollout restart deployment/web"
 
 @pytest.fixture
 def web(team: Team) -> Iterator[Team]:
-    """A namespace with a Deployment; its policies go with the test."""
+    """A namespace with a Deployment; its policies are deleted after the test."""
     team.deploy(replicas=1)
     team.settled()
     yield team
@@ -37,7 +37,7 @@ def backup(team: Team, name: str) -> JsonObject:
 def test_an_automatically_approved_request_needs_users_after_a_restore(
     web: Team, requester: str, with_status: bool
 ) -> None:
-    """By the administrator. Some tools leave the status out."""
+    """Restore as the administrator. Some tools omit the status."""
     apply_policy(web, autoApprove={"riskAtMost": "medium"})
     web.propose("r", user=requester, action=RESTART)
     assert web.ended("r")["phase"] == "Succeeded"

@@ -1,4 +1,4 @@
-"""A namespace for each test, cleaned up behind it; one operator a worker, as everywhere in e2e."""
+"""A namespace for each test, cleaned up afterward, and one operator for each worker."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from tests.support.objects.workloads import WIDGET_CRD
 
 @pytest.fixture(scope="session")
 def widgets(cluster: Cluster) -> None:
-    """Somebody else's kind, served."""
+    """Install a third-party kind."""
     Team(cluster, "default").create(WIDGET_CRD)
     cluster.wait_until_in_force([f"customresourcedefinition/{WIDGET_CRD['metadata']['name']}"])
 
 
 @pytest.fixture
 def team(cluster: Cluster, operator: OperatorProcess, widgets: None) -> Iterator[Team]:
-    """A namespace of the test's own; what it has made outside goes with it."""
+    """A namespace for one test. Objects that the test creates outside it are also removed."""
     assert operator.alive(), operator.log_path.read_text()[-2000:]
     opened = Team.new(cluster, account="all")
     yield opened

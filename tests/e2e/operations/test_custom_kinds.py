@@ -38,7 +38,8 @@ CRON_TAB_CRD: JsonObject = {
                 },
                 "subresources": {
                     "status": {},
-                    # As of a Prometheus: what is scaled is not the field that is called replicas.
+                    # As with a Prometheus resource, the scale subresource does not use the field
+                    # replicas.
                     "scale": {
                         "specReplicasPath": ".spec.shards",
                         "statusReplicasPath": ".status.shards",
@@ -52,7 +53,7 @@ CRON_TAB_CRD: JsonObject = {
 
 @pytest.fixture
 def cron_tab(team: Team) -> Iterator[None]:
-    """A CronTab with one shard, which the executing account may scale."""
+    """A CronTab with one shard, which the executor service account may scale."""
     team.create(CRON_TAB_CRD)
     rules = [
         {"apiGroups": [GROUP], "resources": ["crontabs"], "verbs": ["get"]},

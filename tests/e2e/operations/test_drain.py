@@ -1,4 +1,4 @@
-"""Draining a node: what is left alone, what holds it up, and what it refuses to lose."""
+"""Draining a node: which pods are skipped, what blocks the drain, and when it is rejected."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ def busy(team: Team) -> Team:
 
 
 def pods_there(team: Team, app: str) -> set[str]:
-    """UIDs of the pods of an app that are on the node and are not on their way out."""
+    """UIDs of the pods of an app that are on the node and are not terminating."""
     return {
         each["metadata"]["uid"]
         for each in team.every("Pod", f"app={app}")
@@ -52,7 +52,7 @@ def pods_there(team: Team, app: str) -> set[str]:
 
 
 def budgeted(team: Team) -> None:
-    """One pod of the two may go; its replacement finds no place, so the other may not."""
+    """The budget allows one eviction. The replacement is unschedulable, so the other pod stays."""
     team.add(disruption_budget("web"))
 
     def counted(live: JsonObject) -> bool:

@@ -1,4 +1,4 @@
-"""All operations at once in one namespace: requested twice, on a changed target and on none."""
+"""All operations in one namespace: requested twice, on a changed target, and on a missing one."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from tests.support.cases import ONE_OF_EACH, Case, add_objects, state_of
 from tests.support.cluster.team import TERMINAL, JsonObject, Team, condition
 
 EACH = {case.name.lower(): case for type_, case in ONE_OF_EACH.items() if type_ != "Exec"}
-"""By the name of its request. A command in a pod leaves nothing to look at: ``test_exec.py``."""
+"""Keyed by request name. A command in a pod changes no object: see ``test_exec.py``."""
 TEXTS = {name: case for name, case in EACH.items() if case.text}
 TARGETS = {name: case for name, case in EACH.items() if "target" in case.operation}
 CHANGED = {name: case for name, case in EACH.items() if case.later_change}
@@ -29,7 +29,7 @@ def propose(team: Team, cases: dict[str, Case]) -> dict[str, JsonObject]:
 
 
 def is_stale(status: JsonObject) -> bool:
-    """Whether it has been planned again since it was signed."""
+    """Whether it has been planned again since it was approved."""
     has_plan = condition(status, "Planned").get("status") == "True"
     return has_plan and status["plan"]["revision"] == 2 and status["phase"] == "Pending"
 

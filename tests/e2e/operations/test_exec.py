@@ -50,8 +50,8 @@ def test_a_failing_command_is_a_failure_and_not_retried(lone: Team) -> None:
         retry={"limit": 2, "delay": "1s"},
     )
     assert status["phase"] == "Failed"
-    # The kubelet's part is played by kwok, which does not pass exit statuses on: a real one ends
-    # as CommandFailed.
+    # kwok simulates the kubelet and does not pass on exit statuses. With a real kubelet, the
+    # request ends as CommandFailed.
     assert condition(status, "Executed")["reason"] in ("CommandFailed", "OutcomeUnknown")
     assert len(status["attempts"]) == 1
 

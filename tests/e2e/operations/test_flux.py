@@ -1,4 +1,4 @@
-"""Flux's objects are suspended, resumed and reconciled, with the ready-made role for it alone."""
+"""Flux's objects are suspended, resumed and reconciled, with the built-in role for Flux only."""
 
 from __future__ import annotations
 
@@ -77,7 +77,7 @@ def reconcile(team: Team, kind: str, name: str, **status: Any) -> None:
 
 @pytest.fixture(scope="module")
 def flux(cluster: Cluster) -> None:
-    """Flux's kinds, served."""
+    """Install Flux's kinds."""
     Team(cluster, "default").create(*CRDS)
     cluster.wait_until_in_force(
         f"customresourcedefinition/{crd['metadata']['name']}" for crd in CRDS

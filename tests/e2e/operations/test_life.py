@@ -11,13 +11,13 @@ REQUEST, UNDO = "do-it", "undo-it"
 
 
 def changes_of(status: JsonObject) -> set[tuple[str, str | None, str | None]]:
-    """What the plan of a one-object request says."""
+    """The expected plan of a request for one object."""
     [step] = status["plan"]["steps"]
     return {(c["field"], c.get("before"), c.get("after")) for c in step.get("changes") or []}
 
 
 def assert_readable(case: Case, team: Team, status: JsonObject) -> None:
-    """The plan says what people sign."""
+    """The plan shows what users approve."""
     plan = status["plan"]
     [step] = plan["steps"]
     assert set(case.changes) <= changes_of(status)
@@ -44,7 +44,7 @@ def test_an_operation_is_planned_signed_done_recorded_and_undone(team: Team, cas
     before = state_of(case.seen(team))
     team.propose(REQUEST, operation=case.typed(team))
     assert_readable(case, team, team.planned(REQUEST))
-    assert state_of(case.seen(team)) == before  # Nothing happens before anybody has signed.
+    assert state_of(case.seen(team)) == before  # Nothing happens before the approval.
     team.approve(REQUEST)
     status = team.ended(REQUEST)
     case.assert_done(team, status)

@@ -1,4 +1,4 @@
-"""What is understood, but is not the cluster's to do: refused with a sentence that helps."""
+"""Commands that are recognized but not supported are rejected with a helpful message."""
 
 from __future__ import annotations
 

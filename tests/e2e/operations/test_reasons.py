@@ -1,4 +1,4 @@
-"""An effect that did not come to a good end: the request says why."""
+"""When an execution fails, the request reports why."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ BACK_OFF = 'Back-off pulling image "example/web:2"'
 
 
 def the_new_pods(team: Team, count: int) -> list[JsonObject]:
-    """Those that found no node."""
+    """The pods that could not be scheduled."""
 
     def look() -> list[JsonObject] | None:
         found = [each for each in team.every("Pod") if "nodeName" not in each["spec"]]
@@ -26,7 +26,7 @@ def the_new_pods(team: Team, count: int) -> list[JsonObject]:
 
 
 def cannot_pull(team: Team, pods: list[JsonObject]) -> None:
-    """What a kubelet would say of an image that is not there."""
+    """Write the status that a kubelet reports for a missing image."""
     waiting = {"waiting": {"reason": "ImagePullBackOff", "message": BACK_OFF}}
     said = {
         "name": "main",

@@ -80,7 +80,7 @@ def test_an_eviction_that_the_budget_never_allows_fails_and_the_pod_stays(team: 
 
 
 def test_a_deletion_costs_few_requests_to_the_api_server(team: Team, audit: AuditTrail) -> None:
-    """Two lists tell by whom it is felt; a pod of its own needs two to sign, and the first is noted."""
+    """Two lists measure the impact. A bare pod needs two approvals, and the first is recorded."""
     team.add(pod("lone"))
     since = now()
     status = team.executed(REQUEST, action="kubectl delete pod lone")

@@ -1,4 +1,4 @@
-"""What the API server says to a change: approvers see no less than users of kubectl."""
+"""The API server's responses to a change: approvers see as much as users of kubectl."""
 
 from __future__ import annotations
 

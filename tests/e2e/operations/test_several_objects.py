@@ -40,7 +40,7 @@ def test_several_objects_are_changed_in_the_order_of_the_request(
     asked = [a for a in audit.by_operator(f"{team.namespace}/deployments") if a.verb != "get"]
     effects = [a for a in asked if a.verb == "patch" and "dryRun" not in a.uri]
     assert [a.uri.partition("?")[0][-1] for a in effects] == ["c", "a", "b"]
-    # Each was seen to be done before the next began.
+    # Each step was verified before the next began.
     watched = [a.verb for a in asked if "dryRun" not in a.uri]
     assert watched == ["patch", "watch"] * 3
     assert "undo" not in status

@@ -1,4 +1,4 @@
-"""A shop for each test, and its people at their terminals."""
+"""A namespace for each test, and its users at their terminals."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from tests.support.cluster.team import Team
 
 @pytest.fixture
 def people(team: Team) -> People:
-    """Everybody; Deployment web, of one replica, is rolled out."""
+    """All users. Deployment web has one replica and is rolled out."""
     team.deploy(replicas=1)
     team.settled()
     return People(team)

@@ -1,4 +1,4 @@
-"""Who can approve what waits: as the API server says, and as each user sees it."""
+"""Who can approve pending requests, according to the API server and as each user sees it."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ RESTART = "kubectl rollout restart deployment/web"
 
 @pytest.fixture
 def two(people: People) -> Iterator[People]:
-    """An SRE and an owner have to sign."""
+    """An SRE and an owner have to approve."""
     names = {"SRE": "sre", "owner": "owners"}
     apply_policy(people.team, from_=[{"name": name, "groups": [at]} for name, at in names.items()])
     yield people
@@ -39,7 +39,7 @@ def test_a_viewer_sees_pending_requests_and_who_can_approve_them(two: People) ->
     team.planned("medium")
     team.propose("risky", action=RESTART, riskLevel="high")
     team.planned("risky")
-    # Owners may not sign high risk, nor may SREs; others may, but the policy does not want them.
+    # Owners and SREs may not approve high risk. Others may, but the policy does not count them.
     assert approvers(two.run("eve", "list")) == {"risky": "nobody", "medium": "sre, owners"}
     why = "group sre and group owners may not approve high risk. Bind the ClusterRole"
     assert why in two.run("eve", "explain", "risky").out

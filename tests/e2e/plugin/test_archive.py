@@ -27,7 +27,7 @@ ACCOUNT = "system:serviceaccount:countersign-system:countersign-archive"
 
 @pytest.fixture
 def account(cluster: Cluster, tmp_path: Path) -> Iterator[Path]:
-    """The kubeconfig of the account in the sample, all of which is in force."""
+    """The kubeconfig of the sample's account, once the whole sample is in effect."""
     cluster.kubectl("apply", "--validate=strict", "-f", str(SAMPLE))
     name = ("countersign-archive", "-n", "countersign-system")
     token = cluster.kubectl("create", "token", *name).stdout.strip()
@@ -40,7 +40,7 @@ def account(cluster: Cluster, tmp_path: Path) -> Iterator[Path]:
 
 
 def age(team: Team, *names: str) -> None:
-    """Let it be long ago that these requests were complete."""
+    """Backdate the completion of these requests."""
     for name in names:
         team.when(name, lambda status: status.get("completedOn"), "to be complete")
         team.patch("ApprovalRequest", name, LONG_AGO, sub="status")

@@ -1,4 +1,4 @@
-"""``kubectl countersign`` on a real API server, as the people of the test cluster."""
+"""``kubectl countersign`` on a real API server, as the users of the test cluster."""
 
 from __future__ import annotations
 
@@ -234,7 +234,7 @@ def test_a_plan_that_changed_since_it_was_shown_is_not_signed(people: People) ->
     team.settled()
     counted = people.run("bob", "approve", "r", "-y")
     assert "Waiting for approval (1 of 2, approved by bob).\n" in counted.out
-    # The second makes it run, and find that the target has changed.
+    # The second approval starts the execution, which finds that the target has changed.
     outdated = people.run("carol", "approve", "r", "-y")
     assert outdated.status == Exit.REFUSED
     assert "error: The target has changed since the plan that you approved was made" in outdated.err
@@ -402,7 +402,7 @@ def test_setup_prepares_a_namespace_and_can_be_repeated(cluster: object, operato
     eventually(team.has_rights, what="the account's rights to be in force")
     assert people.run("agent", "propose", RESTART, "--wait").status == Exit.DONE
 
-    other_image = "kubectl set image deployment/web main=example/web:2"  # For RBAC a patch as well.
+    other_image = "kubectl set image deployment/web main=example/web:2"  # RBAC sees a patch too.
     refused = people.run("agent", "propose", other_image, "--wait")
     assert refused.status == Exit.UNSUCCESSFUL
     assert "allows only RestartRollout, not SetImage" in refused.err
@@ -435,14 +435,14 @@ def test_the_commands_cost_few_requests(people: People, audit: AuditTrail) -> No
     people.team.planned("r")
     costs = {
         ("dave", "list"): 1,
-        # Who one is, whether one may sign it, the target, and whether it was denied today.
+        # The user's identity, their permission to approve, the target, and today's denials.
         ("dave", "show", "r"): 5,
-        ("dave", "approve", "r", "-y"): 4,  # Who one is, the request, the signature, a watch.
-        ("dave", "list", "--to-sign"): 2,  # None is left that a right would have to be known for.
+        ("dave", "approve", "r", "-y"): 4,  # Identity, request, signature and watch.
+        ("dave", "list", "--to-sign"): 2,  # No request is left that needs an access review.
         ("dave", "withdraw", "r"): 3,
         ("dave", "list", "--to-sign", "-o", "name"): 3,
         ("dave", "history"): 2,  # The requests, and the knowledge base.
-        # Whether somebody else proposes the same or it was denied today, the request, and a watch
+        # Whether another user proposes the same or it was denied today, the request, and a watch
         # until it is planned.
         ("bob", "propose", RESTART, "--name", "s"): 4,
         ("bob", "cancel", "s"): 2,  # Whether a policy requires its rollback, and the change.

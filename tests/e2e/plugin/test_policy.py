@@ -1,4 +1,4 @@
-"""``kubectl countersign policy test`` on a real API server: what it foretells is what happens."""
+"""``kubectl countersign policy test`` on a real API server: what it predicts is what happens."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ AUTOMATIC = {"riskAtMost": "medium"}
 
 @pytest.fixture(autouse=True)
 def no_policies(team: Team) -> Iterator[None]:
-    """Those of a test go with it."""
+    """Delete a test's policies after the test."""
     yield
     delete_policies(team)
 

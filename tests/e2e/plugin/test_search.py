@@ -1,4 +1,4 @@
-"""``kubectl countersign search`` on a real API server: what was done is found, by those who may."""
+"""``kubectl countersign search`` on a real API server: permitted users find past executions."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ READER = "countersign-knowledge-reader"
 
 @pytest.fixture
 def stranger(people: People, tmp_path: Path) -> Iterator[People]:
-    """Somebody without any role: a service account's token is all of the kubeconfig."""
+    """A user without any role, whose kubeconfig has only a service account's token."""
     cluster, name = people.team.cluster, f"stranger-{uuid.uuid4().hex[:6]}"
     cluster.kubectl("create", "serviceaccount", name, "-n", people.team.namespace)
     token = cluster.kubectl("create", "token", name, "-n", people.team.namespace).stdout.strip()
@@ -36,7 +36,7 @@ def stranger(people: People, tmp_path: Path) -> Iterator[People]:
 
 
 def repaired(people: People, name: str, words: str) -> str:
-    """A restart, carried out and written down; its UID."""
+    """Execute a restart, wait until it is recorded, and return its UID."""
     team = people.team
     team.propose(name, action="kubectl rollout restart deployment/web", description=words)
     team.planned(name)
@@ -117,7 +117,7 @@ def test_a_missing_permission_to_search_is_named_and_sufficient(stranger: People
     )
     found = stranger.run("admin", "search", word, "-o", "json").json
     assert found[0]["id"] == uid  # The best match comes first.
-    # No more than that: not those of the team, and nothing to write.
+    # The role grants nothing else: no ConfigMaps of the team, and no writes.
     elsewhere = ("--operator-namespace", namespace)
     assert stranger.run("admin", "search", word, *elsewhere).status == Exit.REFUSED
     for verb in ("create", "patch", "delete", "watch"):

@@ -29,7 +29,7 @@ VERSION = version("countersign-operator")
 
 @pytest.fixture(autouse=True)
 def no_policies(team: Team) -> Iterator[None]:
-    """Those of a test go with it."""
+    """Delete a test's policies after the test."""
     yield
     delete_policies(team)
 

@@ -1,4 +1,4 @@
-"""A protected namespace, in which people change things by hand."""
+"""A protected namespace, in which users change things by hand."""
 
 from __future__ import annotations
 
@@ -131,7 +131,7 @@ class Account:
 
 @pytest.fixture(scope="module")
 def inside(shop: Team) -> Account:
-    """An account of the protected namespace that has all permissions there, and is no writer."""
+    """An account of the protected namespace that has all permissions there, but is not a writer."""
     with unprotected(shop):
         return Account.new(shop, "inside").with_all_permissions_in(shop)
 

@@ -1,4 +1,4 @@
-"""The edit role can act as the accounts of its namespace. That earns no exemption."""
+"""The edit role can act as the accounts of its namespace. That grants no exemption."""
 
 from __future__ import annotations
 

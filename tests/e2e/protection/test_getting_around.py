@@ -1,4 +1,4 @@
-"""Attacks on a protected namespace, by somebody with the built-in role admin there."""
+"""Attacks on a protected namespace, by a user with the built-in role admin there."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def label(caller: Caller, team: Team, value: str = "hand", **query: str) -> Answ
 
 
 def extra(caller: Caller, account: str, name: str, value: str) -> Caller:
-    """The same person as a service account, with an extra."""
+    """The same user, impersonating a service account with an extra field."""
     acting = caller.acting_as(account).acting
     header = f"Impersonate-Extra-{name.replace('/', '%2F')}"
     return Caller(caller.cluster, caller.user, (*acting, (header, value)))
@@ -105,7 +105,7 @@ def test_subresources_and_delete_collection_are_protected_too(shop: Team) -> Non
 
 
 def test_approvals_of_another_namespace_do_not_count_here(shop: Team) -> None:
-    """Its executing account would get rights here, and its approvers would decide."""
+    """Its executor service account would get permissions here, and its approvers would decide."""
     reference = {
         "apiGroup": RBAC,
         "kind": "ClusterRole",
@@ -130,7 +130,7 @@ def test_a_dry_run_shows_what_would_be_and_stores_nothing(shop: Team) -> None:
 
 
 def test_changing_the_label_requires_its_own_permission(shop: Team) -> None:
-    """Whoever may label namespaces may not end the protection, on no way."""
+    """Permission to label namespaces does not allow ending the protection in any way."""
     where = shop.namespace
     role = {
         "apiVersion": f"{RBAC}/v1",

@@ -1,4 +1,4 @@
-"""What people are told who change something in a protected namespace by hand."""
+"""The messages that users get for manual changes in a protected namespace."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ _FILE = (
 
 @pytest.fixture(scope="module")
 def full(shop: Team) -> Team:
-    """The protected namespace with one object of each kind that people change by hand."""
+    """The protected namespace with one object of each kind that users change by hand."""
     protect(shop, "audit")
     shop.create(
         workload("StatefulSet", "db"),
@@ -39,7 +39,7 @@ def full(shop: Team) -> Team:
 
 
 def rejection(team: Team, command: str, **options: str) -> str:
-    """What kubectl says when a command is refused."""
+    """The output of kubectl when a command is rejected."""
     done = team.kubectl(*shlex.split(command), check=False, **options)
     assert done.returncode != 0, command
     assert f"Changes in namespace {team.namespace} need an approval." in done.stderr, done.stderr
@@ -173,7 +173,7 @@ def test_a_command_in_a_container_is_proposed_and_a_session_is_not(full: Team) -
     suggested = shlex.split(plain.partition("Propose it: ")[2])[-1]
     wanted = actions.from_text(f"kubectl exec {name} -c main -- date -u")
     assert actions.from_text(suggested) == wanted.in_namespace(full.namespace)
-    assert rejection(full, command).endswith("-f FILE")  # % is no harmless character.
+    assert rejection(full, command).endswith("-f FILE")  # % is not a safe character.
     for session in (f"exec -i {name} -c main -- sh", f"attach {name} -c main"):
         assert "A session or a copy into a container cannot be proposed" in rejection(full, session)
     debugging = rejection(full, f"debug {name} --image=busybox --profile=general")

@@ -1,4 +1,4 @@
-"""What has to go on working in a protected namespace."""
+"""What must keep working in a protected namespace."""
 
 from __future__ import annotations
 

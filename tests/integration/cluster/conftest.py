@@ -1,4 +1,4 @@
-"""Each contract's two grounds: in memory, and on the API server."""
+"""The two backends of each contract test: in memory, and the real API server."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from tests.support.harnesses.contract import (
 )
 
 OPERATOR = ("countersign-system", "countersign-operator")
-"""Its own account: it impersonates, as it does in earnest."""
+"""The operator's own account, which impersonates as it does in production."""
 EXECUTOR = "countersign-executor"
 
 
@@ -39,7 +39,7 @@ def kubeconfig(cluster: Cluster) -> str:
 
 @pytest.fixture(scope="session")
 def almighty(cluster: Cluster) -> ServiceAccount:
-    """Who may do everything."""
+    """A user with all permissions."""
     admin, namespace = Caller(cluster), f"contract-{uuid.uuid4().hex[:8]}"
     _namespace(admin, namespace)
     binding = {
@@ -102,10 +102,10 @@ def open_namespace(request: pytest.FixtureRequest) -> OpenNamespace:
         else:
             context = await load_context(str(cluster.kubeconfig), "admin")
         connection = HttpsConnection(context.configuration, timeout=30.0)
-        # The operator of other tests would answer to what is written here.
+        # The operator of other tests would react to what is written here.
         with cluster.operators_paused() if operator else nullcontext():
             yield RealNamespace(connection, namespace, admin)
-            # The operator would try again and again to make sense of what was written here.
+            # The operator would keep trying to reconcile what was written here.
             admin.ask("DELETE", place("ApprovalRequest", namespace)).accepted()
         await connection.close()
 
@@ -146,7 +146,7 @@ def _define(admin: Caller, of: Resource) -> str:
 
 
 def _served(admin: Caller, of: Resource) -> bool:
-    """Listed as well as found by whoever asks which kinds there are."""
+    """Whether discovery both lists and finds the kind."""
     if not admin.ask("GET", f"/apis/{of.api_version}/{of.plural}").there:
         return False
     groups = admin.ask("GET", "/apis").accepted()["groups"]

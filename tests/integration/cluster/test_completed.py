@@ -1,4 +1,4 @@
-"""What the operator's watch calls deleted: requests that were, and those that are complete."""
+"""The operator's watch reports both deleted and complete requests as deleted."""
 
 from __future__ import annotations
 

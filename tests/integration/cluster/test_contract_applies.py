@@ -1,4 +1,4 @@
-"""One contract for server-side apply: whose fields are whose, and what that keeps from whom."""
+"""One contract for server-side apply: field ownership and conflicts."""
 
 from __future__ import annotations
 

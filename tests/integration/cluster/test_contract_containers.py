@@ -25,7 +25,7 @@ from tests.support.harnesses.contract import (
     said,
 )
 
-# --- Rights ---------------------------------------------------------------------------------------
+# --- Permissions ----------------------------------------------------------------------------------
 
 REVIEWS = ObjectPath("authorization.k8s.io/v1", "selfsubjectaccessreviews", None)
 
@@ -134,7 +134,7 @@ async def test_exec_fails_for_a_missing_pod_a_missing_container_or_an_unschedule
 
 
 def at_work(api_server: ApiServer) -> ObjectPath:
-    """A pod on a node that plays its part: in memory, whoever says so does."""
+    """A pod on a node that runs it. In memory, the test simulates the node."""
     if isinstance(api_server, FakeServer):
         return running(api_server)
     assert isinstance(api_server, RealServer)

@@ -1,4 +1,4 @@
-"""One contract for creations: what the server adds, and what it refuses."""
+"""One contract for creations: what the server adds, and what it rejects."""
 
 from __future__ import annotations
 

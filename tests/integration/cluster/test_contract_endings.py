@@ -1,4 +1,4 @@
-"""One contract for deletions: what is gone at once, what is held, and what the answer is."""
+"""One contract for deletions: what is deleted immediately, what is held, and the response."""
 
 from __future__ import annotations
 

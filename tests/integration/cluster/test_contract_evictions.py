@@ -48,7 +48,7 @@ def budget(name: str, app: str, at_least: int) -> JsonObject:
 def counted(
     api_server: ApiServer, name: str, allowed: int, healthy: int | None = None
 ) -> ObjectPath:
-    """Wait until the budget's controller has counted; in memory, be it."""
+    """Wait until the budget's controller has counted the pods. In memory, simulate it."""
     path = ObjectPath("policy/v1", "poddisruptionbudgets", api_server.namespace, name)
     if isinstance(api_server, FakeServer):
         now = allowed + 1 if healthy is None else healthy
@@ -94,7 +94,7 @@ async def test_an_eviction_of_a_missing_pod_is_404(api_server: ApiServer) -> Non
 async def test_an_eviction_whose_precondition_does_not_hold_is_409(
     api_server: ApiServer, field: str
 ) -> None:
-    path = running(api_server)  # Of one that is pending, the server tries for ten seconds.
+    path = running(api_server)  # For a pending one, the server retries for 10 s.
     wanted = NOBODY if field == "uid" else "1"
     code, reason, words = await said(evicted(api_server, path, {"preconditions": {field: wanted}}))
     assert (code, reason) == (409, "Conflict")

@@ -127,7 +127,7 @@ async def test_a_lease_that_was_made_again_is_another_one(lease_contract: LeaseC
 
 @dataclass
 class ConfigMapContract:
-    """ConfigMaps, in a namespace where nobody else is."""
+    """ConfigMaps in a namespace that no other test uses."""
 
     config_maps: ConfigMaps
     namespace: str = "system"
@@ -142,7 +142,7 @@ class ConfigMapContract:
         return self.config_maps.create(self.namespace, body)
 
     async def data(self, name: str = "one") -> Any:
-        """None where there is none."""
+        """Returns None if it does not exist."""
         found = await self.config_maps.list(self.namespace, "of=ours")
         return next((of.get("data") for of in found if of["metadata"]["name"] == name), None)
 

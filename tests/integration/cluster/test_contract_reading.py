@@ -1,4 +1,4 @@
-"""One contract for what is read of the API server, and of what unit tests take for it."""
+"""One contract for reads from the real API server and from the fake one of unit tests."""
 
 from __future__ import annotations
 

@@ -41,7 +41,7 @@ class RequestsOnServer:
     real: RealNamespace | None = None
 
     def made(self) -> ApprovalRequest:
-        """Somebody proposes."""
+        """Create a request as a user."""
         if self.real is None:
             return self._fake.put(request_of(namespace=self.namespace, uid=str(uuid.uuid4())))
         body = request_object("restart-web", action="kubectl rollout restart deployment/web")
@@ -56,7 +56,7 @@ class RequestsOnServer:
         return ApprovalRequest.model_validate(live)
 
     def touched(self) -> None:
-        """Somebody writes what no status says."""
+        """Change something other than the status, as another client."""
         if self.real is None:
             self._fake.put(self.now())
             return
@@ -65,14 +65,14 @@ class RequestsOnServer:
         admin.merge("ApprovalRequest", self.namespace, "restart-web", change).accepted()
 
     def vanished(self) -> None:
-        """Somebody deletes it."""
+        """Delete the request as another client."""
         if self.real is None:
             self._fake.vanish(self.now())
         else:
             self.real.vanish("ApprovalRequest", "restart-web")
 
     def events(self, of: ApprovalRequest) -> list[tuple[str, str]]:
-        """Name and note of all that there are."""
+        """The name and note of every Event."""
         if self.real is None:
             objects = self._fake.server.objects
             found = [live for path, live in objects.items() if path.plural == "events"]
@@ -168,7 +168,7 @@ async def test_effects_are_written_one_by_one(requests: RequestsOnServer) -> Non
     assert late.status.tasks == {"knowledge": DONE, "playbook": DONE}
 
 
-# --- Whose object ---------------------------------------------------------------------------------
+# --- Object identity ------------------------------------------------------------------------------
 
 
 async def test_a_claim_succeeds_only_on_the_version_that_was_read(

@@ -84,7 +84,7 @@ async def test_a_watch_reports_a_terminating_pod_before_its_deletion(
         assert (await following(versions))["metadata"]["deletionTimestamp"]
         await api_server.api.delete(path, {"gracePeriodSeconds": 0})
         while (error := await ending(versions)) is None:
-            pass  # That it has no time left is another version, on the API server.
+            pass  # The API server writes a version with no grace period.
     assert error.code == 404
 
 
@@ -110,7 +110,7 @@ async def test_a_watch_of_a_missing_object_reports_its_creation(api_server: ApiS
 
 
 async def test_a_version_that_the_server_no_longer_knows_is_410(api_server: ApiServer) -> None:
-    path = api_server.put(gizmo())  # Of its kind the server knows nothing that old.
+    path = api_server.put(gizmo())  # The server has no version that old for this kind.
     with pytest.raises(ApiError) as caught:
         async with api_server.api.watch(path, "1") as versions:
             await following(versions)

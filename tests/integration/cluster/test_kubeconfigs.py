@@ -118,7 +118,7 @@ CASES: dict[Callable[[Place], None], str] = {
     saved_by_windows: "",
     saved_with_a_byte_order_mark: "",
 }
-"""What is changed, and what the plugin says to it where there is no kubectl."""
+"""A change to the kubeconfig, and the plugin's message about it if kubectl is missing."""
 
 
 @pytest.fixture
@@ -194,7 +194,7 @@ def test_a_failed_login_is_reported_and_not_repeated(place: Place) -> None:
 
 
 def test_kubectl_ends_with_the_plugin_even_if_that_is_killed(place: Place) -> None:
-    """Nobody else can use its socket meanwhile."""
+    """No one else can use its socket meanwhile."""
     env = {**written(place), "TMPDIR": str(place.folder)}
     words = ["kubectl-countersign", "list", "--watch", "--output=name"]
     with subprocess.Popen(words, env=env, stdout=subprocess.PIPE) as running:

@@ -11,7 +11,7 @@ import pytest
 from devcluster.programs.go import Go
 from devcluster.programs.pins import KWOK_STAGES
 
-# FAKE_GO says what it does: nothing (build), `fail`, or `hang` until it is killed.
+# FAKE_GO selects what it does: nothing (build), `fail`, or `hang` until it is killed.
 _FAKE_GO = """\
 #!{python}
 import json, os, pathlib, sys, time

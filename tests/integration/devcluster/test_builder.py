@@ -1,4 +1,4 @@
-"""The build is whole or not at all, and happens once."""
+"""The build is atomic, and happens once."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The control plane of `devcluster`, for real."""
+"""The real control plane of `devcluster`."""
 
 from __future__ import annotations
 
@@ -93,7 +93,7 @@ def pods(cluster: Cluster, namespace: str) -> set[str]:
 def test_a_restart_of_the_apiserver_keeps_data_and_address(
     cluster: Cluster, namespace: str
 ) -> None:
-    """`tests/chaos/test_apiserver.py` also stops it in peace."""
+    """`tests/chaos/test_apiserver.py` also stops it gracefully."""
     here = ("--namespace", namespace)
     cluster.kubectl("create", "configmap", "kept", "--from-literal=key=value", *here)
     cluster.kill_apiserver()
@@ -337,7 +337,7 @@ def test_run_gives_the_command_a_cluster_and_exits_as_the_command_did() -> None:
 
 
 def family_of(process: subprocess.Popen[str], names: set[str]) -> list[psutil.Process]:
-    """All processes below it, once those of these names are among them."""
+    """All descendant processes, once they include those with these names."""
     family: list[psutil.Process] = []
 
     def complete() -> bool:

@@ -1,4 +1,4 @@
-"""Processes end with us, and say why they died."""
+"""Child processes end with their parent, and report why they died."""
 
 from __future__ import annotations
 

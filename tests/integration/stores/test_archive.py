@@ -21,7 +21,7 @@ def empty(request: pytest.FixtureRequest, tmp_path: Path) -> Archive:
 
 @pytest.fixture
 async def archive(empty: Archive) -> AsyncIterator[Archive]:
-    """An empty one of each kind."""
+    """An empty archive of each kind."""
     yield empty
     await empty.close()
 

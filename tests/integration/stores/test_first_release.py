@@ -106,7 +106,7 @@ async def test_new_records_are_written_beside_the_old_ones(store: Store) -> None
 
 
 def test_an_entry_has_the_terms_that_databases_have_in_their_index() -> None:
-    """Other terms take a migration that indexes all entries anew, or searches miss the old ones."""
+    """Changing the terms requires a migration that reindexes, or searches miss old entries."""
     with closing(sqlite3.connect(":memory:")) as connection:
         connection.executescript(sql("sqlite"))
         for number, document in connection.execute(

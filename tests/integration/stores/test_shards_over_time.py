@@ -1,4 +1,4 @@
-"""ConfigMaps of knowledge after many executions: within their bounds all the way."""
+"""The ConfigMaps of the knowledge base stay within their limits over many executions."""
 
 from __future__ import annotations
 
@@ -66,10 +66,10 @@ async def test_ten_times_what_is_kept_leaves_shards_in_their_bounds_and_the_newe
 
     assert len(config_maps.objects) == SHARDS
     kept = await store.latest(SAVED)
-    # Every shard keeps its part, but for the tenth that is made room for at a time.
+    # Every shard keeps its share, except for the tenth that each pruning frees.
     assert SHARDS * (_PER_SHARD - _PER_SHARD // 10) <= len(kept) <= KEPT
     assert [each.created_at.year for each in kept[:NEWEST]] == [2027] * NEWEST
-    # A save is one request; of every few there is one more that prunes.
+    # A save is one request. Every few saves, one more request prunes.
     assert config_maps.requests / SAVED < 2.5
 
 

@@ -134,7 +134,7 @@ async def test_a_store_that_is_down_costs_no_outcome_and_is_written_to_later(
 
 @contextmanager
 def statements(store: SqlStore) -> Iterator[list[tuple[str, Any]]]:
-    """What is asked of the database meanwhile."""
+    """The statements that the database receives in the meantime."""
     asked: list[tuple[str, Any]] = []
 
     def heard(_c: Any, _cursor: Any, statement: str, parameters: Any, *_: Any) -> None:
@@ -168,7 +168,7 @@ async def test_no_question_about_lessons_reads_a_whole_table(sqlite: str) -> Non
                 assert any("INDEX" in step for step in steps)
 
 
-# --- Rights ---------------------------------------------------------------------------------------
+# --- Permissions ----------------------------------------------------------------------------------
 
 
 async def test_an_account_that_may_not_change_tables_is_enough_after_a_migration(

@@ -1,7 +1,7 @@
-"""What every operation is tried on: one look shows what is covered.
+"""The test cases of all operations, in one place.
 
-The cases are sorted by what an operation changes: the rollout of a workload, its pod template, other
-objects, pods and Jobs, or nodes.
+The cases are sorted by what an operation changes: the rollout of a workload, its pod template,
+other objects, pods and Jobs, or nodes.
 """
 
 from tests.support.cases import nodes, objects, pods, rollouts, templates

@@ -1,4 +1,4 @@
-"""One operation as a row of a table: what the tests of its life need to know, and no more."""
+"""One operation as a row of a table, with what the tests of its lifecycle need."""
 
 from __future__ import annotations
 
@@ -25,13 +25,13 @@ Objects = Callable[[Team], tuple[JsonObject, ...]]
 class Case:
     """One operation on one object.
 
-    ``objects`` are there to begin with. ``changes`` are what the plan must say: field, before,
-    after. ``done`` says of ``shown`` (the target where it is left out) that the effect is there;
-    None that it must be gone. ``later_change`` is what somebody else does to the target after the
-    plan, so that it is no longer what people signed: a patch (form and body), or "replaced".
-    ``again`` is what the same request comes to for the second time, ``gone`` how a signed request
-    ends whose target has been deleted. ``rights`` are what the executing account needs beside the
-    ClusterRoles of a namespace. Of what is not ``measurable`` nobody knows which pods it touches.
+    ``objects`` exist at the start. ``changes`` are what the plan must list: field, before, after.
+    ``done`` checks ``shown`` (by default the target) for the effect; None means that it must be
+    gone. ``later_change`` is what another user does to the target after the plan, so that it no
+    longer matches what was approved: a patch (form and body), or "replaced". ``again`` is the
+    outcome of the same request a second time, and ``gone`` that of an approved request whose target
+    was deleted. ``rights`` are the permissions that the executor service account needs besides the
+    ClusterRoles of a namespace. If a case is not ``measurable``, the affected pods are unknown.
     """
 
     name: str
@@ -64,7 +64,7 @@ class Case:
         return _on_node(self.text, team)
 
     def give_rights(self, team: Team) -> None:
-        """Give the rights, without the objects."""
+        """Grant the permissions, without creating the objects."""
         team.add(*self.rights(team))
 
     def target(self, team: Team) -> tuple[str, str]:
@@ -80,7 +80,7 @@ class Case:
         return team.find(*(self.shown or self.target(team)))
 
     def assert_done(self, team: Team, status: JsonObject) -> None:
-        """The cluster is as people signed it, and so says the request."""
+        """The cluster matches the approved plan, and the request reports that."""
         assert status["phase"] == "Succeeded", status["message"]
         for kind in ("Planned", "Approved", "Executed", "Recorded"):
             assert condition(status, kind)["status"] == "True", (kind, status)
@@ -96,7 +96,7 @@ class Case:
             assert self.done(found), found
 
     def change_target(self, team: Team) -> None:
-        """What somebody else does meanwhile."""
+        """Make the later change as another user."""
         kind, name = self.target(team)
         if self.later_change == "replaced":
             team.replace(kind, name)
@@ -107,7 +107,7 @@ class Case:
 
 
 def state_of(live: JsonObject | None) -> JsonObject | None:
-    """What an undo has to bring back: all of an object that is not its history."""
+    """What an undo must restore: the whole object except its history."""
     if live is None:
         return None
     metadata = live["metadata"]

@@ -19,7 +19,7 @@ def _patch(target: JsonObject, form: str, body: Any) -> JsonObject:
 
 
 def manifest(*objects: JsonObject) -> str:
-    """Several documents, as people write them."""
+    """Several documents, as users write them."""
     return "---\n".join(json.dumps(body) + "\n" for body in objects)
 
 
@@ -120,7 +120,7 @@ _PATCHES = (
         f"'{json.dumps({'data': {'colour': 'blue'}})}'",
         risk="medium",
         objects=lambda team: (config_map("patch"),),
-        changes=(),  # What it was is hidden.
+        changes=(),  # The old value is hidden.
         done=lambda live: live["data"] == {"colour": "blue"},
         later_change=("merge", {"data": {"colour": "green"}}),
     ),
@@ -194,7 +194,7 @@ _APPLIES = (
         done=lambda live: live["data"] == {"colour": "red", "size": "big"},
         shown=("ConfigMap", "settings"),
         undo="Patch",
-        # Not data.size itself: that would be somebody else's field then, and a conflict.
+        # Not data.size itself: another manager would then own it, which causes a conflict.
         later_change="replaced",
     ),
     Case(

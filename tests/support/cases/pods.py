@@ -21,7 +21,7 @@ def _removed(verb: str, type_: str) -> Case:
         name=f"{verb}-Pod",
         operation={"type": type_, "target": {"kind": "Pod", "name": verb}},
         text=f"kubectl {verb} pod {verb}",
-        # Nobody makes it again.
+        # No controller recreates it.
         risk="high",
         objects=lambda team: (pod(verb),),
         changes=(),
@@ -62,6 +62,6 @@ EXEC = Case(
     done=lambda live: True,
     measurable=False,
 )
-"""Not among the others, since it leaves nothing to look at: ``e2e/operations/test_exec.py``."""
+"""Separate from the others, because it changes no object: see ``e2e/operations/test_exec.py``."""
 
 CASES = (_removed("delete", "DeletePod"), _removed("evict", "EvictPod"), _RUN_JOB)

@@ -1,4 +1,4 @@
-"""A request as the API server guards it: what people do to it, and how they are answered."""
+"""A request under admission control: what users do to it, and the responses that they get."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ Spec = dict[str, Any]
 
 @dataclass(frozen=True)
 class Request:
-    """One ApprovalRequest on the cluster, and what people do to it. Any answer may be a refusal."""
+    """One ApprovalRequest on the cluster, and what users do to it. Any call may be rejected."""
 
     cluster: Cluster
     namespace: str
@@ -61,7 +61,7 @@ class Request:
         return self.by(user).delete("ApprovalRequest", self.namespace, self.name)
 
     def patch(self, user: str | Caller, change: dict[str, Any], *, sub: str = "") -> Answer:
-        """A merge patch of whatever part."""
+        """A merge patch of any part."""
         caller = self.by(user)
         return caller.merge("ApprovalRequest", self.namespace, self.name, change, sub=sub)
 
@@ -70,16 +70,16 @@ class Request:
         self.patch(user, {"metadata": {"labels": {"team": "a"}}}).accepted()
 
     def by(self, user: str | Caller) -> Caller:
-        """One of the people of the test cluster."""
+        """A user of the test cluster."""
         return user if isinstance(user, Caller) else Caller(self.cluster, user)
 
     def acting_as(self, user: str, *groups: str) -> Caller:
-        """Somebody whom the test cluster does not know: an administrator acts as them."""
+        """A user that the test cluster does not know, impersonated by an administrator."""
         return Caller(self.cluster).acting_as(user, *groups)
 
 
 def plan_of(digest: str) -> dict[str, Any]:
-    """The least that a plan in the status has to say."""
+    """The smallest valid plan for the status."""
     return {
         "digest": digest,
         "revision": 1,
@@ -107,7 +107,7 @@ def create(cluster: Cluster, namespace: str, user: str, spec: Spec, **query: str
 
 
 def accepted(answer: Answer) -> Answer:
-    """The answer, which is no refusal."""
+    """The response, which must not be a rejection."""
     answer.accepted()
     return answer
 
@@ -118,18 +118,18 @@ def warnings(answer: Answer) -> str:
 
 
 def rejection(answer: Answer, code: int) -> str:
-    """What a refused person reads; `code` is HTTP's for what it is refused for."""
+    """The message of a rejection with the HTTP status `code`."""
     assert answer.is_refusal, f"this should have been refused: {answer.body}"
     assert answer.code == code, answer.message
     return answer.message
 
 
 def forbidden(answer: Answer) -> str:
-    """The sentence of a refusal for want of a right, by a policy of ours."""
+    """The message with which one of our policies rejects a missing permission."""
     assert "denied request" in answer.message, answer.body
     return rejection(answer, FORBIDDEN)
 
 
 def invalid(answer: Answer) -> str:
-    """The sentence of a refusal for what was written."""
+    """The message with which invalid content is rejected."""
     return rejection(answer, INVALID)

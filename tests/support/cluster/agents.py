@@ -56,7 +56,7 @@ class Agent:
         return answer["result"] if answer.keys() == {"result"} else answer
 
     async def refused(self, tool: str, **arguments: Any) -> str:
-        """What the agent reads instead of an answer."""
+        """The error that the agent gets instead of a result."""
         result = await self.client.call_tool(tool, arguments)
         assert result.is_error, result.structured_content
         [content] = result.content

@@ -30,7 +30,7 @@ class Asked:
 
     @property
     def resource(self) -> str:
-        """`pods`, `pods/eviction`; of a path without any, its last word."""
+        """`pods` or `pods/eviction`. For a path without a resource, its last segment."""
         parts = urlsplit(self.uri).path.strip("/").split("/")
         after = parts[2 if parts[0] == "api" else 3 :]
         if after[:1] == ["namespaces"] and len(after) > 2:
@@ -44,17 +44,17 @@ def now() -> str:
 
 
 def assert_cost(asked: Sequence[Asked], most: int) -> None:
-    """One request was carried out from its proposal to its end with at most so many requests."""
+    """Assert that one request took at most this many API requests from proposal to end."""
     shard_was_new = [a for a in asked if a.verb == "create" and "/configmaps" in a.uri]
     took = datetime.fromisoformat(asked[-1].at) - datetime.fromisoformat(asked[0].at)
-    progress = took // timedelta(seconds=2)  # What takes long, on a busy machine, is announced.
-    # A shard is new once in the life of an installation.
+    progress = took // timedelta(seconds=2)  # A busy machine adds progress updates.
+    # A shard is created once in the life of an installation.
     allowed = most + len(shard_was_new) + progress
     assert len(asked) <= allowed, "\n".join(f"{a.at} {a.verb} {a.uri} {a.code}" for a in asked)
 
 
 class AuditTrail:
-    """Reads the log anew at each look.
+    """Reads the log again on each call.
 
     A request is logged when it has ended, so the log is not in order: count ``since`` a time, and
     not from a number of lines.
@@ -64,10 +64,10 @@ class AuditTrail:
         self._path = path
 
     def by_operator(self, about: str = "", *, since: str = "") -> list[Asked]:
-        """What the operator asked for, its Lease, its index and discovery aside, in order; once each.
+        """The operator's requests in order, each once, without its Lease, index and discovery.
 
-        Its own watches (requests, policies, incidents, namespaces) are there for all requests together.
-        A watch is logged when it begins and when it ends: it counts once.
+        Its own watches (requests, policies, incidents, namespaces) serve all requests together. A
+        watch is logged when it begins and when it ends, but counts once.
         """
         seen: dict[str, Asked] = {}
         for audit_id, asked in self._by(OPERATOR):
@@ -89,7 +89,7 @@ class AuditTrail:
         return [asked for _, asked in self._by(OPERATOR)]
 
     def by_user(self, user: str, *, since: str = "") -> list[Asked]:
-        """What a person asked for, in order; once each."""
+        """A user's requests in order, each once."""
         seen = {audit_id: asked for audit_id, asked in self._by(user) if asked.at >= since}
         return sorted(seen.values(), key=lambda asked: asked.at)
 

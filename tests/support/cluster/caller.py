@@ -1,7 +1,7 @@
-"""Asking the API server as one of its people, without starting a kubectl for it.
+"""Call the API server as one of its users, without starting kubectl.
 
-To start kubectl takes fifty times what the API server takes to answer, and tests ask by the
-thousand. What is sent is what kubectl sends; tests that are about kubectl start the real thing.
+Starting kubectl takes fifty times as long as the API server takes to respond, and tests make
+thousands of calls. The requests are those that kubectl sends. Tests about kubectl run it.
 """
 
 from __future__ import annotations
@@ -53,12 +53,12 @@ _making = threading.Lock()
 
 
 class RejectedError(Exception):
-    """The API server has refused; the text is its sentence."""
+    """The API server has rejected a request. The text is its message."""
 
 
 @dataclass(frozen=True)
 class Answer:
-    """What the API server has answered: a refusal is an answer too."""
+    """A response of the API server, which can be a rejection."""
 
     code: int
     body: JsonObject
@@ -66,27 +66,27 @@ class Answer:
 
     @property
     def message(self) -> str:
-        """The API server's sentence, where it is a refusal."""
+        """The API server's message, if it has rejected the request."""
         return str(self.body.get("message", ""))
 
     @property
     def is_refusal(self) -> bool:
-        """Whether it is one."""
+        """Whether the request was rejected."""
         return self.code >= httpx.codes.BAD_REQUEST
 
     @property
     def there(self) -> bool:
-        """Whether what was asked for is there."""
+        """Whether the requested object exists."""
         return self.code != httpx.codes.NOT_FOUND
 
     def accepted(self) -> JsonObject:
-        """The object; RefusedError where it was refused."""
+        """The object. Raises RefusedError if the request was rejected."""
         if self.is_refusal:
             raise RejectedError(self.message)
         return self.body
 
     def refused(self, sentence: str, code: int = 403) -> None:
-        """It was refused, with this code, and in these words."""
+        """Assert that the request was rejected with this code and message."""
         assert self.is_refusal, f"this should have been refused: {self.body}"
         assert sentence in self.message, self.message
         assert self.code == code, (self.code, self.message)
@@ -102,11 +102,11 @@ class Caller:
 
     @property
     def name(self) -> str:
-        """Whom the API server takes them for."""
+        """The identity that the API server sees."""
         return dict(self.acting).get("Impersonate-User", self.user)
 
     def acting_as(self, user: str, *groups: str) -> Caller:
-        """The same person as somebody else, as with kubectl's --as."""
+        """The same user impersonating another, as with kubectl's --as."""
         acting = (("Impersonate-User", user), *(("Impersonate-Group", group) for group in groups))
         return Caller(self.cluster, self.user, acting)
 
@@ -132,7 +132,7 @@ class Caller:
         return answer.accepted() if answer.there else None
 
     def get(self, kind: str, namespace: str, name: str) -> JsonObject:
-        """One object, which is there."""
+        """One object, which must exist."""
         return self.ask("GET", place(kind, namespace, name)).accepted()
 
     def every(self, kind: str, namespace: str = "", labels: str = "") -> list[JsonObject]:
@@ -190,7 +190,7 @@ class Caller:
 
 
 def request_object(name: str, metadata: JsonObject | None = None, **spec: Any) -> JsonObject:
-    """An ApprovalRequest as it is sent; with no name where one is to be made up."""
+    """An ApprovalRequest as it is sent; without a name if the server is to generate one."""
     return {
         "apiVersion": OWN,
         "kind": "ApprovalRequest",
@@ -202,7 +202,7 @@ def request_object(name: str, metadata: JsonObject | None = None, **spec: Any) -
 def place(kind: str, namespace: str, name: str = "", sub: str = "") -> str:
     """The path of an object, or of all of a kind; ``kind`` is any word that kubectl knows it by.
 
-    Without a namespace it is the whole cluster's.
+    Without a namespace, the path covers the whole cluster.
     """
     resource = _RESOURCES[kind]
     root = "/apis" if resource.group else "/api"
@@ -212,7 +212,7 @@ def place(kind: str, namespace: str, name: str = "", sub: str = "") -> str:
 
 
 def client(server: str, ca_file: str, token: str) -> httpx.Client:
-    """The API server as one of its people; kept, because a TLS context is dear."""
+    """A client for one user. It is cached, because a TLS context is expensive."""
     with _making:  # Two threads would make two, and one of them would never be closed.
         return _client(server, ca_file, token)
 

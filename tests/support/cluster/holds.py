@@ -85,7 +85,7 @@ def held(team: Team, name: str, *actions: str, **spec: Any) -> JsonObject:
 
 
 def outcome(team: Team, name: str) -> str:
-    """Wait until a hold has ended. Any change of the request makes the operator look at once."""
+    """Wait until a hold has ended. Any change of the request triggers an immediate check."""
     team.patch("ApprovalRequest", name, {"metadata": {"labels": {"look": uuid.uuid4().hex}}})
     status = team.when(name, lambda status: status["hold"]["state"] != "Held", "to end its hold")
     return str(status["hold"]["state"])

@@ -12,7 +12,7 @@ _LEASE = "/apis/coordination.k8s.io/v1/namespaces/countersign-system/leases/coun
 
 
 def kill(cluster: Cluster, operator: OperatorProcess) -> None:
-    """SIGKILL, and its Lease deleted as if it had expired: the next operator starts at once."""
+    """SIGKILL, and its Lease deleted as if it had expired: the next operator starts immediately."""
     operator.kill()
     Caller(cluster).ask("DELETE", _LEASE)
 

@@ -1,4 +1,4 @@
-"""People at their terminals: ``kubectl countersign …``, as the executable and, faster, in here."""
+"""Users who run ``kubectl countersign``, as the executable or, faster, in this process."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from countersign.cluster.transport import connecting
 from tests.support.cluster.team import Team
 
 ESCAPE = "\x1b"
-# What makes Ctrl-C a signal to whoever runs there.
+# This makes Ctrl-C send a signal to the process that runs in the terminal.
 _AT_ITS_TERMINAL = """
 import fcntl, os, sys, termios
 os.setsid()
@@ -37,7 +37,7 @@ _COLOURS = re.compile(r"\x1b\[[0-9;?]*[a-zA-Z]")
 
 @dataclass(frozen=True)
 class Said:
-    """What a command has said, and its exit status."""
+    """The output and exit status of a command."""
 
     out: str
     err: str
@@ -51,13 +51,13 @@ class Said:
 
 @dataclass(frozen=True)
 class People:
-    """Everybody in one namespace."""
+    """All users in one namespace."""
 
     team: Team
     kubeconfig: Path | None = None
 
     def kubectl(self, user: str, *args: str, input: str | None = None) -> Said:  # noqa: A002 - as subprocess
-        """The real thing: kubectl finds the plugin on PATH; its output is a pipe."""
+        """Run the executable: kubectl finds the plugin on PATH; its output is a pipe."""
         return self.plain(*self._words(user, args)[2:], input=input)
 
     def plain(self, *args: str, input: str | None = None) -> Said:  # noqa: A002 - as subprocess
@@ -86,10 +86,10 @@ class People:
     ) -> Said:
         """``kubectl countersign`` with these words, where ``keys`` are pressed; both streams.
 
-        They are pressed at once, or when the text ``after`` is seen. A function chooses them from
-        the output until then.
+        They are pressed immediately, or when the text ``after`` is seen. A function chooses them
+        from the output until then.
 
-        The terminal does not echo: what is pressed early would stand in the midst of the output.
+        The terminal does not echo: early keys would appear in the middle of the output.
         """
         master, slave = pty.openpty()
         modes = termios.tcgetattr(slave)
@@ -133,7 +133,7 @@ class People:
 
     @property
     def env(self) -> dict[str, str]:
-        """The cluster's, without wishes for colours."""
+        """The cluster's environment, without color settings."""
         forced = ("FORCE_COLOR", "TTY_COMPATIBLE", "TTY_INTERACTIVE")
         env = {key: value for key, value in self.team.cluster.env.items() if key not in forced}
         return env | ({"KUBECONFIG": str(self.kubeconfig)} if self.kubeconfig else {})
@@ -144,7 +144,7 @@ class People:
 
 
 def without_colours(text: str) -> str:
-    """What a person reads on a terminal."""
+    """What a user reads on a terminal."""
     return _COLOURS.sub("", text)
 
 

@@ -1,4 +1,4 @@
-"""Programs of others that run as pods: their service accounts, and the tokens that kubelets give them."""
+"""Third-party programs that run as pods: their service accounts and pod-bound tokens."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def request_token(
 
 
 def with_token(cluster: Cluster, token: str) -> Caller:
-    """Whoever has a token."""
+    """A client that uses this token."""
     return Caller(cluster, "eve", (("Authorization", f"Bearer {token}"),))
 
 

@@ -1,4 +1,4 @@
-"""ApprovalPolicies that are about one namespace only: policies are of the whole cluster."""
+"""ApprovalPolicies that match only one namespace, because policies are cluster-scoped."""
 
 from __future__ import annotations
 

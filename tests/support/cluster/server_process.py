@@ -13,7 +13,7 @@ SYSTEM, ACCOUNT = "countersign-system", "countersign-server"
 
 
 def start_server(cluster: Cluster, port: int, **settings: str) -> Process:
-    """Start it, and wait until it answers. Without an URL in ``settings`` it is that of the port."""
+    """Start it, and wait until it answers. The URL in ``settings`` defaults to that of the port."""
     cluster.kubectl("apply", "-f", "manifests/server/service-account.yaml")
     address = f"http://127.0.0.1:{port}"
     env = {

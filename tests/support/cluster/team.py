@@ -1,4 +1,4 @@
-"""A team's namespace to test in, and what its people do there: the requests that kubectl sends."""
+"""A team's namespace to test in, and what its users do there: the requests that kubectl sends."""
 
 from __future__ import annotations
 
@@ -36,9 +36,9 @@ _ALL_RULES = [
     if not (role.cluster_wide or role.is_for_kinds)
     for rule in manifest(role)["rules"]
 ]
-"""Those of the ready-made roles, which `test_ready_roles.py` tries one by one."""
+"""The built-in roles, which `test_ready_roles.py` tests one by one."""
 _APPROVERS = ("carol", "erin")
-"""Each of them may sign every tier, and a high one takes both."""
+"""Each of them may approve every risk level, and high risk requires both."""
 
 
 @dataclass(frozen=True)
@@ -50,9 +50,10 @@ class Team:
 
     @classmethod
     def new(cls, cluster: Cluster, account: Rights | None = "sample", **fields: str) -> Team:
-        """Create the namespace, the users' role bindings, and its executing account.
+        """Create the namespace, the users' role bindings, and the executor service account.
 
-        It has the rights of the sample, or all that ready-made roles give in a namespace, or none.
+        The account has the sample's permissions, all that built-in roles grant in a namespace, or
+        none.
         """
         team = cls(cluster, **fields)
         team.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": team.namespace}})
@@ -84,26 +85,26 @@ class Team:
             answer = self._admin.delete(kind, "", name)
             assert not answer.there or answer.accepted()
 
-    # --- Rights -------------------------------------------------------------------------------
+    # --- Permissions --------------------------------------------------------------------------
 
     def allow(self, *operations: str) -> None:
-        """Let the executing account do these operations, and no others."""
+        """Allow the executor service account these operations, and no others."""
         allowed = f"countersign.dev/operations={','.join(operations)}"
         self.kubectl("annotate", "--overwrite", "serviceaccount", EXECUTOR, allowed)
 
     def take_rights(self) -> None:
-        """Take the executing account's rights away, and wait until the API server knows it."""
+        """Revoke the executor service account's permissions, and wait until that takes effect."""
         self.delete("RoleBinding", "countersign-can-restart-and-scale")
         eventually(lambda: not self.has_rights(), what="the account's rights to be gone")
 
     def has_rights(self, namespace: str = "") -> bool:
-        """Whether the executing account may change Deployments here, or in another namespace."""
+        """Whether the executor service account may change Deployments, here or elsewhere."""
         account = f"system:serviceaccount:{self.namespace}:{EXECUTOR}"
         caller = self._admin.acting_as(account)
         return caller.may("patch", "deployments", namespace=namespace or self.namespace)
 
     def binding(self, kind: str, role: str) -> JsonObject:
-        """A binding of the executing account to a ClusterRole; named so that it can be found."""
+        """A binding of the executor service account to a ClusterRole, with a predictable name."""
         name = role if kind == "RoleBinding" else f"{self.namespace}.{role}"
         account = {"kind": "ServiceAccount", "name": EXECUTOR, "namespace": self.namespace}
         return {
@@ -117,7 +118,7 @@ class Team:
     # --- Objects ------------------------------------------------------------------------------
 
     def by(self, user: str) -> Caller:
-        """One of the people here."""
+        """A user in this namespace."""
         return Caller(self.cluster, user)
 
     @property
@@ -160,7 +161,7 @@ class Team:
                 self.becomes(kind, name, is_ready, "to be ready")
 
     def get(self, kind: str, name: str) -> JsonObject:
-        """One object, which is there."""
+        """One object, which must exist."""
         return self._admin.get(kind, self.namespace, name)
 
     def find(self, kind: str, name: str) -> JsonObject | None:
@@ -182,7 +183,7 @@ class Team:
         sub: str = "",
         user: str = "admin",
     ) -> JsonObject:
-        """What a person changes."""
+        """Change an object as a user."""
         path = place(kind, self.namespace, name, sub)
         answer = self.by(user).ask("PATCH", path, body, FORMS[form], fieldManager=manager)
         return answer.accepted()
@@ -209,7 +210,7 @@ class Team:
         return self.create(body)
 
     def becomes(self, kind: str, name: str, is_so: Look, what: str) -> JsonObject:
-        """Wait until an object is so."""
+        """Wait until an object meets a condition."""
 
         def look() -> JsonObject | None:
             found = self.find(kind, name)
@@ -239,7 +240,7 @@ class Team:
         return f"node-of-{self.namespace}"
 
     def nodes(self) -> list[str]:
-        """Those that there are."""
+        """The nodes that exist."""
         names = (each["metadata"]["name"] for each in self.every("Node"))
         return [name for name in names if name.startswith(self.node)]
 
@@ -258,7 +259,7 @@ class Team:
         return {item["metadata"]["name"]: item for item in self.every("ApprovalRequest")}
 
     def when(self, name: str, is_so: Look, what: str = "to come so far") -> JsonObject:
-        """Wait until a request's status is as ``is_so`` says. Returns the status."""
+        """Wait until a request's status satisfies ``is_so``. Returns the status."""
         last: JsonObject = {}
 
         def look() -> JsonObject | None:
@@ -290,7 +291,7 @@ class Team:
         self.by(user).apply(body, self.namespace, manager=user).accepted()
 
     def approve(self, name: str) -> None:
-        """As many sign the current plan as its risk requires."""
+        """Give the current plan as many approvals as its risk requires."""
         status = self.request(name)["status"]
         for user in _APPROVERS[: status["requiredSignatures"]]:
             self.sign(name, user=user, plan=status["plan"]["digest"])
@@ -305,7 +306,7 @@ class Team:
         return self.when(name, is_so, "to end")
 
     def executed(self, name: str, *, user: str = "", **spec: Any) -> JsonObject:
-        """Propose, wait for the plan, sign (as this user only), wait for the end: the status."""
+        """Propose, approve the plan as this user only, wait for the end, and return the status."""
         self.propose(name, **spec)
         self.planned(name)
         if user:
@@ -329,11 +330,11 @@ class Team:
         return [item for item in self.every("Event") if item["regarding"]["name"] == request]
 
     def reasons(self, request: str) -> list[str]:
-        """Those of its Events."""
+        """The reasons of its Events."""
         return [event["reason"] for event in self.events(request)]
 
     def assert_event(self, request: str, reason: str) -> None:
-        """An Event of this reason is there, or comes: it is posted after the status it is about."""
+        """Wait for an Event with this reason, which is posted after the status that it is about."""
         eventually(lambda: reason in self.reasons(request), what=f"an Event {reason}")
 
     def wide_row(self, request: str) -> dict[str, str]:

@@ -54,7 +54,7 @@ class Person:
         return self.call("PATCH", f"/{name}", body, FORMS["apply"], fieldManager=manager, **query)
 
     def sign(self, name: str, *, manager: str = "", dry: bool = False, **entry: Any) -> Answer:
-        """Apply one entry, one's own unless it says otherwise."""
+        """Apply one entry, which is the user's own unless it names another signer."""
         query = {"dryRun": "All"} if dry else {}
         spec = {"signatures": [{"signer": self.user, **entry}]}
         return self.apply(name, spec, manager=manager, **query)
@@ -90,7 +90,7 @@ def grant(
     """Let a user do something in a namespace; the binding's name, once the API server knows it."""
     name = f"{user}-{uuid.uuid4().hex[:8]}"
     full = f"{resource}/{subresource}" if subresource else resource
-    # Not by `kubectl create role`: it refuses verbs that it does not know for a kind.
+    # Not by `kubectl create role`: it rejects verbs that it does not know for a kind.
     group = "" if resource == "serviceaccounts" else "countersign.dev"
     rule = {"apiGroups": [group], "resources": [full], "verbs": verbs.split(",")}
     role = {

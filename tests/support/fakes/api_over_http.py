@@ -1,4 +1,4 @@
-"""An API server that only stores: real HTTP, for commands that are run as people run them."""
+"""An API server that only stores: real HTTP, for commands that are run as users run them."""
 
 from __future__ import annotations
 
@@ -30,11 +30,11 @@ class StoringApi:
         self.created: list[JsonObject] = []
         self.patches: list[Any] = []
         self.watches: list[list[JsonObject]] = []
-        """The events of each watch; one more is refused."""
+        """The events of each watch; any further watch is rejected."""
         self.agents: list[str] = []
-        """Of each question and each write: as an audit log names the program."""
+        """The user agent of each review and write, by which an audit log names the program."""
         self.managers: list[str] = []
-        """Of each write that stores something: as ``managedFields`` name it."""
+        """The field manager of each write that stores something, as in ``managedFields``."""
         self.refuses: tuple[str, ...] = ()
         self.rights = {"approve", "break-glass"}
         """The verbs that a SelfSubjectAccessReview allows."""
@@ -157,7 +157,7 @@ def served(api: StoringApi, directory: Path) -> Iterator[Path]:
             self._answer(*api.patch(self.path.partition("?")[0], self._sent()))
 
         def _sent(self) -> Any:
-            """What is to be written, once it is remembered by whom."""
+            """Record the writer, and return the object to write."""
             address, agent = urlsplit(self.path), self.headers["User-Agent"]
             manager = dict(parse_qsl(address.query)).get("fieldManager", "")
             api.agents.append(agent)
@@ -173,7 +173,7 @@ def served(api: StoringApi, directory: Path) -> Iterator[Path]:
             self.wfile.write(text)
 
         def log_message(self, format: str, *args: Any) -> None:  # noqa: A002 - the library's name
-            """Not onto the terminal of the tests."""
+            """Keep the log out of the test output."""
 
     server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
     thread = threading.Thread(target=server.serve_forever, kwargs={"poll_interval": 0.001})

@@ -27,6 +27,6 @@ class Harness:
         return self.server.objects[path]["data"]  # type: ignore[no-any-return]
 
     def calls(self) -> list[str]:
-        """Those since the last time."""
+        """The calls since this was last called."""
         made, self.server.calls = self.server.calls, []
         return made

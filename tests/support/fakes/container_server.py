@@ -29,7 +29,7 @@ def exit_status(code: int) -> dict[str, Any]:
 
 
 class ContainerServer:
-    """One exec endpoint; ``script`` says what the command does, ``rejection`` that it may not run.
+    """One exec endpoint. ``script`` defines what the command does, and ``rejection`` forbids it.
 
     One that ``hangs_up`` has seen the request and never answers it.
     """
@@ -38,10 +38,10 @@ class ContainerServer:
         self.script: Script = ends(SUCCESS)
         self.rejection: tuple[int, str] | None = None
         self.reason: str | None = None
-        """Of the refusal; a server that is no API server says none."""
+        """The reason of the rejection. Only an API server sends one."""
         self.hangs_up = False
         self.cuts_off = False
-        """The text of the refusal."""
+        """The text of the rejection."""
         self.requests: list[web.Request] = []
         self.url = ""
 

@@ -33,7 +33,7 @@ class _Pod:
 class PodController:
     """Runs the pods of the workload `web`. A rollout starts all new pods before it stops old ones.
 
-    `fault_of` says what is wrong with a pod at the present time, given its name and container.
+    `fault_of` returns what is wrong with a pod at the present time, given its name and container.
     """
 
     def __init__(self, harness: ReconcilerHarness, kind: str = "Deployment", count: int = 2, **env):

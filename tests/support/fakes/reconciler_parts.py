@@ -76,7 +76,7 @@ class FakeNotifier:
         return self.wanted
 
     def deliver(self, part: str, *given_up: str) -> None:
-        """Every channel has a message, but those that have given it up."""
+        """Deliver a message to every channel, except those that have given up on it."""
         [name] = [each for each in self.settled if each.endswith(f"/{part}")]
         self.settled.pop(name)(given_up)
 
@@ -100,7 +100,7 @@ class FakeNotifier:
 
 
 class FakeAccess:
-    """A connection that answers SubjectAccessReviews: ``able`` are groups and users with the right.
+    """A connection that answers SubjectAccessReviews. ``able`` are the permitted groups and users.
 
     ``error`` is raised while it is set.
     """

@@ -25,7 +25,7 @@ from tests.support.fakes.api_server import FakeApiServer
 from tests.support.fakes.api_server.patches import merge
 
 OTHERS = "kubectl"
-"""The field manager of whoever else is there."""
+"""The field manager of other clients."""
 GROUP = "contract.example.com"
 GIZMO = Resource("Gizmo", f"{GROUP}/v1", "gizmos")
 """A kind without a schema and without sub-resources."""
@@ -42,7 +42,7 @@ class ApiServer(Protocol):
     port: Cluster
     namespace: str
     account: ServiceAccount
-    """Who may do everything."""
+    """A user with all permissions."""
 
     @property
     def api(self) -> Api:
@@ -50,29 +50,29 @@ class ApiServer(Protocol):
         return self.port.acting_as(self.account)
 
     def put(self, body: JsonObject) -> ObjectPath:
-        """Somebody else creates an object, in the test's namespace if it is in one."""
+        """Create an object as another client, in the test's namespace if it is namespaced."""
         ...
 
     def change(self, path: ObjectPath, patch: JsonObject) -> None:
-        """Somebody else changes it (merge patch); of its ``status`` sub-resource too."""
+        """Merge-patch an object or its ``status`` subresource as another client."""
         ...
 
     def vanish(self, path: ObjectPath) -> None:
-        """Somebody else deletes it, and it is gone."""
+        """Delete an object as another client, so that it is gone."""
         ...
 
     def stranger(self, verb: str, resource: str) -> ServiceAccount:
-        """Who may not do this, as far as it can be asked."""
+        """An account that lacks this permission, as far as access reviews show."""
         ...
 
     def deleted_account(self) -> ServiceAccount:
-        """An account that somebody has deleted."""
+        """An account that has been deleted."""
         ...
 
 
 @dataclass
 class FakeServer(ApiServer):
-    """What unit tests stand on."""
+    """The fake API server of unit tests."""
 
     port: FakeApiServer = field(default_factory=FakeApiServer)
     namespace: str = field(default_factory=lambda: f"contract-{uuid.uuid4().hex[:8]}")
@@ -110,7 +110,7 @@ class FakeServer(ApiServer):
 
 @dataclass
 class RealServer(ApiServer):
-    """The real thing."""
+    """The real API server."""
 
     port: KubernetesCluster
     namespace: str
@@ -151,7 +151,7 @@ class RealNamespace:
     admin: Caller
 
     def vanish(self, kind: str, name: str) -> None:
-        """Somebody else deletes an object."""
+        """Delete an object as another client."""
         self.admin.delete(kind, self.namespace, name).accepted()
 
 
@@ -180,24 +180,24 @@ async def rejection(of: Awaitable[Any]) -> ApiError:
 
 
 async def said(of: Awaitable[Any]) -> tuple[int | None, str | None, str]:
-    """Code, reason and words of the refusal that it must end with."""
+    """The code, reason and message of the rejection that it must end with."""
     error = await rejection(of)
     return error.code, error.reason, str(error)
 
 
 def plain(live: JsonObject) -> JsonObject:
-    """Without what only the API server keeps account of."""
+    """Without the fields that only the API server manages."""
     metadata = {k: v for k, v in live["metadata"].items() if k != "managedFields"}
     return {**live, "metadata": metadata}
 
 
 def succeeded(answer: JsonObject) -> bool:
-    """Whether an answer is the Status of a success, and no object."""
+    """Whether an answer is the Status of a success, and not an object."""
     return (answer["kind"], answer["apiVersion"], answer["status"]) == ("Status", "v1", "Success")
 
 
 NOWHERE = "contract-nowhere"
-"""A node that is not there: nobody runs its pods, and nobody ends them."""
+"""A node that does not exist, so no kubelet runs or terminates its pods."""
 
 
 def config_map(name: str = "settings", labels: Any = None, **data: str) -> JsonObject:
@@ -211,13 +211,13 @@ def config_map(name: str = "settings", labels: Any = None, **data: str) -> JsonO
 
 
 def gizmo(**fields: Any) -> JsonObject:
-    """An object of somebody else's kind."""
+    """An object of a third-party kind."""
     body = {"apiVersion": GIZMO.api_version, "kind": "Gizmo", "metadata": {"name": "one"}}
     return body | (fields or {"spec": {"size": 1}})
 
 
 def template(*containers: JsonObject, **pod: Any) -> JsonObject:
-    """A CronJob that is suspended: a pod template that nobody makes anything of."""
+    """A suspended CronJob: a pod template from which no pods are created."""
     spec = {
         "restartPolicy": "Never",
         "containers": list(containers) or [{"name": "main", "image": "example/main:1"}],
@@ -247,7 +247,7 @@ def pod_of(live: JsonObject) -> JsonObject:
 
 
 def pod(name: str = "web", *, node: str | None = NOWHERE, **spec: Any) -> JsonObject:
-    """A pod that nobody runs; without a node, that nobody puts on one."""
+    """A pod that no kubelet runs. Without a node, it is never scheduled."""
     return {
         "apiVersion": "v1",
         "kind": "Pod",
@@ -265,7 +265,7 @@ def pod(name: str = "web", *, node: str | None = NOWHERE, **spec: Any) -> JsonOb
 def running(
     api_server: ApiServer, name: str = "web", *, ready: bool = True, **spec: Any
 ) -> ObjectPath:
-    """A pod of which its node says that it runs, and whether it is ready."""
+    """A pod whose status reports that it is running, and whether it is ready."""
     path = api_server.put(pod(name, **spec))
     where = ObjectPath("v1", "pods", api_server.namespace, name, "status")
     condition = {"type": "Ready", "status": str(ready)}

@@ -132,7 +132,7 @@ def node(name: str = "node-1", *, cordoned: bool = False) -> JsonObject:
 
 
 def recreated(path: ObjectPath, cluster: FakeApiServer) -> None:
-    """Somebody deletes an object and makes it again."""
+    """Delete and recreate an object as another client."""
     live = cluster.objects[path]
     cluster.vanish(path)
     live["metadata"] = {**live["metadata"], "uid": "another-uid"}

@@ -61,7 +61,7 @@ def undo_of(of: PatchOperation, live: JsonObject) -> Operation | None:
 
 
 def undone(of: PatchOperation, live: JsonObject) -> JsonObject:
-    """The object after the patch and after its undo, which is read as if people had pasted it."""
+    """The object after the patch and after its undo, which is read as if a user had pasted it."""
     back = undo_of(of, live)
     assert back is not None
     after, back = done(of, live), Operation.model_validate(back.to_json())
@@ -75,7 +75,7 @@ def undone(of: PatchOperation, live: JsonObject) -> JsonObject:
 
 
 def changes_of(of: PatchOperation, live: JsonObject) -> list[tuple[str, Any, Any]]:
-    """The changes, without the way to the list of containers."""
+    """The changes, without the path to the list of containers."""
     prefix = ".".join((*template_path(live["kind"]), "spec", ""))
     return [
         (change.field.removeprefix(prefix), change.before, change.after)

@@ -117,7 +117,7 @@ class ReconcilerHarness:
 
     @request.setter
     def request(self, request: ApprovalRequest) -> None:
-        """Somebody writes it."""
+        """Write the request as another client."""
         self._request = self.status_writer.put(request)
 
     def started(self, notifier: Notifier | None = None) -> Reconciler:
@@ -170,13 +170,13 @@ class ReconcilerHarness:
         return Step(saved.status, events, again)
 
     def sign(self, *signers: str) -> None:
-        """Sign the plan there is."""
+        """Approve the current plan."""
         made = self.request.status.plan
         entries = (signature(signer, plan=made.digest if made else None) for signer in signers)
         self.request = signed(self.request, *self.request.spec.signatures, *entries)
 
     async def approve(self) -> None:
-        """Plan it, sign it, and claim it."""
+        """Plan it, approve it, and claim it."""
         await self.reconcile()
         self.sign("alice", "bob")
         await self.reconcile()
@@ -293,7 +293,7 @@ class OperatorHarness(ReconcilerHarness):
         await settle()
 
     async def sign_it(self, *signers: str) -> None:
-        """Sign the plan, and wait for what follows at once."""
+        """Approve the plan, and wait for the steps that follow immediately."""
         self.sign(*(signers or ("alice",)))
         await settle(100)
 
@@ -304,7 +304,7 @@ class OperatorHarness(ReconcilerHarness):
 
 
 async def approved_harness(of: ApprovalRequest | None = None, **spec: Any) -> ReconcilerHarness:
-    """With an approved request, which scales the Deployment unless ``spec`` says otherwise."""
+    """With an approved request, which scales the Deployment unless ``spec`` specifies otherwise."""
     harness = ReconcilerHarness(of, clock=LoopClock(), **({"action": SCALE} | spec))
     await harness.approve()
     return harness
@@ -328,7 +328,7 @@ class FakeExecutor:
         self.hangs = False
 
     def operation(self, type_: str) -> type[Operation]:
-        """An operation of this type that only writes down that it was executed."""
+        """An operation of this type that only records that it was executed."""
         of, executor = OPERATIONS[type_], self
 
         class Recorded(of):  # type: ignore[valid-type, misc]

@@ -13,14 +13,14 @@ _DANGEROUS = {"Cc", "Cf", "Zl", "Zp", "Cs", "Co"}
 
 
 class Terminal(io.StringIO):
-    """A stream that says it is a terminal."""
+    """A stream that reports it is a terminal."""
 
     def isatty(self) -> bool:
         return True
 
 
 def dangerous(text: str) -> set[str]:
-    """What is left in a text that a terminal would obey or a person not see."""
+    """The characters in a text that a terminal would interpret or a user would not see."""
     return {each for each in text if unicodedata.category(each) in _DANGEROUS} - {"\n"}
 
 

@@ -1,7 +1,7 @@
-"""A fault proxy that knows an effect when it sees one, holds it, and counts what the server did.
+"""A fault proxy that recognizes effects, holds them, and counts what the server did.
 
-Each namespace has one request, so its name says which request an effect belongs to. Commands in
-containers it answers itself, in a kubelet's place: so it knows how often each has run.
+Each namespace has one request, so the namespace identifies the request of an effect. The proxy
+answers commands in containers in place of a kubelet, and counts how often each has run.
 """
 
 from __future__ import annotations
@@ -86,7 +86,7 @@ class Hold:
         return True
 
     async def happens(self, exchange: Exchange) -> Answer:
-        """Nothing more is heard of it; but a write that the server refuses has no effect."""
+        """Never respond, unless the server rejects the write, which then has no effect."""
         [namespace] = _NAMESPACE.findall(exchange.request.path_qs)[:1]
         if self.acted:
             answer = await exchange.passed_on()
@@ -99,7 +99,7 @@ class Hold:
 
 
 class CountingExchange(Exchange):
-    """Tells the proxy what the server has done."""
+    """Reports to the proxy what the server has done."""
 
     proxy: EffectProxy
     asked: Asked
@@ -108,7 +108,7 @@ class CountingExchange(Exchange):
         if is_command(self.asked):
             self.proxy.note(self.asked, 200)
             return web.Response()  # What holds it or cuts it off has no use for the answer.
-        # Who asked may be killed meanwhile; what the server does then counts as well.
+        # The client may be killed meanwhile. What the server does then still counts.
         return await asyncio.shield(self.proxy.kept(self._noted(super().passed_on())))
 
     async def _noted(self, answering: Coroutine[Any, Any, web.Response]) -> web.Response:
@@ -118,7 +118,7 @@ class CountingExchange(Exchange):
 
 
 class EffectProxy(FaultProxy):
-    """Counts effects, by namespace, that the server has carried out."""
+    """Counts effects, by namespace, that the server has executed."""
 
     def __init__(self, cluster: Cluster) -> None:
         super().__init__(cluster)
@@ -133,7 +133,7 @@ class EffectProxy(FaultProxy):
         return hold
 
     def calm(self) -> None:
-        """Nothing goes wrong any more."""
+        """Remove all faults."""
         self._holds.clear()
         self._faults.clear()
 
@@ -148,7 +148,7 @@ class EffectProxy(FaultProxy):
             self.effects[namespace] += 1
 
     def kept(self, answering: Coroutine[Any, Any, web.Response]) -> asyncio.Task[web.Response]:
-        """It goes on to its end, whoever has stopped waiting for it."""
+        """The call runs to its end, even if the client has stopped waiting."""
         task = asyncio.create_task(answering)
         self._kept.add(task)
         task.add_done_callback(self._kept.discard)
@@ -187,7 +187,7 @@ class EffectProxy(FaultProxy):
 
 
 async def late_command(exchange: Exchange) -> Answer:
-    """A command whose first word comes late."""
+    """A command whose first output is delayed."""
     assert isinstance(exchange, CountingExchange)
     exchange.proxy.note(exchange.asked, 200)
     await asyncio.sleep(1.0)
@@ -195,7 +195,7 @@ async def late_command(exchange: Exchange) -> Answer:
 
 
 async def _command(request: web.Request) -> Answer:
-    """A command that writes one line and ends well."""
+    """A command that writes one line and succeeds."""
     opened = web.WebSocketResponse(protocols=(PROTOCOL,))
     await opened.prepare(request)
     await opened.send_bytes(STDOUT + b"it ran\n")

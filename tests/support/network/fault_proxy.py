@@ -1,7 +1,7 @@
 """A network that misbehaves on purpose, between the operator and the API server.
 
-An HTTP proxy of one server: the operator's kubeconfig says ``http://127.0.0.1:…``, the proxy
-speaks TLS to the API server and passes every header on. ``Fault``s say what is to go wrong.
+An HTTP proxy of one server: the operator's kubeconfig names ``http://127.0.0.1:…``, the proxy
+speaks TLS to the API server and passes every header on. ``Fault``s define what goes wrong.
 """
 
 from __future__ import annotations
@@ -133,7 +133,7 @@ async def cut_off(exchange: Exchange) -> Answer:
 
 
 async def silence(exchange: Exchange) -> Answer:
-    """A stream that is open and never says anything: its other end has gone without a word."""
+    """A stream that stays open and sends nothing, as if its peer had disappeared."""
     answer = web.StreamResponse(headers={"Content-Type": "application/json"})
     await answer.prepare(exchange.request)
     await asyncio.Event().wait()
@@ -141,7 +141,7 @@ async def silence(exchange: Exchange) -> Answer:
 
 
 async def end(exchange: Exchange) -> Answer:
-    """A stream that ends at once."""
+    """A stream that ends immediately."""
     return web.Response(content_type="application/json")
 
 
@@ -230,7 +230,7 @@ class FaultProxy:
         return proxied
 
     def inject(self, fault: Fault) -> Fault:
-        """From now on; of several that fit, the first that is not used up happens."""
+        """Add a fault. If several match, the first one that is not used up applies."""
         self._faults.append(fault)
         return fault
 

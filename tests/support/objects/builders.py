@@ -168,7 +168,7 @@ def approved(
 
 
 def approval_of(of: ApprovalRequest) -> Approve:
-    """The approval of a request by all that have signed it."""
+    """The approval of a request by all of its signers."""
     assert of.status.plan is not None
     found = assess(of, of.status.plan, ALONE, START)
     signers = tuple(each.signer for each in found.quorum.approvals)
@@ -187,7 +187,7 @@ def finished(
 
 
 def after(seconds: float) -> datetime:
-    """So long after the start."""
+    """The time at this offset from the start."""
     return START + timedelta(seconds=seconds)
 
 
@@ -384,7 +384,7 @@ def plan_step(name: str = "web", *, undo: JsonObject | None = None) -> JsonObjec
 
 
 def scaled_back(name: str = "web", replicas: int = 3) -> JsonObject:
-    """What takes such a step back."""
+    """The step that reverts such a step."""
     return {
         "type": "Scale",
         "target": {"kind": "Deployment", "name": name, "namespace": "shop"},

@@ -1,4 +1,4 @@
-"""Links that nobody may propose."""
+"""Links that no one may propose."""
 
 HOSTILE_URLS = (
     "javascript:alert(1)",

@@ -1,4 +1,4 @@
-"""Requests to be carried out and then cut off, each with the objects that it takes."""
+"""Requests that are executed and then interrupted, each with the objects that it needs."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def config_map(name: str, **data: str) -> JsonObject:
 
 @dataclass(frozen=True)
 class Begun:
-    """What was done, and what it takes for it."""
+    """An operation, and the objects that it needs."""
 
     spec: JsonObject
     objects: tuple[JsonObject, ...] = ()

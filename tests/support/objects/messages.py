@@ -36,7 +36,7 @@ def message_after(
 
 
 def wanted(of: ApprovalRequest | None = None, action: str = RESTART_WEB) -> Notification:
-    """That a signature is wanted."""
+    """The message that asks for an approval."""
     of = of or request()
     message = message_after(of, planned(of), action)
     assert message is not None
@@ -44,14 +44,14 @@ def wanted(of: ApprovalRequest | None = None, action: str = RESTART_WEB) -> Noti
 
 
 def reminder(of: ApprovalRequest) -> Notification:
-    """That a request expires soon."""
+    """The message that a request expires soon."""
     message = message_of(planned(of), "expiring-1", RESTART_WEB, START)
     assert message is not None
     return message
 
 
 def message(**fields: Any) -> Notification:
-    """Any message: the fields given, over those of a wanted signature."""
+    """Any message. The given fields override those of a message that asks for an approval."""
     if "namespace" in fields:
         fields.setdefault("namespaces", (fields["namespace"],))
     return wanted().model_copy(update=fields)

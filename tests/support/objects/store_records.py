@@ -146,7 +146,7 @@ def happening(number: int, title: str | None = None, **fields: Any) -> TimelineE
 
 
 def occurrence(number: int, at: datetime, anomaly: str = ANOMALY) -> Occurrence:
-    """That an anomaly was seen."""
+    """An occurrence of an anomaly."""
     return Occurrence(id=uid(number), anomaly=anomaly, namespace="shop", at=at)
 
 

@@ -26,7 +26,7 @@ def playbook(
     status_uid: str | None = _UID,
     **spec: Any,
 ) -> Playbook:
-    """One in namespace ``shop``, by default of one restart of ``web``, carried out so often."""
+    """A playbook in ``shop`` with this many executions. By default, it restarts ``web``."""
     chosen = steps or (operation(namespace=None),)
     written = [
         each if isinstance(each, PlaybookStep) else PlaybookStep(operation=each) for each in chosen

@@ -91,7 +91,7 @@ def config_map(name: str = "settings", **data: str) -> JsonObject:
 
 
 def widget() -> JsonObject:
-    """An object of somebody else's kind."""
+    """An object of a third-party kind."""
     return {
         "apiVersion": "shop.example.com/v1",
         "kind": "Widget",
@@ -125,7 +125,7 @@ def autoscaler(name: str, least: int, most: int) -> JsonObject:
 
 
 def node(name: str, **spec: Any) -> JsonObject:
-    """A node that kwok plays; its taint keeps everybody's pods away but its own test's."""
+    """A node that kwok simulates. Its taint keeps the pods of other tests away."""
     capacity = {"cpu": "8", "memory": "32Gi", "pods": "50"}
     taint = {"key": "countersign.dev/test", "value": name, "effect": "NoSchedule"}
     return {

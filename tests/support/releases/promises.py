@@ -77,9 +77,9 @@ def _ever_written(name: str) -> JsonObject:
 
 
 def missing(old: Any, new: Any, where: str = "") -> Iterator[str]:
-    """Say what something new lacks for whoever knows the old one.
+    """List what a new version lacks for users of the old one.
 
-    Objects and lists may get more, but not less. ``restrictions`` may only be relaxed.
+    Objects and lists may grow, but not shrink. ``restrictions`` may only be relaxed.
     """
     if isinstance(old, dict) and isinstance(new, dict):
         for name in [each for each in old if each != "restrictions"]:
@@ -301,14 +301,14 @@ Use = Literal["input", "answer", "stored"]
 def schema(node: JsonObject, use: Use, definitions: JsonObject | None = None) -> JsonObject:
     """A JSON schema without descriptions.
 
-    Input may get more choices. Whoever reads an answer or a stored object may not know new ones:
-    these choices are one text.
+    Input may get more choices. Readers of a response or a stored object may not know new ones, so
+    those choices are compared as one string.
     """
     definitions = definitions or node.get("$defs", {})
     if reference := node.get("$ref"):
         node = {**definitions[reference.rpartition("/")[2]], **node}
     choices, required = node.get("enum", []), node.get("required")
-    # An older operator refuses only requests for new operations.
+    # An older operator rejects only requests for new operations.
     may_grow = use == "input" or set(choices) == OPERATIONS.keys()
     options = [schema(each, use, definitions) for each in node.get("anyOf", ())]
     inner = {name: node.get(name) for name in ("items", "additionalProperties")}
@@ -354,7 +354,7 @@ def custom_resources() -> JsonObject:
 
 @_interface
 def manifests() -> JsonObject:
-    """What people name in commands, bindings and patches: folders, objects, rights, labels, ports."""
+    """What users name in commands and manifests: folders, objects, permissions, labels, ports."""
     found: JsonObject = {}
     for file in sorted(MANIFESTS.rglob("*.yaml")):
         folder = str(file.parent.relative_to(MANIFESTS.parent))

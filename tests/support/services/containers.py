@@ -29,7 +29,7 @@ CONFINED = (
     *("--read-only", "--read-only-tmpfs=false"),
     *("--cap-drop=all", "--security-opt=no-new-privileges"),
     "--passwd=false",
-    # podman would raise them, for which root has not the right on every machine.
+    # podman would raise them, which root is not permitted to do on every machine.
     *("--ulimit=nofile=1024:1024", "--ulimit=nproc=1024:1024"),
 )
 """Runs a container with what `_CONTEXT` allows."""

@@ -78,7 +78,7 @@ def _file(body: JsonObject) -> str:
 
 @dataclass(frozen=True)
 class Application:
-    """An Application, and what Argo CD says of it; it syncs automatically."""
+    """An Application, and what Argo CD reports about it; it syncs automatically."""
 
     cluster: Cluster
     repository: Repository
@@ -92,14 +92,14 @@ class Application:
         object.__setattr__(self, "name", self.namespace)
 
     def create(self) -> None:
-        """From here on Argo CD makes the namespace what the repository says."""
+        """From now on, Argo CD syncs the namespace with the repository."""
         spec = {
             "project": "default",
             "source": {"repoURL": self.repository.url, "path": ".", "targetRevision": "main"},
             "destination": {"server": self.cluster.server, "namespace": self.namespace},
             "syncPolicy": {
                 "automated": {"selfHeal": self.self_heal, "prune": self.prune},
-                "retry": {"limit": 0},  # by default it tries a refused sync five times more
+                "retry": {"limit": 0},  # by default it tries a rejected sync five times more
                 "syncOptions": [f"ServerSideApply={str(self.server_side).lower()}"],
             },
         }
@@ -132,7 +132,7 @@ class Application:
         return value
 
     def when(self, is_so: Callable[[JsonObject], object], what: str) -> JsonObject:
-        """Wait until the status is as ``is_so`` says, and return it."""
+        """Wait until the status satisfies ``is_so``, and return it."""
 
         def look() -> JsonObject | None:
             status: JsonObject = self.get().get("status") or {}
@@ -145,7 +145,7 @@ class Application:
             raise AssertionError(f"{error}; it says:\n{status}") from None
 
     def synced(self, revision: str) -> JsonObject:
-        """Have the repository read, and wait until the namespace is as the revision says."""
+        """Have the repository read, and wait until the namespace matches the revision."""
         self.refresh()
 
         def is_so(status: JsonObject) -> bool:
@@ -164,7 +164,7 @@ class Application:
         return self.when(lambda status: "sync" in status and is_so(status), f"synced to {revision}")
 
     def refused(self, revision: str) -> str:
-        """Have the repository read, and wait until the API server has refused it; what was said.
+        """Refresh, wait until the API server has rejected the revision, and return the message.
 
         With server-side apply Argo CD finds out when it compares, by a dry run, and does not sync.
         """
@@ -188,7 +188,7 @@ class Application:
 
 
 def resource(status: JsonObject, name: str) -> JsonObject:
-    """What an Application's status says of one object, or {}."""
+    """What an Application's status reports about one object, or {}."""
     return next((each for each in status.get("resources") or [] if each["name"] == name), {})
 
 
@@ -216,7 +216,7 @@ def _failed_sync(status: JsonObject, revision: str) -> str:
 
 
 def said(status: JsonObject) -> str:
-    """All that the last sync said, of the whole and of each object."""
+    """All messages of the last sync, for the whole and for each object."""
     operation = operation_of(status)
     results = operation.get("syncResult", {}).get("resources") or []
     return "\n".join([operation.get("message", ""), *(str(r.get("message")) for r in results)])

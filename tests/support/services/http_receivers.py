@@ -1,4 +1,4 @@
-"""Real HTTP servers that receive notifications, and answer as a test says."""
+"""Real HTTP servers that receive notifications, and respond as a test specifies."""
 
 from __future__ import annotations
 
@@ -75,7 +75,7 @@ def _handler_of(hook: Hook) -> type[BaseHTTPRequestHandler]:
             self.end_headers()
 
         def log_message(self, *_: object) -> None:
-            """Nothing."""
+            """Log nothing."""
 
     return Handler
 
@@ -90,7 +90,7 @@ class Received:
 
 @contextmanager
 def refusing() -> Iterator[str]:
-    """The address of a port that refuses connections, and that nobody else can take."""
+    """The address of a port that refuses connections, and that no one else can take."""
     with socket.socket() as bound:
         bound.bind(("127.0.0.1", 0))
         yield f"http://127.0.0.1:{bound.getsockname()[1]}/services/T0/B0/s3cr3t"
@@ -155,7 +155,7 @@ async def say_nothing(request: web.Request) -> web.StreamResponse:
 
 
 async def drip(request: web.Request) -> web.StreamResponse:
-    """Answer no HTTP, a bit at a time, without an end."""
+    """Send an endless response that is not HTTP, a little at a time."""
     assert request.transport is not None
     while not request.transport.is_closing():
         request.transport.write(b"x")  # type: ignore[attr-defined]

@@ -76,7 +76,7 @@ def _podman(*args: str) -> str:
 
 
 def _run(*command: str) -> str:
-    """Run a command and return its output. If it fails, the error contains what it has said."""
+    """Run a command and return its output. If it fails, the error contains its output."""
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     if done.returncode:
         raise RuntimeError(f"{command[0]} {command[1]} failed:\n{done.stdout}{done.stderr}")

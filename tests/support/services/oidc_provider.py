@@ -24,8 +24,8 @@ CLIENT = "countersign"
 class OidcProvider:
     """The provider as a context manager; only one can run at a time in a process.
 
-    Its users are the people of the test cluster, with the same names and groups. Everybody's
-    password is their name.
+    Its users are those of the test cluster, with the same names and groups. Each user's password is
+    their name.
     """
 
     def __init__(self, folder: Path) -> None:
@@ -61,7 +61,7 @@ class OidcProvider:
 
     @property
     def apiserver_flags(self) -> tuple[str, ...]:
-        """With these the API server accepts the ID tokens, and knows people by their usual names."""
+        """With these the API server accepts the ID tokens, and knows users by their usual names."""
         return (
             f"--oidc-issuer-url={self.issuer}",
             f"--oidc-ca-file={self.ca_file}",
@@ -81,13 +81,13 @@ class OidcProvider:
         OpenIDCode.DEFAULT_EXPIRES_IN = seconds
 
     def register(self, redirect_uri: str, client: str = CLIENT) -> None:
-        """Let a client, which has no secret, log people in. Replaces its earlier registration."""
+        """Let a client, which has no secret, log users in. Replaces its earlier registration."""
         with self._app.app_context():
             registration = models.Client(
                 id=client,
                 client_id=client,
                 client_name=client,
-                client_uri="http://127.0.0.1",  # trusted: people are not asked for their consent
+                client_uri="http://127.0.0.1",  # trusted: users are not asked for their consent
                 redirect_uris=[redirect_uri],
                 grant_types=["authorization_code"],
                 response_types=["code"],

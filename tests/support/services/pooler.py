@@ -33,7 +33,7 @@ def pooled(
     Each transaction gets any of four connections.
     """
     assert PGBOUNCER is not None
-    # Not in pytest's folder, which is closed to other users: PgBouncer refuses to be root.
+    # Not in pytest's folder, which is closed to other users: PgBouncer does not run as root.
     with tempfile.TemporaryDirectory(prefix="countersign-pgbouncer-") as root:
         folder, port = Path(root), free_port()
         certificate, key, users = (folder / name for name in ("tls.crt", "tls.key", "users"))
@@ -75,7 +75,7 @@ def pooled(
 
 
 def _write_certificate(certificate: Path, key: Path, names: Sequence[str]) -> None:
-    """Write a certificate that signs itself."""
+    """Write a self-signed certificate."""
     private, now = ec.generate_private_key(ec.SECP256R1()), datetime.now(UTC)
     name = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "pooler")])
     builder = x509.CertificateBuilder(

@@ -32,7 +32,7 @@ class Hold:
     """Fields that Git has caught up with. A writer that sends only differences may not show it."""
 
     def is_related(self, path: str) -> bool:
-        """Whether a change of this path ends the hold, as the guide says."""
+        """Whether a change of this path ends the hold, as the guide describes."""
         if self.is_rollback and path.endswith("image"):
             return True
         return any(

@@ -1,4 +1,4 @@
-"""What the API server refuses to store: ConfigMaps out of bounds, and what our CRDs forbid."""
+"""What the API server rejects: invalid ConfigMaps, and what our CRDs forbid."""
 
 from __future__ import annotations
 

@@ -36,12 +36,12 @@ class FakeIncidentRepository(IncidentRepository):
         super().__init__(self.server)  # type: ignore[arg-type]
 
     def put(self, *objects: Incident | Playbook | ApprovalRequest) -> None:
-        """Somebody else writes them."""
+        """Write them as another client."""
         for each in objects:
             self.server.put(body_of(each))
 
     def delete(self, plural: str) -> None:
-        """Somebody deletes all of a kind."""
+        """Delete all objects of a kind as another client."""
         for path in [each for each in self.server.objects if each.plural == plural]:
             self.server.vanish(path)
 
@@ -85,7 +85,7 @@ class FakeStatusWriter(KubernetesStatusWriter):
     # --- What a test does to it -------------------------------------------------------------------
 
     def put(self, request: ApprovalRequest) -> ApprovalRequest:
-        """Somebody else writes it; the object afterwards."""
+        """Write the request as another client, and return the resulting object."""
         path = request_path(request)
         before = self.live(request) if path in self.server.objects else None
         self._known.add(path)
@@ -114,7 +114,7 @@ class FakeStatusWriter(KubernetesStatusWriter):
         return [each for each in every if each.status.completed_on is None]
 
     def vanish(self, request: ApprovalRequest) -> None:
-        """Somebody deletes it."""
+        """Delete the request as another client."""
         path = request_path(request)
         last = self.live(request) if path in self.server.objects else None
         self._known.add(path)

@@ -1,4 +1,4 @@
-"""What can go wrong at an API server, and what befalls a test's next requests."""
+"""Errors of an API server, and faults for a test's next requests."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def not_found(what: str = _WEB) -> ApiError:
 
 
 def nowhere() -> ApiError:
-    """The path itself leads nowhere."""
+    """The path does not exist."""
     text = "the server could not find the requested resource"
     return ApiError(text, code=404, reason="NotFound")
 
@@ -44,7 +44,7 @@ def bad_request(text: str) -> ApiError:
 
 
 def forbidden(account: ServiceAccount = EXECUTOR) -> ApiError:
-    """RBAC's own words."""
+    """The message that RBAC returns."""
     text = (
         f'deployments.apps "web" is forbidden: User "{account.user}" cannot patch resource '
         f'"deployments" in API group "apps" in the namespace "{account.namespace}"'
@@ -53,7 +53,7 @@ def forbidden(account: ServiceAccount = EXECUTOR) -> ApiError:
 
 
 def terminating(namespace: str = "shop") -> ApiError:
-    """The answer to whoever creates something in a namespace that is being deleted."""
+    """The response to a creation in a namespace that is being deleted."""
     text = (
         f'pods "a" is forbidden: unable to create new content in namespace {namespace} because it '
         "is being terminated"
@@ -75,7 +75,7 @@ Fault = Exception | LostResponse | Callable[[], object] | None
 
 
 def must_hold(preconditions: JsonObject, live: JsonObject, path: ObjectPath) -> None:
-    """Those of ``DeleteOptions``."""
+    """The preconditions of ``DeleteOptions``."""
     for field, since in (("uid", "deleted and then recreated"), ("resourceVersion", "modified")):
         wanted, there = preconditions.get(field), live["metadata"][field]
         if wanted in (None, there):

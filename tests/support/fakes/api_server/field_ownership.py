@@ -1,4 +1,4 @@
-"""Whose field is whose: what server-side apply asks, and what every write adds to."""
+"""Field ownership, which server-side apply checks and every write updates."""
 
 from __future__ import annotations
 
@@ -35,15 +35,15 @@ _ATOMIC = {"nodeSelector", "matchLabels", "selector"}
 
 
 class Owners:
-    """Of one object's fields."""
+    """The owners of one object's fields."""
 
     def __init__(self) -> None:
         self._of: dict[str, set[Manager]] = {}
         self._updates: list[tuple[Manager, JsonObject, JsonObject]] = []
-        """Since the last time that somebody asked: hardly any test does."""
+        """The writes since ownership was last computed. Few tests need it."""
 
     def updated(self, by: Manager, before: JsonObject, after: JsonObject) -> None:
-        """Who changes a field has it alone; who leaves it as it was, has no part in it."""
+        """A manager that changes a field becomes its only owner. Other fields keep their owners."""
         self._updates.append((by, before, after))
 
     def _catch_up(self) -> None:

@@ -127,9 +127,9 @@ def _ordered(name: str, merged: list[Any], live: list[Any], body: list[Any]) -> 
 
 
 def _interleaved(merged: list[Any], live: list[Any], body: list[Any]) -> list[Any]:
-    """In the patch's own order, and what it does not name between it as it was before.
+    """The order of the patch, with elements that it does not name in their previous positions.
 
-    So what is new comes first, unless something follows in the patch that was there.
+    New elements come first, unless they follow an existing element in the patch.
     """
     patched = [each for each in body if each in merged]
     others = [each for each in live if each in merged and each not in patched]
@@ -157,7 +157,7 @@ def merge_key(name: str, body: list[Any]) -> str | None:
 
 
 def _json_patch(live: JsonObject, operations: Any) -> JsonObject:
-    """RFC 6902; whatever does not fit is 422, as the API server says it."""
+    """RFC 6902. A patch that does not apply is 422, with the API server's message."""
     document: Any = {"": live}
     for each in operations:
         try:
@@ -176,7 +176,7 @@ def _json_operation(document: Any, each: JsonObject) -> None:
             _remove(document, each["path"])
         case "replace":
             parent, key = _place(document, each["path"])
-            parent[key] = copied(each["value"])  # Of a map, what is not there too.
+            parent[key] = copied(each["value"])  # In a map, also a missing key.
         case "move":
             _add(document, each["path"], _remove(document, each["from"]))
         case "copy":
@@ -201,7 +201,7 @@ def _place(document: Any, path: str) -> tuple[Any, Any]:
 
 
 def _value(document: Any, path: str) -> Any:
-    """Of a map, what is not there is null."""
+    """A missing key of a map is null."""
     parent, key = _place(document, path)
     return parent.get(key) if isinstance(parent, dict) else parent[key]
 

@@ -48,7 +48,7 @@ _FIELDS: dict[str, dict[str, str]] = {
     "replicasets": {"status.replicas": "0"},
     "approvalrequests": {"status.phase": "", "status.completedOn": ""},
 }
-"""By kind: what can be selected by, and what it is where an object does not say."""
+"""The selectable fields of each kind, and their values if an object omits them."""
 
 
 # --- Labels ---------------------------------------------------------------------------------------
@@ -56,7 +56,7 @@ _FIELDS: dict[str, dict[str, str]] = {
 
 def labels_match(selector: str, live: JsonObject) -> bool:
     labels = live["metadata"].get("labels") or {}
-    requirements = list(_requirements(selector))  # All are read, whatever the first one says.
+    requirements = list(_requirements(selector))  # Parse all, even if the first does not match.
     return all(holds(labels) for holds in requirements)
 
 

@@ -37,13 +37,13 @@ class FakeApiServer(WritableStorage):
     """The ``Cluster`` port for actions, and ``request`` for the operator's own clients.
 
     Verbs of ``calls`` and ``faults`` are ``get``, ``select``, ``watch``, ``patch``, ``create``,
-    ``delete``, ``evict``, ``review``, ``logs``, ``run``, and ``resource`` for custom kinds; a write
-    that is only tried is a ``dry-run``. Those of ``request`` name the resource as well:
+    ``delete``, ``evict``, ``review``, ``logs``, ``run``, and ``resource`` for custom kinds; a dry
+    run of any write is ``dry-run``. Those of ``request`` name the resource as well:
     ``patch approvalrequests/status``. ``bodies`` are those of all writes of actions, and each that
     changes something is an ``effect`` in the ``journal``.
 
-    Quotas, defaults and most of admission, validation and garbage collection are left out, and
-    nobody asks whether a namespace exists.
+    Quotas, defaults and most of admission, validation and garbage collection are left out, and the
+    existence of namespaces is not checked.
     """
 
     def __init__(self, journal: list[str] | None = None) -> None:
@@ -51,7 +51,7 @@ class FakeApiServer(WritableStorage):
         self.written: dict[tuple[str, str | None], str] = {}
         """Logs by pod and container; None stands for any container."""
         self.endings: deque[CommandResult | ApiError] = deque()
-        """How the next commands end; the others end well and write nothing."""
+        """How the next commands end; the others succeed and write nothing."""
         self.ran: list[tuple[ObjectPath, str | None, tuple[str, ...]]] = []
         self.denied: set[tuple[str, str]] = set()
         """What SelfSubjectAccessReviews deny, as (verb, resource/subresource)."""
@@ -105,7 +105,7 @@ class FakeApiServer(WritableStorage):
             selected = labels_match(labels, live)
             return fields_match(fields, path.plural, live, custom=custom) and selected
 
-        fits({"metadata": {}})  # A selector that makes no sense is found where there is nothing.
+        fits({"metadata": {}})  # Reject an invalid selector even without objects.
         found = [
             copied(live)
             for at, live in objects.items()
@@ -114,7 +114,7 @@ class FakeApiServer(WritableStorage):
             and fits(live)
         ]
         for each in found if not custom else ():
-            each.pop("apiVersion", None)  # The items of a list lack these, but not of custom kinds.
+            each.pop("apiVersion", None)  # List items lack these, except for custom kinds.
             each.pop("kind", None)
         return sorted(found, key=_place)
 

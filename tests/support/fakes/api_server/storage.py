@@ -34,7 +34,7 @@ UNCOUNTED = {
     "serviceaccounts",
     "services",
 }
-"""Kinds of Kubernetes' own whose objects have no generation."""
+"""Built-in kinds whose objects have no generation."""
 
 CUSTOM_KINDS = (
     Resource("Certificate", "cert-manager.io/v1", "certificates"),
@@ -47,11 +47,12 @@ CUSTOM_KINDS = (
 
 
 class ObjectStorage:
-    """The objects of a ``FakeApiServer``, and what befalls its next requests.
+    """The objects of a ``FakeApiServer``, and the faults for its next requests.
 
     ``faults[verb]`` holds what happens at the next requests of that verb, one each: an error
-    instead of an answer, a lost answer, a function that is called just before (somebody else was
-    first), or None for nothing special. ``calls`` lists the requests' verbs as they came.
+    instead of an answer, a lost answer, a function that is called just before (to simulate a
+    concurrent write), or None for nothing special. ``calls`` lists the requests' verbs as they
+    came.
     """
 
     def __init__(self, journal: list[str] | None = None) -> None:
@@ -62,7 +63,7 @@ class ObjectStorage:
         self.allowed_operations: tuple[str, ...] = ()
         """What the accounts' annotation allows; empty where they have none."""
         self.accounts_checked = 0
-        """How often it was looked whether an account exists; these are not in ``calls``."""
+        """How often the existence of an account was checked. These checks are not in ``calls``."""
         self.calls: list[str] = []
         self.bodies: list[Any] = []
         self.faults: defaultdict[str, deque[Fault]] = defaultdict(deque)
@@ -105,13 +106,13 @@ class ObjectStorage:
         return path
 
     def change(self, path: ObjectPath, how: Callable[[JsonObject], None]) -> None:
-        """Somebody changes an object."""
+        """Change an object as another client."""
         live = copied(self.objects[path])
         how(live)
         self._write(path, live)
 
     def vanish(self, path: ObjectPath) -> int:
-        """Somebody deletes an object, or it is gone at last; the version of this event."""
+        """Remove an object, and return the version of this event."""
         del self.objects[path]
         self._owners.pop(path, None)
         self._version += 1
@@ -137,7 +138,7 @@ class ObjectStorage:
         yield self._versions(path, int(resource_version), self._streams)
 
     def is_custom(self, path: ObjectPath) -> bool:
-        """Whether its kind is not of Kubernetes' own."""
+        """Whether its kind is a custom one."""
         return any(each.api_version == path.api_version for each in self.custom)
 
     def _asked(self, verb: str, account: ServiceAccount) -> LostResponse | None:
@@ -193,7 +194,7 @@ class ObjectStorage:
         return ObjectPath(resource.api_version, resource.plural, namespace, name)
 
     def _write(self, path: ObjectPath, live: JsonObject, by: Manager | None = OTHERS) -> None:
-        """Keep it as a new version; ``by`` None where it is settled whose fields are whose."""
+        """Store a new version. ``by`` is None if field ownership is already updated."""
         before = self.objects.get(path, {})
         if _was_only_held(before, live):
             self.vanish(path)
@@ -218,7 +219,7 @@ class ObjectStorage:
             text = f"too old resource version: {since} ({OLDEST})"
             raise ApiError(text, code=410, reason="Expired")
         while True:
-            news = self._news  # From before it is looked at: what comes meanwhile is not missed.
+            news = self._news  # Subscribe first, so that no change is missed.
             for version, live in list(self._history[path]):
                 if version <= since:
                     continue

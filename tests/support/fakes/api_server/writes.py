@@ -28,7 +28,7 @@ _OTHER_PLACE = (
     "the namespace of the provided object does not match the namespace sent on the request"
 )
 _COLLECTED = {"Foreground": "foregroundDeletion", "Orphan": "orphan"}
-"""What holds an object until the garbage collector has seen to what it owns."""
+"""The finalizers that hold an object until the garbage collector has handled its dependents."""
 _ANSWERED_WITH = {
     "persistentvolumeclaims",
     "persistentvolumes",
@@ -43,8 +43,8 @@ _ANSWERED_WITH = {
 class WritableStorage(ObjectStorage):
     """Writes of whole objects, and of their ``status``.
 
-    Nodes end their pods, and garbage is collected, at once; unless ``lingering``: then what waits
-    for them keeps its ``deletionTimestamp`` until ``vanish``.
+    Nodes end their pods, and garbage is collected, immediately, unless ``lingering``: then what
+    waits for them keeps its ``deletionTimestamp`` until ``vanish``.
     """
 
     lingering = False
@@ -161,7 +161,7 @@ class WritableStorage(ObjectStorage):
         return copied(live)
 
     def _parted(self, path: ObjectPath, before: JsonObject, live: JsonObject) -> JsonObject:
-        """The status is written by its sub-resource and nothing else is, where there is one."""
+        """A status subresource, if there is one, writes only the status, and nothing else does."""
         if path.api_version in self.plain:
             if path.subresource:
                 raise not_found(resource_of(path))
@@ -267,7 +267,7 @@ def _ending(live: JsonObject, path: ObjectPath, options: JsonObject) -> JsonObje
 
 
 def _grace(pod: JsonObject, options: JsonObject) -> int:
-    """Seconds that its node has for it."""
+    """The pod's grace period in seconds."""
     ended = (pod.get("status") or {}).get("phase") in ("Succeeded", "Failed")
     if not pod["spec"].get("nodeName") or ended:
         return 0
