@@ -13,7 +13,7 @@ COPY requirements-build.lock requirements-extras.lock ./
 RUN /opt/countersign/bin/pip install --require-hashes --no-deps --only-binary=:all: \
       -r requirements-extras.lock
 # The official client's classes for each API and kind would be half of the image. They are imported
-# on first use, and nothing here does (operator/countersign/cluster/transport/https.py).
+# on first use, and Countersign uses none (operator/countersign/cluster/transport/https.py).
 RUN find /opt/countersign -type f -path '*/kubernetes/*client/*' ! -name '__init__.*' \
       \( -path '*/api/*' -o -path '*/models/*' \) -delete
 # The build backend stays out of the image.
@@ -31,10 +31,11 @@ LABEL org.opencontainers.image.title="countersign" \
       org.opencontainers.image.version="0.4.0"
 COPY --from=builder /opt/countersign /opt/countersign
 # The root file system is read-only in the cluster; bytecode was compiled when the packages were
-# installed. Every container can write to /dev/shm: certificates of a kubeconfig, and what SQLite sorts.
+# installed. Temporary files (a kubeconfig's certificates, SQLite's sort files) go to /dev/shm,
+# which every container can write to.
 # Unbuffered: the last log line before a crash is the one that matters.
 ENV PATH=/opt/countersign/bin:$PATH PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1 TMPDIR=/dev/shm
-# By number, so that the kubelet can see that it is not root (runAsNonRoot).
+# A numeric user, so that the kubelet can see that it is not root (runAsNonRoot).
 USER 65532:65532
 EXPOSE 8080
 ENTRYPOINT ["countersign"]

@@ -1,4 +1,4 @@
-# Everything a person or CI runs. Needs Python >= 3.11 and make; all else goes into this folder
+# The targets that you and CI run. Requires Python >= 3.11 and make; the rest goes into this folder
 # (.tools, .venv) and the user's cache.
 PYTHON ?= python3
 UV_VERSION := 0.13.9
@@ -15,10 +15,10 @@ REGISTRY ?= ghcr.io/OWNER
 UV := .tools/bin/uv
 RUN := .venv/bin
 SYNCED := .venv/.synced
-# Of `make test`, on two cores: a quarter of the time, its tests wait for the cluster.
+# Workers for `make test` on two cores. Its tests wait for the cluster a quarter of the time.
 WORKERS ?= 3
 .DEFAULT_GOAL := help
-# The machine's own certificates, as every other program here uses them.
+# Use the system's certificates, as every other program here does.
 export UV_SYSTEM_CERTS := 1
 # Without bytecode, each start of the operator would compile everything anew: seconds of CPU time.
 unexport PYTHONDONTWRITEBYTECODE
@@ -26,7 +26,7 @@ unexport PYTHONDONTWRITEBYTECODE
 help: ## Show this help
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  make %-13s %s\n", $$1, $$2}'
 
-# Tests build the control plane. Whoever wants to see something need not wait for that.
+# Tests build the control plane. These targets download it, so that you do not have to wait.
 demo cluster: export COUNTERSIGN_DOWNLOAD ?= 1
 
 demo: $(SYNCED) ## Run the demo on a temporary control plane (FULL=1 has all chapters; KEEP=1; LOCALE=zh-TW)
@@ -53,7 +53,8 @@ test-oldest: $(SYNCED) ## Run the main tests on the oldest supported Kubernetes 
 test-unit: $(SYNCED) ## Run only the unit tests (property tests use a twentieth of their examples)
 	@$(MAKE) --no-print-directory --jobs=2 $(filter --output-sync,$(.FEATURES:%=--%)) unit-a-o unit-p-z
 
-# Half of the folders each. That takes a fifth less time than workers of pytest, which all import all tests.
+# Each job runs half of the folders. That takes a fifth less time than pytest workers, each of
+# which imports all tests.
 unit-%: $(SYNCED)
 	@$(RUN)/pytest -q --hypothesis-profile brief $(wildcard tests/unit/[$*]*/ tests/unit/test_[$*]*.py)
 

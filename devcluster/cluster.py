@@ -94,7 +94,7 @@ class Cluster:
         """Return a user's token. Raises UnsupportedError if they have none."""
         credentials = self._access.people[user]
         token = credentials.get("token")
-        if token is None or "as" in credentials:  # That would be the token of who impersonates.
+        if token is None or "as" in credentials:  # With "as", the token is the impersonator's.
             raise UnsupportedError(f"{user} has no token of their own in this cluster")
         return str(token)
 

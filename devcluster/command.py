@@ -64,7 +64,7 @@ def run_in(cluster: Cluster, command: Sequence[str]) -> int:
         except SignalError as error:
             child.send_signal(error.number)
             child.wait()
-            raise  # Whatever the command makes of it, this process was to end.
+            raise  # This process must end, however the command handled the signal.
     signal.signal(signal.SIGINT, previous)
     return status if status >= 0 else 128 - status
 

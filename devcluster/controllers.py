@@ -65,7 +65,7 @@ class Controllers:
             # The default, 20 requests per second, would slow down tests with many Deployments.
             "--kube-api-qps=200",
             "--kube-api-burst=400",
-            "--horizontal-pod-autoscaler-sync-period=1s",  # Instead of 15.
+            "--horizontal-pod-autoscaler-sync-period=1s",  # The default is 15 seconds.
         ]
         scheduler = self._component(users.SCHEDULER)
         self._processes = [

@@ -31,7 +31,7 @@ apiServer:
   extraVolumes:
   - {{name: tokens, hostPath: {_TOKENS}, mountPath: {_TOKENS}, readOnly: true, pathType: File}}
 """
-# Tests deploy an image that does not exist. Here it is the one that Kubernetes has for waiting.
+# Tests deploy an image that does not exist. Here, its name is given to Kubernetes' pause image.
 _TAG_IMAGE = """\
 pause=$(ctr --namespace=k8s.io images list --quiet | grep --max-count=1 /pause:) &&
 ctr --namespace=k8s.io images tag "$pause" docker.io/example/web:1

@@ -1,11 +1,11 @@
 """Waits until admission policies are enforced.
 
 The API server enforces a new policy about a second after it was created, and its status does not
-say when. But it loads policies in the order of their creation. So we create one more policy, the
+show when. But it loads policies in the order of their creation. So we create one more policy, the
 sentinel, and wait until it is enforced.
 
 A mutating policy also needs the schema of the objects that it mutates, which the API server looks
-up every 5 seconds. Until then it refuses new objects that match the policy ("There can be a delay
+up every 5 seconds. Until then it rejects new objects that match the policy ("There can be a delay
 …"). So there is also a mutating sentinel, which matches all custom resources.
 """
 
@@ -82,7 +82,7 @@ def wait_until_enforced(
 
 
 def _enforced(kubectl: Kubectl, probes: str) -> bool:
-    """Whether the sentinels are enforced: the validating one refuses, and no schema is missing."""
+    """Whether the sentinels are enforced: the validating one rejects, and no schema is missing."""
     command = ("create", "--dry-run=server", "--filename=-")
     said = kubectl.run(*command, input=probes, check=False).stderr
     return _VALIDATING in said and _MUTATING not in said and _NO_SCHEMA not in said
@@ -99,7 +99,7 @@ def _probe(
 
 
 def _validating_sentinel() -> list[dict[str, Any]]:
-    """Return a policy that refuses a probe with a label."""
+    """Return a policy that rejects a probe with a label."""
     unlabelled = f"!has(object.metadata.labels) || !('{_PROBE}' in object.metadata.labels)"
     validation = {"expression": unlabelled, "message": "the sentinel is on duty"}
     spec = {**_matching([_CONFIG_MAP]), "validations": [validation]}

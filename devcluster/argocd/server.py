@@ -104,7 +104,7 @@ class ArgoCD:
             f"--repo-server=127.0.0.1:{self._ports['repo']}",
             "--repo-server-plaintext",
             f"--metrics-port={self._ports['metrics']}",
-            "--persist-resource-health",  # so that each object's can be read from its Application
+            "--persist-resource-health",  # so that the Application shows each object's health
         )
 
     def _component(self, name: str, *flags: str) -> Process:

@@ -65,7 +65,7 @@ def _client() -> httpx.Client:
     """A client that trusts the machine's own certificates, as every other program here does."""
     return httpx.Client(
         verify=ssl.create_default_context(),
-        headers={"Accept-Encoding": "identity"},  # The checksum is that of the file as it is.
+        headers={"Accept-Encoding": "identity"},  # The checksum is for the unencoded file.
         timeout=_SILENCE,
     )
 

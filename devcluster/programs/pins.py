@@ -19,10 +19,10 @@ LEAST_GO = (1, 26)
 ARGOCD = "3.6.1"
 ARGO_ROLLOUTS = "1.10.2"
 KUSTOMIZE_CONTROLLER = "1.9.6"
-# The last release whose module contains its web page. Later ones need Node to be built.
+# The last release whose module contains its web UI. Later ones need Node to be built.
 ALERTMANAGER = "0.31.1"
 HELM = "4.3.2"
-# 3.16.0, which Go calls so.
+# The Go module version of Prometheus 3.16.0.
 PROMETHEUS = "0.316.0"
 
 _VERSION_PACKAGE = "k8s.io/component-base/version"
@@ -191,7 +191,7 @@ PROMETHEUS_BUNDLE = Bundle(
     },
     packages=1284,
     minutes=3,
-    tags="remove_all_sd",  # It finds its targets in a file, and not in 25 clouds.
+    tags="remove_all_sd",  # It reads its targets from a file and needs no cloud discovery.
 )
 
 

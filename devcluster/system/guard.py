@@ -7,7 +7,7 @@ It detects the parent's end by the end of its standard input. There the parent c
 `watch PID` and `forget PID`, for processes that cannot join the group because they need the
 terminal. Watched processes are terminated as well.
 
-PR_SET_PDEATHSIG is no alternative: it needs Linux, some programs reset it, and it kills a child
+PR_SET_PDEATHSIG is not an alternative: it needs Linux, some programs reset it, and it kills a child
 when the *thread* that has started it ends.
 """
 

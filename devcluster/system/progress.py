@@ -58,7 +58,7 @@ class Compilation:
 
 @dataclass
 class Transfer:
-    """The progress of a download, in bytes. `size` is 0 if the server does not say it."""
+    """The progress of a download, in bytes. `size` is 0 if the server does not report it."""
 
     name: str
     size: int
@@ -67,7 +67,7 @@ class Transfer:
 
     @property
     def share(self) -> float:
-        """The share that is there, 0 to 1."""
+        """The share that has been downloaded, 0 to 1."""
         return self.received / self.size if self.size else 0.0
 
     def __str__(self) -> str:

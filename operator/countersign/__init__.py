@@ -1,1 +1,1 @@
-"""Countersign: actions on a cluster that need people's approval."""
+"""Countersign: actions on a cluster that require human approval."""

@@ -1,6 +1,6 @@
 """The exceptions of this package.
 
-Their messages are shown in the status of objects, so they say what to do next.
+Their messages are shown in the status of objects, so they explain what to do next.
 """
 
 from __future__ import annotations
@@ -108,7 +108,7 @@ def libraries_of(extra: str) -> str:
 
 
 def to_install(extra: str) -> str:
-    """Say how to install an extra where the operator or the server runs."""
+    """Explain how to install an extra where the operator or the server runs."""
     return f"pip install {libraries_of(extra)}, or an image built from Countersign's Dockerfile"
 
 

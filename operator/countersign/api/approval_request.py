@@ -212,7 +212,7 @@ class ApprovalRequest(Model):
 
     @property
     def left_to_undo(self) -> tuple[Step, ...]:
-        """Those of them that no request has undone."""
+        """The ``undoable_steps`` that no request has undone."""
         return tuple(step for step in self.undoable_steps if step.state != "Undone")
 
     @property

@@ -53,7 +53,7 @@ class CheckProgress(Model):
         self, check: PlannedCheck, time: datetime, values: Sequence[float]
     ) -> CheckProgress:
         """After the next measurement has returned a value for each series."""
-        # An infinite value, such as that of 1/0, can fail a check, but is no evidence for it.
+        # An infinite value, such as that of 1/0, can fail a check, but cannot make it pass.
         numbers = [v for v in values if isfinite(v) or not (isnan(v) or check.allows(v))]
         problem = "the query returned an infinite value" if values else "the query returned no data"
         problem = "the query returned NaN" if any(map(isnan, values)) else problem

@@ -39,7 +39,7 @@ class Metadata(Model):
     client_side_appliers: Annotated[tuple[int, ...], BeforeValidator(_client_side_appliers)] = (
         Field(default=(), validation_alias="managedFields", exclude=True)
     )
-    """The indexes of the entries in ``managedFields`` that kubectl takes for client-side apply."""
+    """The indexes of the entries in ``managedFields`` that kubectl treats as client-side apply."""
 
     @property
     def original(self) -> str | None:

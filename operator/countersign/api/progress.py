@@ -89,7 +89,7 @@ class StepProgress(Model):
 
     @property
     def has_done_nothing(self) -> bool:
-        """Whether it is known to have got no further than its start."""
+        """Whether the step has started and is known to have changed nothing."""
         return self.state == "Started" and self.changed is False
 
     @property

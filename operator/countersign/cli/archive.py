@@ -24,7 +24,7 @@ _PATIENCE = 60.0
 async def archive_requests(
     screen: Screen, settings: Settings, older_than: str, file: Path | None
 ) -> None:
-    """Archive old requests, and say what was done, also if an error ends it."""
+    """Archive old requests, and report what was done, even if an error ends it."""
     age = age_limit(older_than, "--older-than", "90d or 12w")
     if age < MIN_AGE:
         raise ClientError(

@@ -54,7 +54,7 @@ class PflagCommand(TyperCommand):
 
 
 class PflagGroup(TyperGroup):
-    """A program with such commands, whose options may also stand before them."""
+    """A program with such commands, whose options may also precede the command."""
 
     def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
         _convert_quickly(self, ctx)
@@ -100,9 +100,9 @@ def _convert_quickly(command: TyperCommand | TyperGroup, ctx: Any) -> None:
 
 
 class _Conversion:
-    """Converts the value of an option, if it has to be.
+    """Converts the value of an option only if it does not have the right type yet.
 
-    Typer imports pydantic first, also for texts, which takes as long as the rest of a command.
+    Typer imports pydantic first, even for strings, which takes as long as the rest of a command.
     """
 
     def coerce(self, value: Any, param: Any, ctx: Any) -> Any:
@@ -128,7 +128,7 @@ def _without_flags(
             elif not option.is_flag:
                 yield from (name, *(islice(words, 1) if value is None else [value]))
             elif value is not None and value not in _BOOLEANS:
-                yield f"{option.opts[0]}={value}"  # Typer says what is wrong.
+                yield f"{option.opts[0]}={value}"  # Typer reports the error.
             else:
                 is_on = (name in option.opts) is _BOOLEANS[value or "true"]
                 chosen = option.opts if is_on else option.secondary_opts

@@ -1,4 +1,4 @@
-"""Tells whether the user's own signature would count, and why not."""
+"""Determines whether the user's own signature would count, and why not."""
 
 from __future__ import annotations
 
@@ -29,9 +29,9 @@ METADATA_ONLY = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1"
 class OwnSignature:
     """Whether the user's signature would count for a request.
 
-    ``objection`` says why not; it is None if it would. ``breaks_glass`` is whether it would be
+    ``objection`` is why not; it is None if it would. ``breaks_glass`` is whether it would be
     enough in an emergency, and ``may_cancel`` whether the user may cancel the request, or stop it.
-    ``notice`` is what the user should know before, and the request does not say.
+    ``notice`` is what the user should know first that the request does not show.
     """
 
     user: str
@@ -85,7 +85,7 @@ async def own_signature(
 
 
 async def missing_role(client: Client, tier: Tier) -> str:
-    """Say that the user may not sign a tier, which ones they may, and what to ask for."""
+    """Explain that the user may not approve a tier, which ones they may, and what to ask for."""
     others = [Tier(each, tier.namespace) for each in Risk if each != tier.risk]
     allowed = await client.may_sign(others)
     known = " and ".join(each.risk for each in others if each in allowed)
@@ -136,7 +136,7 @@ async def notice(client: Client, request: ApprovalRequest, targets: Targets) -> 
 
 
 async def look_at_targets(client: Client, request: ApprovalRequest) -> Targets:
-    """Read the objects of the plan, which the operator does only after it was signed.
+    """Read the objects of the plan, which the operator does only after it was approved.
 
     What the user may not read counts as unchanged.
     """

@@ -1,4 +1,4 @@
-"""Reads what the user may read, and says what that leaves out."""
+"""Reads what the user may read, and reports what that leaves out."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Who the user is, and what they may sign."""
+"""Who the user is, and what they may approve."""
 
 from __future__ import annotations
 
@@ -55,9 +55,9 @@ async def who(connection: Connection) -> Person:
 
 
 async def may_sign(connection: Connection, tiers: Iterable[Tier]) -> set[Tier]:
-    """Return the tiers that the user may sign.
+    """Return the tiers that the user may approve.
 
-    If a risk has several namespaces, the first request asks for all namespaces at once.
+    If a risk has several namespaces, the first request checks all namespaces together.
     """
     wanted = set(tiers)
     several = {

@@ -54,7 +54,7 @@ async def repair_body(
 ) -> JsonObject:
     """The body of the new request.
 
-    Raises ``ClientError`` if the playbook does not fit, or to say which ones do if none is named.
+    Raises ``ClientError`` if the playbook does not fit, or to list which ones do if none is named.
     """
     if repair.playbook is None:
         raise ClientError(await _choices(client, repair.incident))
@@ -248,8 +248,8 @@ def _objections(playbook: Playbook, incident: Incident, *, dry_run: bool) -> lis
 class Links:
     """The incident and the playbook of a request.
 
-    If an object cannot be read, a text says why. ``draft`` is what its repair has become, if that
-    is not approved yet.
+    If an object cannot be read, a text explains why. ``draft`` is the playbook created from its
+    repair, if that is not approved yet.
     """
 
     incident_name: str | None = None

@@ -61,7 +61,7 @@ async def assessment_of(client: Client, request: ApprovalRequest, plan: Plan) ->
 
 
 def _as_recorded(request: ApprovalRequest) -> dict[str, object]:
-    """What the operator, which has seen everything, says in the request's status."""
+    """What the operator, which has seen everything, reports in the request's status."""
     status = request.status
     return {
         "message": status.message,

@@ -48,7 +48,7 @@ _TERMS = {
     "verify",
     "undoes",  # A policy can approve an undo without approvers.
 }
-"""When, how and as whom the action is approved and run. The other fields say why it is proposed."""
+"""When, how and as whom the action is approved and run. The other fields give the reason."""
 SAFEGUARD_FIELDS = ("rollbackOnFailure", "hold")
 """The API server accepts these only with ``spec.steps``, which older operators do not run."""
 

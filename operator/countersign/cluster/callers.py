@@ -1,9 +1,9 @@
 """Service accounts that call ``countersign server``: agents and Alertmanager.
 
-The API server says whose token it is, and accepts only those that were issued for this server. The
-token is used for nothing else: whatever the caller asks for is done as its account, by constrained
-impersonation. ``manifests/server/callers`` limits what that can be, and an admission policy rejects
-every signature that is made so.
+The API server reports whose token it is, and accepts only those that were issued for this server.
+The token is used for nothing else: whatever the caller asks for is done as its account, by
+constrained impersonation. ``manifests/server/callers`` limits what that can be, and an admission
+policy rejects every signature that is made this way.
 """
 
 from __future__ import annotations

@@ -64,7 +64,7 @@ class Response:
 
     status: int
     headers: Mapping[str, str]
-    """Those of ``joined``."""
+    """The headers, as ``joined`` returns them."""
     read: Callable[[], Awaitable[bytes]]
     readline: Callable[[], Awaitable[bytes]]
     """The next line of the body; empty at its end."""
@@ -147,8 +147,8 @@ class Connection(ABC):
         """Send a request; repeat it after a 403 once the API server is ready.
 
         An API server that has just started does not know any roles and forbids everything. And it
-        may not know its own tokens yet, which says nothing about the request: callers that repeat
-        requests themselves are told to do so.
+        may not know its own tokens yet, which is unrelated to the request. So callers that retry
+        requests themselves get a 503 instead of that 401.
         """
         try:
             return await self._send_patiently(call)

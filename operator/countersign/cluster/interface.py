@@ -42,7 +42,7 @@ class ServiceAccount:
 
     @classmethod
     def of_user(cls, user: str) -> ServiceAccount | None:
-        """Return the account with this user name; None if it is no service account."""
+        """Return the account with this user name; None if it is not a service account."""
         namespace, colon, name = user.removeprefix(_ACCOUNT_PREFIX).partition(":")
         return cls(namespace, name) if user.startswith(_ACCOUNT_PREFIX) and colon else None
 
@@ -130,7 +130,8 @@ class Api(Protocol):
         works without an account, and role bindings can remain after it is deleted.
 
         Raises ``NotAllowedError`` if the account has the annotation ``countersign.dev/operations``
-        without this operation. RBAC cannot tell a restart from a new image: both are a ``patch``.
+        without this operation. RBAC cannot distinguish a restart from a new image: both are a
+        ``patch``.
         """
         ...
 
@@ -209,7 +210,7 @@ class Api(Protocol):
     ) -> CommandResult:
         """Run a command in a container and wait until it ends.
 
-        An ``ApiError`` with a code says that the command was not started. Without a code, it may
+        An ``ApiError`` with a code means that the command was not started. Without a code, it may
         have run. ``printed`` gets its output, also after an error or a cancellation.
         """
         ...

@@ -10,7 +10,7 @@ from functools import partial
 class Resource:
     """A kind of objects in the API.
 
-    ``names`` are its short names and other aliases, in lower case. ``scalable`` says whether it has
+    ``names`` are its short names and other aliases, in lower case. ``scalable`` is whether it has
     a ``scale`` subresource.
     """
 

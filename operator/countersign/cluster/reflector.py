@@ -1,7 +1,8 @@
 """Lists and watches a collection, like client-go's reflector.
 
 It is used for policies, where an old state could approve what is forbidden. Kopf cannot be used: it
-does not say when all objects have been listed, nor that one was deleted while its watch was broken.
+does not report when all objects have been listed, nor that one was deleted while its watch was
+broken.
 """
 
 from __future__ import annotations

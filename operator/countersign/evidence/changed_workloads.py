@@ -64,7 +64,7 @@ def is_created_since(pod: JsonObject, moment: datetime) -> bool:
 
 
 def pod_spec_digest(live: JsonObject) -> str:
-    """Tells a later release. It leaves out the values that a plan would hide."""
+    """A digest to detect a later release. It omits the values that a plan would hide."""
     return digest_of_changes(differences({}, part(live, "spec", "template", "spec")))[-16:]
 
 

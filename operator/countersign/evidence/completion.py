@@ -55,7 +55,8 @@ def replacement_of(
 ) -> Progress | None:
     """The progress while the next pod of a workload must not be deleted; None once it may be.
 
-    ``deleted`` and ``following`` are the steps on its pods. A pod that is not ready is no loss.
+    ``deleted`` and ``following`` are the steps on its pods. A pod that is not ready does not count
+    as a loss.
     """
     ready = {pod["metadata"].get("uid"): pod for pod in own_pods if pods.is_ready(pod)}
     if following[0].target.uid not in ready:
@@ -91,7 +92,7 @@ def interruption_of(plan: Plan, step: PlanStep, live: JsonObject) -> Progress | 
 
 
 def _replaces_pods(plan: Plan, step: PlanStep) -> bool:
-    """Whether the plan says that the step starts or resumes a rollout."""
+    """Whether the plan states that the step starts or resumes a rollout."""
     radius, target = plan.blast_radius, step.target
     if radius is None or not target.api_version.startswith("apps/"):
         return False

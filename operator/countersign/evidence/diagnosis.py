@@ -1,6 +1,6 @@
 """Explains why a change did not take effect, from the state of pods and Warning Events.
 
-It reads them as the executing service account, and leaves out what cannot be read. It never changes
+It reads them as the executor service account, and leaves out what cannot be read. It never changes
 the outcome of a request.
 """
 

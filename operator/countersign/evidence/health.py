@@ -152,7 +152,7 @@ def _without_pods(change: ChangedWorkload, live: JsonObject, *, has_pods: bool) 
 
 
 def _counts(pod: JsonObject) -> bool:
-    """A pod that was evicted or deleted is no evidence."""
+    """Whether a pod counts as evidence. One that was evicted or deleted does not."""
     is_disrupted = _condition(pod, "DisruptionTarget").get("status") == "True"
     return not (pods.is_leaving(pod) or pods.has_ended(pod) or is_disrupted)
 

@@ -70,7 +70,7 @@ def pods_with_the_change(
 def outdated_pods(
     plan: Plan, progress: ExecutionProgress, own_pods: Sequence[JsonObject]
 ) -> Progress | None:
-    """The doubt if pods have started while a ConfigMap had the values that are now rolled back."""
+    """The result if pods started while a ConfigMap had the values that are now rolled back."""
     for restore in (entry for entry in progress.rollback if entry.changed):
         step, change = plan.steps[restore.step], progress.of_step(restore.step)
         if (

@@ -1,4 +1,4 @@
-"""Looks at the pods that a step has removed, whose fate its target does not show."""
+"""Looks at the pods that a step has removed, whose state its target does not show."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Says why pods are not ready, from their status and from Warning Events.
+"""Explains why pods are not ready, from their status and from Warning Events.
 
 Texts that a program has written are left out, because they may contain secrets.
 """
@@ -26,7 +26,7 @@ _REPEATS_STATUS = re.compile(r"Back-off (?:restarting|pulling) .*|Error: \w+", r
 
 
 def describe_pod(pod: JsonObject, warnings: Iterable[JsonObject]) -> str:
-    """Why a pod is not ready: its status, and its latest Event if that says something else."""
+    """Why a pod is not ready: its status, and its latest Event if that adds something."""
     name, status = pods.name_of(pod)[1], symptom(pod)
     about = (each for each in warnings if _is_about(each, "Pod", name))
     latest = next(
@@ -47,7 +47,7 @@ def cannot_start(pod: JsonObject) -> bool:
 
 
 def symptom(pod: JsonObject) -> str:
-    """What its status says about a pod that is not ready; may be empty."""
+    """What its status reports about a pod that is not ready; may be empty."""
     if pods.is_leaving(pod):
         metadata = part(pod, "metadata")
         since = f"it has been terminating since {metadata.get('deletionTimestamp')}"

@@ -110,7 +110,7 @@ def changed_later(message: str) -> Finding:
 
 
 def conclusion(findings: Sequence[Finding]) -> Finding:
-    """Harm is never outweighed by an unknown. A later change can explain alerts, though."""
+    """The decisive finding. Harm outranks an unknown, but a later change can explain alerts."""
 
     def rank(finding: Finding) -> tuple[bool, ...]:
         return (

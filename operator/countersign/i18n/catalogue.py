@@ -114,7 +114,7 @@ def shape(text: str) -> str:
 
 
 def _by_specificity(text: str) -> tuple[int, str]:
-    """Sort texts that say the most without their placeholders first."""
+    """Sort the entries with the most text outside their placeholders first."""
     return -len(PLACEHOLDER.sub("", text)), text
 
 

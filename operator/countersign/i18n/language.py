@@ -1,12 +1,12 @@
-"""The language and the time zone of the people who read chat messages and the knowledge base.
+"""The language and the time zone of the users who read chat messages and the knowledge base.
 
 The operator writes English everywhere else: the status of a request is for programs as well, and
 every version can read it. ``Language.translate`` translates such a text when it is written for
-people. So messages that were stored before are translated too, and what the catalogue does not have
+users. So messages that were stored before are translated too, and what the catalogue does not have
 stays English.
 
 A long text is put together from several entries of the catalogue: the parts between full stops,
-semicolons, colons and commas. People can write something that looks like a text of the operator,
+semicolons, colons and commas. Users can write something that looks like a text of the operator,
 but a translation has all values of the original, so nothing can be hidden by that.
 """
 
@@ -36,7 +36,7 @@ from countersign.schema.models import format_seconds
 MOST_PARTS = 3
 """The most parts of one entry."""
 _DEEPEST = 5
-"""No text of the operator has more texts within each other, but other people could write one."""
+"""No text of the operator has more texts within each other, but a user could write one."""
 
 
 class Locale(StrEnum):
@@ -94,7 +94,7 @@ class Language:
 
     def time(self, moment: datetime) -> str:
         """Format a time, to the second unless it is for chat."""
-        if moment.year == MAXYEAR:  # The year 10000 is none.
+        if moment.year == MAXYEAR:  # Converting it could overflow into the year 10000.
             return format_seconds(moment)
         local = moment.astimezone(self._zone)
         if self._short_times:

@@ -20,4 +20,4 @@ class Backends:
     repository: IncidentRepository
     clock: Clock
     language: Language = ENGLISH
-    """Of knowledge entries, timelines and proposals."""
+    """The language of knowledge entries, timelines and proposals."""

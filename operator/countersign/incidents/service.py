@@ -114,7 +114,7 @@ class IncidentService:
         return found if found is not None and found.metadata.uid == repair.uid else None
 
     async def _save_playbook_by_hand(self, incident: Incident) -> None:
-        """Create a draft of a playbook if the notes say what was done, step by step."""
+        """Create a draft of a playbook if the notes describe what was done, step by step."""
         extracted = playbook_by_hand(incident, self._clock.now())
         if extracted is None:
             return

@@ -22,7 +22,7 @@ _ROUTINE = ("CordonNode", "DrainNode", "PauseRollout", "SuspendFlux")
 
 
 def is_routine(request: ApprovalRequest) -> bool:
-    """Whether the change is meant to be temporary, so that undoing it says nothing about it."""
+    """Whether the change is meant to be temporary, so that an undo does not mean that it failed."""
     plan = request.status.plan
     return plan is not None and all(step.operation.type in _ROUTINE for step in plan.steps)
 

@@ -45,7 +45,7 @@ _RETRY_WRITE_SECONDS = 2.0
 
 @dataclass(frozen=True)
 class Unwritten:
-    """An outcome that the API server rejected to store, perhaps because the request was deleted."""
+    """An outcome that the API server did not store, perhaps because the request was deleted."""
 
     before: ApprovalRequest
     after: ApprovalRequest
@@ -84,7 +84,7 @@ class Reconciler:
         revert_watch: float = 20.0,
         prometheus: Prometheus | None = None,
     ) -> None:
-        """``parallel`` limits how many changes are made at once.
+        """``parallel`` limits how many changes are made concurrently.
 
         ``revert_watch``: seconds to keep watching a change that a controller may overwrite.
         """

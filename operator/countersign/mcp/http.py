@@ -34,8 +34,8 @@ def create_app(connection: Connection, url: str) -> Starlette:
         verifier.client_of,
         web_page=url,
         token_verifier=verifier,
-        # Without the URL of a resource server, it does not tell clients where they could log in.
-        # They cannot: their tokens come from the API server, which is no OAuth server.
+        # Without the URL of a resource server, it does not advertise where clients could log in.
+        # They cannot: their tokens come from the API server, which is not an OAuth server.
         auth=AuthSettings(issuer_url=url, resource_server_url=None),
         subscriptions=False,  # Nothing changes, and their streams would never end.
     )

@@ -1,4 +1,4 @@
-"""Offers a request's web page to the human, if the agent's program can open pages."""
+"""Offers to open a request in the web UI for the user, if the agent's program can open pages."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from countersign.text.untrusted import clip
 
 _OPENS_PAGES = ClientCapabilities(elicitation=ElicitationCapability(url=UrlElicitationCapability()))
 _ANSWERS_ASK = "2026-07-28"
-"""The first version of the protocol in which a tool's answer asks the human."""
+"""The first version of the protocol in which a tool's result can prompt the user."""
 _REMEMBERED = 1000
 _MAX_SUMMARY = 300
 
@@ -42,7 +42,7 @@ class Page:
     def offer(self, context: Context, request: ApprovalRequest) -> ElicitRequestURLParams | None:
         """The offer to open the page: once for each request, while signatures are missing."""
         uid, plan, url = request.metadata.uid, request.status.plan, self.of(request)
-        if context.input_responses:  # To an offer, which another replica may have made.
+        if context.input_responses:  # The reply to an offer, possibly another replica's.
             self._offered.append(uid)
         if (
             url is None

@@ -32,7 +32,7 @@ from countersign.mcp.server import LIMIT, ClientOf, Namespace, Text, Tools
 from countersign.text.untrusted import one_line
 
 _MOMENT = 15.0
-"""How many seconds to wait for what the operator does at once."""
+"""How many seconds to wait for what the operator does immediately."""
 Name = Annotated[str, Field(description="Name of the request, such as shop/restart-web-x7k2q.")]
 Reason = Annotated[
     str, Field(description="The reason, for approvers: what you observed and what you expect.")

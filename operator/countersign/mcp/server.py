@@ -56,7 +56,7 @@ class Server(MCPServer):
     """
 
     async def list_tools(self) -> list[Tool]:
-        """All tools, with input schemas that say so, and short output schemas."""
+        """All tools, with input schemas that forbid unknown arguments, and short output schemas."""
         return [
             each.model_copy(
                 update={

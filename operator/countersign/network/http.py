@@ -158,7 +158,7 @@ async def _body(response: httpx.Response, limit: int) -> bytes:
 
 
 def _reason(error: Exception) -> str:
-    """Say in a few words what was wrong. The text of an error can contain the URL."""
+    """Describe the error in a few words. The text of an error can contain the URL."""
     cause: BaseException | None = error
     while cause is not None:
         if isinstance(cause, ssl.SSLCertVerificationError):

@@ -15,7 +15,8 @@ from countersign.errors import ConfigError
 async def serving(app: web.Application, host: str, port: int, *, advice: str) -> AsyncIterator[int]:
     """Serve during the block. Yields the port, which is a free one if ``port`` is 0.
 
-    Raises ``ConfigError`` if the address cannot be used; ``advice`` says how to choose another one.
+    Raises ``ConfigError`` if the address cannot be used; ``advice`` explains how to choose another
+    one.
     """
     runner = web.AppRunner(app, access_log=None, handle_signals=False, handler_cancellation=True)
     await runner.setup()

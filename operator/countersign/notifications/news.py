@@ -38,7 +38,7 @@ class NewsKind(StrEnum):
 
 @dataclass(frozen=True)
 class News:
-    """An item. ``number`` tells it from others of its kind: a plan's revision, or a time."""
+    """An item. ``number`` distinguishes items of the same kind: a plan's revision, or a time."""
 
     kind: NewsKind
     number: int | None = None

@@ -243,7 +243,7 @@ class Apply(DryRunOperation):
 
 
 def _without_nulls(value: Any) -> Any:
-    """Leave them out of a new object, like kubectl. A quantity would be stored as zero."""
+    """Omit nulls from a new object, like kubectl. A null quantity would be stored as zero."""
     if isinstance(value, dict):
         return {key: _without_nulls(item) for key, item in value.items() if item is not None}
     return list(map(_without_nulls, value)) if isinstance(value, list) else value

@@ -144,7 +144,7 @@ class RunJob(Operation):
                 )
             return _outcome(path, found, earlier=True)
         # If it is late, a missing Job may have run and been removed. So it is not created any more,
-        # and a dry run only tells whether it exists.
+        # and a dry run only shows whether it exists.
         is_late = context.age > timedelta(seconds=LATE)
         try:
             job = await _create(api, self, planned, path, context, dry_run=is_late)

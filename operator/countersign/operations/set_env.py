@@ -252,7 +252,7 @@ class Edit:
 def _container_edits(parameters: SetEnvParameters, container: Container) -> list[Edit]:
     """The variables of a container that change.
 
-    A hidden value always counts as changed. Otherwise, plans would tell whether a guess is right.
+    A hidden value always counts as changed. Otherwise, plans would reveal whether a guess is right.
     """
     now = {str(entry.get("name")): entry for entry in _env(container)}
     put = [Edit(name, now.get(name), value) for name, value in sorted(parameters.put.items())]

@@ -75,7 +75,7 @@ def whole_number(text: str, what: str, lowest: int, highest: int) -> int:
 
 
 def parse_arguments(words: Sequence[Word]) -> Arguments:
-    """Separate flags, which may stand anywhere before ``--``, from positional arguments."""
+    """Separate flags, which may appear anywhere before ``--``, from positional arguments."""
     arguments = Arguments()
     rest = iter(words)
     flag: str | None = None  # The long flag without a value just before this word.

@@ -60,7 +60,7 @@ def is_prose(word: str) -> bool:
 def reject_prose(unquoted: Sequence[str], *, names: bool) -> None:
     """Raise ``ProseError`` for words of a sentence.
 
-    ``names`` tells whether the words are names of objects, of which more are rejected.
+    ``names`` is whether the words are names of objects, of which more are rejected.
     """
     for before, word in pairwise(["", *unquoted]):
         plain = word.rstrip(",;:").lower()

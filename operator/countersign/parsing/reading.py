@@ -2,7 +2,7 @@
 
 What users copy along with an action is removed: a prompt, a bullet or number, a code block or
 quotes, a label such as "Action:", and the ID of an incident. Any other words are rejected. If they
-surround a command and say nothing about it, the error suggests the command without them.
+surround a command and do not affect its meaning, the error suggests the command without them.
 """
 
 from __future__ import annotations
@@ -123,8 +123,8 @@ def bare_action(text: str) -> str:
 def _among_words(text: str, error: ProseError) -> ParseError:
     """The error for a text that has other words besides a command; ``error`` if it has none.
 
-    It suggests the command if all those words are known to say nothing about it. Agents send what
-    they are told, and other words may name a namespace or more objects.
+    It suggests the command if all those words are known not to affect its meaning. Agents send
+    whatever is suggested, and other words may name a namespace or more objects.
     """
     starts = [found.start() for found in _COMMAND_START.finditer(text)]
     if len(starts) > 1:

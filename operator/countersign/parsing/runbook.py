@@ -66,7 +66,7 @@ def parse_steps(steps: Sequence[str | RunbookStep]) -> list[RunbookStep | Foreig
 
 
 def is_read_only(text: str) -> bool:
-    """Whether a step is left out wherever it stands."""
+    """Whether a step is left out regardless of its position."""
     return isinstance(_parse_step(text, is_after_change=True), ReadOnly)
 
 

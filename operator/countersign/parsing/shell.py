@@ -98,7 +98,7 @@ _ERRORS = (
 
 @dataclass(frozen=True, slots=True)
 class Word:
-    """A word without its quotes; ``quoted`` tells whether any part of it was quoted or escaped."""
+    """A word without its quotes; ``quoted`` is whether any part of it was quoted or escaped."""
 
     text: str
     quoted: bool = False

@@ -39,7 +39,7 @@ class RememberingPolicy(ParsedPolicy):
 
 @dataclass(frozen=True)
 class _Limit:
-    """So many approvals of what a policy matches, or of the automatic ones, in a period."""
+    """A limit per period on the approvals that a policy matches, or on the automatic ones."""
 
     policy: ParsedPolicy
     count: int

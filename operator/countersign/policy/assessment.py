@@ -132,7 +132,8 @@ class Assessment:
     def needs_new_plan(self) -> bool:
         """Whether a policy requires a safeguard that the plan lacks.
 
-        A plan that has the rollback keeps its approvals, even if it does not say who requires it.
+        A plan that has the rollback keeps its approvals, even if it does not record who requires
+        it.
         """
         planned = self.plan.safeguards
         as_planned = {"rollback_required": planned.rollback_required}
@@ -205,7 +206,7 @@ class Assessment:
 
     @property
     def may_be_automatic(self) -> bool:
-        """Whether nothing lasting speaks against automatic approval."""
+        """Whether every objection to automatic approval ends at a known time."""
         return all(each.until is not None for each in self.objections)
 
     @cached_property

@@ -164,7 +164,7 @@ class PastApproval:
     def repeats(self, facts: RequestFacts, proposed_at: datetime, first_version: int) -> bool:
         """Whether it does, or has done, a step of a request after that was proposed.
 
-        ``proposed_at`` is only exact to a second, so resource versions tell what came first. If the
+        ``proposed_at`` is only exact to a second, so resource versions show what came first. If the
         request's ``first_version`` is not known (0), one of the same second counts as earlier.
         """
         if self.failed or self.facts.steps.isdisjoint(facts.steps):

@@ -99,7 +99,7 @@ def _signed_at(request: ApprovalRequest) -> datetime | None:
 
 
 class DifferenceKind(StrEnum):
-    """What would have become of a request, if not the same."""
+    """The ways in which the outcome of a request can differ in a replay."""
 
     WITHOUT_PEOPLE = "WithoutPeople"
     ENOUGH_SIGNATURES = "EnoughSignatures"
@@ -113,7 +113,7 @@ class DifferenceKind(StrEnum):
 
 @dataclass(frozen=True)
 class ReplayDifference:
-    """How a request would have gone, if not as it went.
+    """How the outcome of a request would have differed.
 
     ``missing`` are the signatures that it lacked. If it was stopped, ``reason`` is that of the
     condition Approved, and ``until`` is when it would have gone on, if that is known.

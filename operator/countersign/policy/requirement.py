@@ -1,9 +1,9 @@
 """The interface of everything that a policy can require.
 
 The requirements themselves are in
-- ``quorum.py``: who has to sign, and which signatures count,
+- ``quorum.py``: who has to approve, and which signatures count,
 - ``exemptions.py``: automatic approval and break-glass,
-- ``freeze_windows.py`` and ``limits.py``: when a signed request has to wait,
+- ``freeze_windows.py`` and ``limits.py``: when a request with all its approvals has to wait,
 - ``justification.py``: the description and the links that a request must have,
 - ``safeguards.py``: what a plan has to include,
 - ``restrictions.py``: expiry, denial and the kill switch.
@@ -67,7 +67,7 @@ class Denial(Blocker):
 class TrustScore:
     """The trust in an operation, from 0 to 1; ``about`` names the playbook or the operation.
 
-    If the trust is unknown, it is None and ``about`` says why. ``retry_at`` is when to read it
+    If the trust is unknown, it is None and ``about`` explains why. ``retry_at`` is when to read it
     again.
     """
 

@@ -168,7 +168,7 @@ class RequestController:
         return result.seconds_until_next(self._clock.now(), self._sweep)
 
     def _limit(self, entry: TrackedRequest) -> AbstractAsyncContextManager[None]:
-        """Limit how many pending requests are processed and in memory as models at once."""
+        """Limit how many pending requests are processed and in memory as models concurrently."""
         if isinstance(entry.latest, ApprovalRequest):
             return nullcontext()  # The next step of a request that has just been processed.
         status = (entry.latest or {}).get("status") or {}
@@ -186,7 +186,7 @@ class RequestController:
         """The request as a model; None if it cannot be read.
 
         Another version of the operator may have written it, for example during an upgrade. So it
-        is left as it is for an operator that can read it, and an Event says so.
+        is left as it is for an operator that can read it, and an Event reports that.
         """
         if not isinstance(latest, Mapping):
             return latest

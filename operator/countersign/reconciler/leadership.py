@@ -27,7 +27,7 @@ from countersign.timing.clock import Clock
 
 log = structlog.get_logger()
 _LEASES_PER_ROLLOUT = 20
-"""While a rollout changes the watched namespaces, replicas differ for up to so many durations."""
+"""For how many Lease durations replicas may serve different namespaces during a rollout."""
 
 
 class Leadership:

@@ -113,7 +113,7 @@ class PolicyWatch:
         await reflector.run(_NamespaceHandler(self._policy_cache, self._requeue, self._count))
 
     def _count(self, delay: float) -> None:
-        """Say in the status of policies, after some seconds, how many namespaces match then."""
+        """After ``delay`` seconds, update the number of matching namespaces in policy statuses."""
         self._start("count", lambda: self._count_after(delay))
 
     async def _count_after(self, delay: float) -> None:
@@ -123,7 +123,7 @@ class PolicyWatch:
     async def _read_history(self) -> None:
         """Read earlier requests, again if a new policy looks further back.
 
-        Kopf also lists those that are not complete, but does not tell when it has listed all.
+        Kopf also lists those that are not complete, but does not report when it has listed all.
         """
         while self._policy_cache.needs_history:
             length = self._policy_cache.required_history

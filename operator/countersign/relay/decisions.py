@@ -1,6 +1,6 @@
 """Answers users in chat, for every service.
 
-These checks tell users early what would not count. Admission and the operator enforce them.
+These checks show users early what would not count. Admission and the operator enforce them.
 """
 
 from __future__ import annotations

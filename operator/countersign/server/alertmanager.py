@@ -66,7 +66,7 @@ class AlertReceiver:
             return HTTPStatus.UNAUTHORIZED, text
         connection = self._callers.acting_as(sender)
         async with self._senders.of(sender.user), asyncio.timeout(_TIMEOUT):
-            # Before reading: anybody can create accounts, but only some namespaces may send alerts.
+            # Before reading: anyone can create accounts, but only some namespaces may send alerts.
             await Client(connection, sender.namespace).who()
             try:
                 reports = await self._read(request, sender)

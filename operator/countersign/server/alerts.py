@@ -40,7 +40,7 @@ _SUMMARY, _CATEGORY, _SERVICE = 1024, 128, 253
 
 @dataclass(frozen=True)
 class LabelNames:
-    """Which labels of alerts say what an incident contains."""
+    """Which labels of alerts determine what an incident contains."""
 
     namespace: str
     category: str
@@ -123,17 +123,17 @@ def _order(signal: Signal) -> tuple[str, list[tuple[str, str]]]:
 
 
 def _affected(labels: Mapping[str, str], names: Sequence[str]) -> str:
-    """Return the name of the affected service, and not of the exporter that tells of it."""
+    """Return the name of the affected service, and not of the exporter that reports it."""
     if about := _first(labels, _OBJECTS) or _machine(labels):
         labels = {name: labels[name] for name in labels.keys() - _OF_EXPORTER}
     return _first(labels, names) or about
 
 
 def _machine(labels: Mapping[str, str]) -> str:
-    """Return the name of a machine, if node-exporter or kube-state-metrics tells of one."""
+    """Return the name of a machine, if node-exporter or kube-state-metrics reports one."""
     if "node-exporter" in labels.get("job", ""):
         return _first(labels, ("node", "nodename", "instance"))
-    # Alerts about containers have the name of theirs instead, and can have a node as well.
+    # Alerts about containers have that container's name instead, and can also have a node.
     exporter = re.search("kube-state-metrics|kube-rbac-proxy", labels.get("container", ""))
     return labels.get("node", "") if exporter else ""
 
@@ -149,5 +149,5 @@ def public(summary: str) -> str:
 
 
 def _short(text: str, limit: int) -> str:
-    """A text of others in one line. It is cut first, so that long ones cost no time."""
+    """An untrusted text in one line. It is truncated first, so that long ones are not slow."""
     return clip(text[: limit + 1], limit)

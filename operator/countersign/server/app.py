@@ -110,7 +110,7 @@ def _protection(login: Login) -> Middleware:
             answer.headers.update(HEADERS)
             raise
         if isinstance(response, web.FileResponse):
-            response.enable_compression()  # Not of pages: the size could tell what is in them.
+            response.enable_compression()  # Not for pages: their size could reveal content.
         if not response.prepared:
             response.headers.update(HEADERS)
         return response
@@ -186,7 +186,7 @@ class _Routes:
         return await _answer(user, request_page.request(user, _name(request)))
 
     async def act(self, request: web.Request) -> web.Response:
-        """Do what a button says, and show the request again."""
+        """Perform the action of a button, and show the request again."""
         user, name = await self._login.user(request), _name(request)
         form = {key: str(value) for key, value in (await request.post()).items()}
         try:
@@ -255,7 +255,7 @@ def _client_error(user: User, error: ClientError | ApiError) -> ClientError:
 
 
 async def _act(user: User, name: str, action: str, form: Mapping[str, str]) -> str:
-    """Do what a button says. Returns the request to show next."""
+    """Perform the action of a button. Returns the request to show next."""
     client, comment = user.client, form.get("comment", "").strip() or None
     match action:
         case "approve" | "deny" | "break-glass":
@@ -294,7 +294,7 @@ async def _sign(
     form: Mapping[str, str],
     comment: str | None,
 ) -> None:
-    """Sign the plan that the page has shown, and no other."""
+    """Approve or deny the plan that the page has shown, and no other."""
     digest = signing.digest_to_sign(request, user.person, form.get("plan", ""))
     if request.metadata.uid != form.get("uid"):
         raise ClientError(f"{request.key} was deleted and recreated since it was shown.")

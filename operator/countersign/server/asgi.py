@@ -1,4 +1,4 @@
-"""Serves an ASGI application on the same port as the web page."""
+"""Serves an ASGI application on the same port as the web UI."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Serves the page in the cluster."""
+"""Serves the web UI in the cluster."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def run(settings: ServerSettings) -> None:
 
 async def _run(settings: ServerSettings) -> None:
     configuration = await load_configuration()
-    # A client certificate would count before the user's token.
+    # A client certificate would take precedence over the user's token.
     configuration.cert_file = configuration.key_file = None
     connection = HttpsConnection(
         configuration, timeout=_TIMEOUT, patience=_TIMEOUT, name="countersign-server"

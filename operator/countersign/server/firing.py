@@ -4,7 +4,7 @@ Alerts that are reported together are one incident in each namespace, for as lon
 an alert in common. Only alerts that begin after a repair are a new incident.
 
 As in Alertmanager, alerts with the same labels are the same one if their times overlap. The key of
-their group is no help: it contains the matchers of the route.
+their group cannot identify them: it contains the matchers of the route.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from countersign.server.alerts import public
 _RENEWED = timedelta(hours=1)
 """How old the value can become. Alertmanager repeats alerts, by default every 4 hours."""
 _FORGOTTEN = timedelta(days=3)
-"""When alerts that are not repeated must have ended. It is not reported of silenced ones."""
+"""When alerts that are not repeated must have ended. Silenced alerts report no end."""
 _NEVER = datetime.max.replace(tzinfo=UTC)
 _MAX_SIGNALS = 16
 
@@ -51,7 +51,7 @@ class FiringIncident:
     def label(self, signals: Iterable[Signal], *, reported: bool) -> str | None:
         """Return the new value of the label; None if the alerts have ended.
 
-        ``reported`` says whether the message contains some of them.
+        ``reported`` is whether the message contains some of them.
         """
         if all(each.ends_at for each in signals) or (self.forgotten and not reported):
             return None

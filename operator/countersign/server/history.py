@@ -148,7 +148,7 @@ def _offered(names: set[str], chosen: str) -> list[str]:
 
 
 async def spreadsheet(user: User, chosen: Filter) -> str:
-    """The wanted requests that have ended as CSV, with the mark by which Excel knows UTF-8."""
+    """The wanted requests that have ended as CSV, with a UTF-8 byte order mark for Excel."""
     now = datetime.now(UTC)
     phases = [each for each in ENDED if not chosen.outcome or each in OUTCOMES[chosen.outcome]]
     if not phases:

@@ -40,7 +40,7 @@ class Repairable:
 
 
 async def incidents(user: User, problem: str = "") -> str:
-    """The page of all open incidents. ``problem`` says why nothing was proposed."""
+    """The page of all open incidents. ``problem`` explains why nothing was proposed."""
     menu, found, playbooks = await gather(
         pages.menu(user),
         _read(user, INCIDENT_PLURAL, Incident),

@@ -1,4 +1,4 @@
-"""Serves the page on the user's own machine, with the credentials of their kubeconfig."""
+"""Serves the web UI on the user's own machine, with the credentials of their kubeconfig."""
 
 from __future__ import annotations
 

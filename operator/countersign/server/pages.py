@@ -87,7 +87,7 @@ class User:
 class Menu:
     """What every page shows: the requests that wait for the user, and policies that stop all.
 
-    ``frozen`` says until when freeze windows hold up some of these requests, by their keys.
+    ``frozen`` is until when freeze windows hold up some of these requests, by their keys.
     ``namespaces`` are the only ones whose requests the user may list; None if they may list all.
     ``with_incident`` has the keys of the requests whose incident is known to exist.
     """
@@ -112,7 +112,7 @@ async def menu(user: User) -> Menu:
 
 
 async def _to_sign(user: User) -> tuple[list[ApprovalRequest], Sequence[str] | None]:
-    """The requests that the user can sign, and the namespaces as in ``Menu``."""
+    """The requests that the user can approve, and the namespaces as in ``Menu``."""
     found: list[ApprovalRequest] = []
 
     def collect(item: JsonObject) -> bool:
@@ -180,7 +180,7 @@ def render(
 
 
 def problem(user: User | None, text: str, *, again: str = "") -> str:
-    """A page that only says what went wrong. ``again`` is where to log in again, if that helps."""
+    """A page that only shows what went wrong. ``again`` is where to log in again, if that helps."""
     return render("problem.html", user, None, problem=text, again=again)
 
 

@@ -35,7 +35,7 @@ _EARLIER = 5
 _MANY = 12
 """The number of changes or changed lines above which approvers must scroll before deciding."""
 _WATCHED_SECONDS, _CHECKED_SECONDS = 3, 15
-"""How often the page asks for news while the request runs, and otherwise: its target can change."""
+"""How often the page polls while the request runs, and otherwise, since its target can change."""
 
 
 @dataclass(frozen=True)
@@ -54,7 +54,7 @@ class Actions:
 async def request(
     user: User, name: str, problem: str = "", form: Mapping[str, str] | None = None
 ) -> str:
-    """One request; ``problem`` says why an action with this ``form`` was rejected."""
+    """One request; ``problem`` explains why an action with this ``form`` was rejected."""
     client, me = user.client, user.person
     found, now = await client.request(name), datetime.now(UTC)
     menu, links, earlier, running, old = await gather(

@@ -24,7 +24,7 @@ _MAX_PODS = 500
 
 @dataclass(frozen=True)
 class Rollout:
-    """``updated`` of ``total`` pods have the new template; ``causes`` say why pods are not ready.
+    """``updated`` of ``total`` pods have the new template; ``causes`` are why pods are not ready.
 
     Each cause has the number of pods that it keeps from being ready.
     """
@@ -58,7 +58,7 @@ async def _read(client: Client, target: ObjectReference) -> Rollout | None:
         query = (("labelSelector", labels), ("limit", str(_MAX_PODS)))
         own = Call("GET", ObjectPath("v1", "pods", target.namespace).url, query=query)
         items = listed(await client.connection.request(own), "items") if labels else []
-    except ApiError:  # They may not read it, or it was deleted. The request says how it goes on.
+    except ApiError:  # They may not read it, or it was deleted. The request shows the progress.
         return None
     status, total = part(live, "status"), number(part(live, "spec"), "replicas")
     return Rollout(

@@ -49,7 +49,7 @@ class Freeze:
 async def rules(user: User) -> str:
     """The page with all rules that the user may read."""
     reader, now = PermittedReader(user.client), datetime.now(UTC)
-    # Without the right to read namespaces, the page is about policies alone.
+    # Without permission to read namespaces, the page is about policies alone.
     namespaces = PermittedReader(user.client).namespaces()
     menu, policies, labels_of = await gather(pages.menu(user), reader.policies(), namespaces)
     protected = [

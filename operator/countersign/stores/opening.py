@@ -58,7 +58,7 @@ async def warn_of_unused_config_maps(name: str, connection: Connection, namespac
 def open_archive(url: str, file: Path | None = None, *, migrate: bool = True) -> Archive:
     """Open a file, or else the knowledge database, without reading it yet.
 
-    ``migrate`` tells whether to bring the database up to date. Raises ``StoreError``.
+    ``migrate`` is whether to bring the database up to date. Raises ``StoreError``.
     """
     if file is not None:
         return FileArchive(file)

@@ -109,7 +109,7 @@ class ExecutionFilter:
     limit: int = 200
     until: datetime | None = None
     namespace: str | None = None
-    """That of the request."""
+    """The namespace of the request."""
 
     def matches(self, execution: Execution) -> bool:
         return (

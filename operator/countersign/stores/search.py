@@ -31,9 +31,9 @@ _MAX_WORD_LENGTH = 64
 _MAX_QUERY_TERMS = 48
 _TITLE_WEIGHT, _TAG_WEIGHT, _CONTENT_WEIGHT = 3, 2, 1
 _CONTAINED_WEIGHT = 0.6
-"""Of a term that contains the one in the query."""
+"""The weight of a term that contains the one in the query."""
 _SIMILAR_WEIGHT = 0.5
-"""Of a term with similar spelling, times the similarity."""
+"""The weight of a term with similar spelling, times the similarity."""
 _MIN_SIMILARITY = 0.5
 _MIN_SIMILAR_LENGTH = 3
 """Shorter words match only themselves."""

@@ -79,11 +79,11 @@ class StoreOptions:
     """The settings of all stores. Each store uses some of them."""
 
     connection: Connection | None = None
-    """To the API server, for ConfigMaps."""
+    """The connection to the API server, for ConfigMaps."""
     namespace: str = "countersign-system"
     shards: int = 32
     entries: int = 1000
     url: str = ""
-    """Of the database."""
+    """The URL of the database."""
     migrate: bool = True
     """Whether to migrate an older schema; otherwise it is an error."""

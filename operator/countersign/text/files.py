@@ -106,7 +106,7 @@ class _Loader(yaml.SafeLoader):
     def __init__(self, text: str) -> None:
         super().__init__(text)
         self._extents: dict[yaml.Node, _Extent] = {}
-        """Of each node that has been read to its end."""
+        """The extent of each node that has been read completely."""
         self._depth = 0
         self._added_by_aliases = 0
 

@@ -1,4 +1,4 @@
-"""Limits how many tasks run at once, and how often something is done.
+"""Limits how many tasks run concurrently, and how often something is done.
 
 When the operator starts, and after an outage, there are thousands of objects to process. If it
 processed all at once, renewals of its Lease would be delayed until the Lease is lost, and the

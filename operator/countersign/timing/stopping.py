@@ -12,7 +12,7 @@ from countersign.text.untrusted import clip
 
 T = TypeVar("T")
 _REASON_LIMIT = 300
-"""Characters. A long comment must not displace what is said after it."""
+"""Characters. A long comment must not displace the text that follows it."""
 
 
 class StoppedError(CountersignError):
@@ -20,7 +20,7 @@ class StoppedError(CountersignError):
 
 
 class Stop(asyncio.Event):
-    """An event that also says why it was set."""
+    """An event that also records why it was set."""
 
     reason = "stopped"
     """The rest of a sentence that begins with "It was"."""
@@ -32,7 +32,7 @@ class Stop(asyncio.Event):
 
     @cached_property
     def of_rollback(self) -> Stop:
-        """The stop for taking back what the work has done."""
+        """The stop for rolling back what the work has done."""
         stop = Stop()
         stop.only_watching = self.only_watching
         return stop

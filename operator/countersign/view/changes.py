@@ -71,7 +71,7 @@ def _new_object(step: PlanStep) -> str:
 
 
 def _without_quotes(step: PlanStep, change: Change) -> Change:
-    """Remove the quotes that tell a string from other JSON values, where it is clearly a text."""
+    """Remove the quotes that distinguish a string from other JSON values, if it is clearly text."""
     if not isinstance(step.operation, DryRunOperation):  # Others do not quote their values.
         return change
     before, after = unquoted(change.before), unquoted(change.after)
@@ -157,5 +157,5 @@ def _compare(before: str, after: str) -> Iterator[DiffLine]:
     kinds: dict[str, Literal["same", "before", "after"]]
     kinds = {" ": "same", "-": "before", "+": "after"}
     found = unified_diff(old, new, lineterm="", n=_CONTEXT)
-    for each in islice(found, 3, None):  # After the names of files and the first position.
+    for each in islice(found, 3, None):  # Skip the file names and the first hunk header.
         yield DiffLine("gap", "…") if each.startswith("@@") else DiffLine(kinds[each[0]], each[1:])

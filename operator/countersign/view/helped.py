@@ -1,4 +1,4 @@
-"""What users are told about a request that did not help."""
+"""What users are shown about a request that did not help."""
 
 from __future__ import annotations
 

@@ -152,7 +152,7 @@ class StepView:
 
     @property
     def heading(self) -> str:
-        """What tells it from the other steps: ``Step 2: Deployment shop/web``."""
+        """What distinguishes it from the other steps: ``Step 2: Deployment shop/web``."""
         return f"{self.label}: {self.target}" if self.label else self.target
 
 
@@ -233,7 +233,7 @@ class RequestView:
     consequences: str = ""
     steps: tuple[StepView, ...] = ()
     warnings: tuple[str, ...] = ()
-    """That it did not help, and ``plan_warnings``."""
+    """The warning that the request did not help, if any, and ``plan_warnings``."""
     plan_warnings: tuple[str, ...] = ()
     unknown: tuple[str, ...] = ()
     """Sentences: what the plan does not know."""

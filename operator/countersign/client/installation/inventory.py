@@ -1,4 +1,4 @@
-"""Reads what says whether Countersign works, as far as the user may read it."""
+"""Reads the objects that show whether Countersign works, as far as the user may read them."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ _BEFORE_1_36 = (
 
 @dataclass(frozen=True)
 class Operator:
-    """``problem`` says why none is at work; it is None if one is, or if that is not known."""
+    """``problem`` is why no operator is running; None if one is, or if that is unknown."""
 
     version: str | None = None
     problem: str | None = None
@@ -200,7 +200,7 @@ class _InventoryReader(PermittedReader):
         return found
 
     async def _written_at(self, request: ApprovalRequest) -> datetime | None:
-        """When a request was created or signed; None if it is gone or has been looked at."""
+        """When a request was created or got a signature; None if it is gone or was processed."""
         if request.status.phase is None:
             return request.metadata.creation_timestamp
         item = await self.get(
@@ -222,7 +222,7 @@ class _InventoryReader(PermittedReader):
                 return Operator(problem="No operator has run yet")
             renewed = datetime.fromisoformat(spec["renewTime"])
             duration = timedelta(seconds=spec.get("leaseDurationSeconds") or 0)
-            # It has no holder any more if the last operator has ended in order.
+            # It has no holder any more if the last operator shut down gracefully.
             if not spec.get("holderIdentity") or now - renewed > max(duration, PATIENCE):
                 return Operator(problem=f"No operator has been running for {age(renewed, now)}")
             deliveries = DeliveryReport.read(published_by_holder(lease, REPORT))

@@ -128,6 +128,6 @@ def _listed(limit: Any) -> str:
 
 
 def _shown(value: Any) -> str:
-    """A wrong value, as it would stand in JSON."""
+    """A wrong value, formatted as JSON."""
     text = json.dumps(value, ensure_ascii=False, default=str)
     return text if len(text) <= _SHOWN else f"{text[:_SHOWN]}…"

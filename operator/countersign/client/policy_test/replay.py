@@ -1,4 +1,4 @@
-"""Says what policies would have changed for the requests that have ended."""
+"""Reports what policies would have changed for the requests that have ended."""
 
 from __future__ import annotations
 
@@ -229,7 +229,7 @@ class _History:
         self._safeguarded.append(self._endings[one.facts.uid].replayed().model_copy(update=added))
 
     def report(self, unseen: Sequence[str]) -> ReplayReport:
-        """Replay them."""
+        """Replay the collected requests."""
         found: dict[DifferenceKind, list[ReplayedRequest]] = {each: [] for each in DifferenceKind}
         for one, difference in Replay(self.context).run(self._concerned, self._others):
             ending = self._endings[one.facts.uid]

@@ -189,7 +189,7 @@ async def _impersonators(
     found: set[Subject] = set()
     if not writer.needs_pod:
         found |= await grants.subjects(target.namespace, partial(_impersonates, target=target))
-    if target.namespace not in (None, protected):  # There, this needs an approval too.
+    if target.namespace not in (None, protected):  # In the protected one, this needs approval too.
         found |= await grants.subjects(target.namespace, partial(_controls_pods, target=target))
     found -= await grants.subjects(protected, partial(_bypasses, namespace=protected))
     return tuple(sorted(each for each in found if not exemption(each, writers)))

@@ -1,7 +1,7 @@
 """The table for auditors, one row per request: ``history -o csv``, and the web UI's export.
 
-Its texts were written by others, and a spreadsheet takes what begins like a formula for one.
-OWASP's ASVS (1.2.10) has an apostrophe put before such a text.
+Its texts were written by others, and a spreadsheet evaluates any text that begins like a formula.
+OWASP's ASVS (1.2.10) requires an apostrophe before such a text.
 """
 
 from __future__ import annotations
@@ -75,7 +75,7 @@ _CLUSTER_NAME = "COUNTERSIGN_CLUSTER_NAME"
 async def cluster_name(client: Client) -> str:
     """The name in the environment, or else in the operator's Deployment; empty if it is unknown.
 
-    The name of a kubeconfig context is no substitute, because users choose their own. Raises
+    The name of a kubeconfig context is not a substitute, because users choose their own. Raises
     ``ApiError``.
     """
     if name := os.environ.get(_CLUSTER_NAME, "").strip():

@@ -31,7 +31,7 @@ class Selection:
     """An object such as ``deploy/web``, or ``web`` of any kind."""
 
     def may_have(self, item: JsonObject) -> bool:
-        """Whether a request is wanted, as far as can be said without its model."""
+        """Whether a request is wanted, as far as that is known without its model."""
         return (
             (item.get("status") or {}).get("phase") in self.phases
             and self.namespace in (None, item["metadata"]["namespace"])

@@ -24,11 +24,11 @@ from countersign.stores.archive import Archive
 from countersign.timing.clock import Clock
 
 MIN_AGE = MAX_HISTORY
-"""Policies look back as far."""
+"""Policies look this far back at earlier requests."""
 _LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 _HELM = "meta.helm.sh/release-name"
 _PROGRAMS = frozenset({"argocd-controller", "helm", "helm-controller", "kustomize-controller"})
-"""Field managers that create again what is gone, also where they do not apply."""
+"""Field managers that recreate deleted objects, even if they do not use server-side apply."""
 
 
 class Left(StrEnum):
@@ -124,7 +124,7 @@ def why_left(item: JsonObject, before: datetime) -> Left | None:
 def is_managed(metadata: JsonObject) -> bool:
     """Whether a program would create the request again, from a file that names it.
 
-    The admission policy ``countersign-signatures`` keeps proposers from removing this evidence.
+    The admission policy ``countersign-signatures`` keeps requesters from removing this evidence.
     """
     annotations = metadata.get("annotations") or {}
     generated = metadata.get("generateName")  # A hook of Argo CD has another name at each sync.

@@ -52,7 +52,8 @@ def requests_of(targets: list[HeldTarget]) -> list[JsonObject]:
 async def held_targets(client: Client, namespace: str | None) -> list[HeldTarget]:
     """What is in effect on the objects, next deadline first.
 
-    Where the user may not list a kind, or an object is in another namespace, its request answers.
+    If the user may not list a kind, or an object is in another namespace, the hold is read from its
+    request instead.
     """
     objects, kinds = await _marked(client, namespace)
     pages = client.pages(namespace, f"{COMPLETED_ON}=")

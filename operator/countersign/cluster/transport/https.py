@@ -138,8 +138,8 @@ class HttpsConnection(Connection):
     async def messages(self, call: Call, protocol: str) -> AsyncIterator[bytes]:
         """Open a WebSocket and return its binary messages until it is closed.
 
-        An ``ApiError`` with a code says that the WebSocket was rejected, one with a reason that the
-        API server itself rejected it. Without a code, the connection broke or was never opened.
+        An ``ApiError`` with a code means that the WebSocket was rejected, one with a reason that
+        the API server itself rejected it. Without a code, the connection broke or was never opened.
         """
         headers = await self._with_credentials(self._headers(call))
         with _network_errors_as_api_errors(call.path):

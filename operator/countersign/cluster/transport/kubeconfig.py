@@ -127,7 +127,7 @@ def _entry(files: dict[Path, dict[str, Any]], kind: str, name: Any) -> dict[str,
 
 
 def _with_full_paths(entry: dict[str, Any], folder: Path) -> dict[str, Any]:
-    # As for kubectl, an empty field is none.
+    # Like kubectl, treat an empty field as unset.
     entry = {field: value for field, value in entry.items() if value not in (None, "")}
     full = {field: str(folder.absolute() / str(entry[field])) for field in _PATHS if field in entry}
     plugin = entry.get("exec")

@@ -20,12 +20,12 @@ from countersign.cluster.transport.kubeconfig import KubeconfigError
 _GUARD = Path(__file__).with_name("kubectl_guard.py")
 _PIECE = 1 << 16
 _LOG = re.compile(rb"^[IWEF][0-9]{4} [0-9:.]+ +[0-9]+ [^\n]*\n?", re.MULTILINE)
-"""A line of kubectl's log. What it says about requests is also in their responses."""
+"""A line of kubectl's log. What it reports about requests is also in their responses."""
 
 
 @dataclass(frozen=True)
 class Proxy:
-    """A running `kubectl proxy`, and what the kubeconfig's context says."""
+    """A running `kubectl proxy`, and the settings of the kubeconfig's context."""
 
     socket: str
     server: str
@@ -134,7 +134,7 @@ def _reason(errors: bytes) -> str:
 
 
 async def _relay(errors: asyncio.StreamReader) -> None:
-    """Show what login plugins say, such as a code to enter."""
+    """Show what login plugins print, such as a code to enter."""
     while piece := await errors.read(_PIECE):
         sys.stderr.write(_LOG.sub(b"", piece).decode("utf-8", "replace"))
         sys.stderr.flush()

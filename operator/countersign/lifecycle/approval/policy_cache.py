@@ -278,7 +278,7 @@ class PolicyCache:
         return self._with_steps_of(known.facts, uid) if known and has_ended else []
 
     def _with_steps_of(self, facts: RequestFacts, uid: str) -> list[str]:
-        """Open requests, except the one with this UID, that do something of the same."""
+        """Open requests, except the one with this UID, that share a step with ``facts``."""
         return [
             other
             for other, request in self._open_requests.items()

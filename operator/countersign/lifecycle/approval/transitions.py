@@ -178,7 +178,7 @@ def waiting(
 ) -> ApprovalRequestStatus | None:
     """The request waits, for example for signatures. None if its status is up to date.
 
-    ``observedGeneration`` of the condition says which signatures have been counted.
+    ``observedGeneration`` of the condition shows which signatures have been counted.
     """
     if wait.assessment is None:
         return None

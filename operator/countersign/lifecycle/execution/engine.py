@@ -77,7 +77,7 @@ class Engine:
         revert_watch: float,
         prometheus: Prometheus | None,
     ) -> None:
-        """``parallel`` limits how many changes are made at once. Verifications are not limited.
+        """``parallel`` limits the number of concurrent changes. Verifications are not limited.
 
         ``revert_watch``: seconds to keep watching a change that a controller may overwrite.
         """
@@ -227,7 +227,7 @@ class Engine:
     # --- Attempts that end without an outcome -------------------------------------------------
 
     async def _must_wait(self, request: ApprovalRequest, stop: Stop) -> bool:
-        """Whether the status is right to report a retry that is not due, or a suspension.
+        """Whether the retry in the status is not due yet, or its suspension still applies.
 
         Kopf calls again when the retry is due, and so does a change of the policies.
         """

@@ -28,7 +28,7 @@ _MESSAGE_LIMIT = 400
 
 
 async def recover(execution: Execution) -> None:
-    """Wait for all workloads at once. Raises ``TakenOverError``."""
+    """Wait for all workloads concurrently. Raises ``TakenOverError``."""
     journal, stop = execution.journal, execution.stop.of_rollback
     waits = [_Wait(execution, workload) for workload in recovering(journal.plan, journal.progress)]
     if journal.request.verification.enabled:
@@ -105,7 +105,7 @@ class _Wait:
         return replace(progress, state="underway") if stuck else progress
 
     async def _delete(self, pod: JsonObject) -> bool:
-        """Delete a stuck pod if the request has created it, and its plan says so."""
+        """Delete a stuck pod if the request has created it, and its plan includes that."""
         journal = self.execution.journal
         approved = (
             index

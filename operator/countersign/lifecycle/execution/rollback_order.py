@@ -50,7 +50,7 @@ def next_of_rollback(plan: Plan, progress: ExecutionProgress, *, is_stopped: boo
 
 
 def still_to_roll_back(plan: Plan, progress: ExecutionProgress) -> list[StepRef]:
-    """What the rollback has yet to deal with. A failure does not keep other steps from theirs."""
+    """The steps still to roll back. If one rollback fails, the others still run."""
     if progress.failure is None or not progress.failure.roll_back:
         return []
     applied = progress.possibly_applied

@@ -36,7 +36,7 @@ class Ending:
     message: str
     attempt: Attempt
     reason: str
-    """Of the conditions ``Verified`` and, if not all steps were executed, ``Executed``."""
+    """The reason of the condition ``Verified``, and of ``Executed`` unless all steps ran."""
     executed: bool = True
     verified: bool | None = None
     changed: bool = False

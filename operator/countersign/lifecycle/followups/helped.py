@@ -74,7 +74,7 @@ def _findings(evidence: Evidence, request: ApprovalRequest, plan: Plan) -> Itera
 
 
 async def _alerts(executed: ExecutedRequest, since: datetime) -> Finding | None:
-    """Judge the incident's alerts. Their end is no finding, because requesters can edit it."""
+    """Judge the incident's alerts. Their end is not evidence, because requesters can edit it."""
     incident = await executed.incident()
     if incident is None or await executed.undoes_repair():
         return None

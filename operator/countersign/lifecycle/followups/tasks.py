@@ -107,7 +107,7 @@ def _undo_needed(request: ApprovalRequest) -> TaskResult | None:
 
 
 async def mark_undone(executed: ExecutedRequest) -> TaskResult:
-    """Write into the request that this one has undone that it was, and that it did not help."""
+    """Mark the request that this one has undone as undone, and record that it did not help."""
     name = executed.request.spec.undoes or ""
     undone = await executed.repository.request(executed.namespace, name)
     if undone is None or not undone.phase.terminal:

@@ -106,7 +106,7 @@ def _warning(text: str) -> str:
 def explained(
     request: ApprovalRequest, operation: Operation, error: ApiError | RejectedError
 ) -> ApiError | RejectedError:
-    """The error itself if it is transient, else a ``RejectedError`` that says what to change."""
+    """The error itself if it is transient, else a ``RejectedError`` that shows what to change."""
     if is_transient(error):
         return error
     return RejectedError(*explanation(request, operation, error))

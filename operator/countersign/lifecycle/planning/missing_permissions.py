@@ -33,7 +33,7 @@ _BY_HAND = "Ask an administrator to make the change, or to write a role for it."
 
 
 class _NotGrantableError(Exception):
-    """No command can make the request plannable. The text says why, and what to do."""
+    """No command can make the request plannable. The text explains why, and what to do."""
 
 
 @dataclass(frozen=True)

@@ -33,7 +33,7 @@ def check_role_bindings(steps: Iterable[PlanStep]) -> None:
 
 
 def remaining_steps(request: ApprovalRequest) -> list[PlanStep]:
-    """The steps that are not known to have had their turn."""
+    """The steps that are not known to be past the state Started."""
     plan, progress = request.status.plan, request.progress
     past = {
         entry.step for entry in (progress.steps if progress else ()) if entry.state != "Started"

@@ -47,8 +47,8 @@ class _DraftedStep:
     """A step after its dry run.
 
     ``combined`` is one change from the present state of its target to what the step leaves, and
-    ``rollback`` what takes it back. Both count toward the risk, so that splitting a change never
-    lowers it.
+    ``rollback`` the change that reverts it. Both count toward the risk, so that splitting a change
+    never lowers it.
     """
 
     operation: Operation
@@ -194,7 +194,7 @@ class PlanBuilder:
         return tuple(steps)
 
     def check_as_planned(self, steps: Sequence[PlanStep]) -> None:
-        """Raise ``StaleError`` if a step would not do what its plan says."""
+        """Raise ``StaleError`` if a step would not do what its plan states."""
         for step, (operation, draft) in zip(steps, self.drafts, strict=True):
             step.planned.check_same_object(draft.live)
             if isinstance(operation, DryRunOperation):

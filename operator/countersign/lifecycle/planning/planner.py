@@ -257,7 +257,7 @@ class Planner:
 
 
 def _has_new_safeguards(plan: Plan) -> bool:
-    """Whether 0.3.0 would not wait, verify, observe or roll back as a plan says."""
+    """Whether 0.3.0 would not wait, verify, observe or roll back as a plan specifies."""
     safeguards = plan.safeguards
     if plan.has_waits:
         return True

@@ -1,4 +1,4 @@
-"""Plans the actions that are no steps: waits, and those that are left out with a note."""
+"""Plans the actions that are not steps: waits, and those that are left out with a note."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from countersign.operations.model.wait import MAX_WAIT_SECONDS, Wait, awaited
 
 
 class WaitPlanner:
-    """Collects the waits after each step. ``notes`` say what was left out."""
+    """Collects the waits after each step. ``notes`` list what was left out."""
 
     def __init__(self, api: Api, builder: PlanBuilder, verification: Verify) -> None:
         self._api, self._builder, self._verification = api, builder, verification

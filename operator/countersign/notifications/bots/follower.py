@@ -1,4 +1,4 @@
-"""Watches requests, and tells the queue of each bot which of them have changed."""
+"""Watches requests, and notifies the queue of each bot of those that have changed."""
 
 from __future__ import annotations
 

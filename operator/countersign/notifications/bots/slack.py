@@ -147,7 +147,7 @@ class SlackBot(Bot):
         # With a wrong token, the SDK would retry forever.
         url = str((await self._call("apps.connections.open", token=token))["url"])
         socket = SocketModeClient(_read(token), logger=_SILENT, web_client=self._client())
-        # The constructor replaces None with HTTPS_PROXY, whatever NO_PROXY says.
+        # The constructor replaces None with HTTPS_PROXY, regardless of NO_PROXY.
         socket.wss_uri, socket.proxy = url, proxy_for(f"http{url.removeprefix('ws')}")
         socket.socket_mode_request_listeners.append(receive)
         try:

@@ -52,7 +52,7 @@ def dialog(card: Card, language: Language) -> Json:
 def _body(card: Card) -> Json:
     words = [_bold(card.title), *({"type": "text", "text": f"\n{line}"} for line in card.body)]
     for mention in card.mentions:
-        if not mention.startswith("@"):  # Those are names in Telegram.
+        if not mention.startswith("@"):  # Mentions with @ are Telegram user names.
             kind = "usergroup" if mention.startswith("S") else "user"
             words += [{"type": "text", "text": " "}, {"type": kind, f"{kind}_id": mention}]
     parts = [{"type": "rich_text_section", "elements": words}, *_code("\n".join(card.text.diff))]

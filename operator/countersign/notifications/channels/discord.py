@@ -35,7 +35,7 @@ class DiscordChannel(HttpChannel):
 
 
 def discord_url(url: str) -> str:
-    """Let a webhook's URL answer when the message is stored, not when it is received.
+    """Return a URL that responds when the message is stored, not when it is received.
 
     It also gets a version, because the oldest one of the API writes milliseconds into Retry-After.
     """

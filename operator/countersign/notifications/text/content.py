@@ -146,7 +146,7 @@ def only_lacks_approvals(message: Notification) -> bool:
 
 
 def _approvals(message: Notification, view: RequestView, language: Language) -> tuple[str, ...]:
-    """Who has approved, and what is missing. If some entries do not count, the status says why."""
+    """Who has approved, and what is missing. If some entries do not count, the status shows why."""
     request = message.approval_request
     if len(request.spec.signatures) == len(message.signers) == counted_approvals(request):
         return approved_by(message, language), *view.missing
@@ -270,7 +270,7 @@ def _measured(
 
 
 def _claimed(message: Notification, language: Language) -> Iterator[tuple[Phrase, str]]:
-    """Yield what the requester states. A value that equals its default says nothing."""
+    """Yield what the requester states. A value that equals its default is omitted."""
     default = BlastRadius()
     claim = message.approval_request.spec.blast_radius or default
     if claim.affected_pods != default.affected_pods:

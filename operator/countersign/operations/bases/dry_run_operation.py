@@ -81,7 +81,7 @@ class DryRunOperation(Operation):
 
     @abstractmethod
     def explain(self, error: ApiError) -> ApiError | RejectedError:
-        """The error of a write, or a better one that says what to do."""
+        """The error of a write, or a better one that explains what to do."""
 
     @abstractmethod
     def summary(self, live: JsonObject | None, changes: tuple[Change, ...]) -> str:

@@ -164,7 +164,7 @@ def _is_gone(error: ApiError | RejectedError) -> bool:
 
 
 async def _reasons(api: Api, held: list[tuple[JsonObject, ApiError | RejectedError]]) -> str:
-    """Say why the first of these pods could not be evicted."""
+    """Explain why the first of these pods could not be evicted."""
     reasons, known = [], {}
     for pod, error in held[:_REASONS_SHOWN]:
         namespace, name = name_of(pod)

@@ -106,7 +106,7 @@ class SyncOperation(Operation):
         return Trace.DONE if _has_started(live, context) else Trace.NONE
 
     def progress(self, planned: PlannedChange, live: JsonObject) -> Progress:
-        """Without the stamp, the sync of this request cannot be told from others; see ``poll``."""
+        """Without the stamp, this request's sync is indistinguishable from others; see ``poll``."""
         return Progress("underway", "the sync is in progress")
 
     async def poll(

@@ -32,7 +32,7 @@ _INCOMPARABLE = "a hold cannot compare its values"
 class FieldChange:
     """A value that is replaced, added or removed. It is held as a whole or not at all.
 
-    ``contents`` are the paths within a removed map. ``obstacle`` says why it cannot be held.
+    ``contents`` are the paths within a removed map. ``obstacle`` is why it cannot be held.
     """
 
     keys: Keys

@@ -29,7 +29,7 @@ def restarted(rollout: ArgoRollout) -> Disruption:
 
 
 def is_restart_blocked(rollout: ArgoRollout) -> bool:
-    """Whether so many pods are unavailable that the controller evicts none, not even those."""
+    """Whether so many pods are unavailable that the controller evicts none, available or not."""
     # The status of a blue-green Rollout counts only the active pods as available.
     surged = 0 if rollout.is_blue_green else number(rollout.status, "replicas")
     unavailable = max(rollout.replicas, surged) - number(rollout.status, "availableReplicas")

@@ -10,7 +10,7 @@ is violated
   the new number of replicas, ``minAvailable: 2`` does not.
 
 A rollout that replaces pods gradually does not violate it: it evicts no pods, and its own strategy
-says how many may be missing.
+determines how many may be missing.
 """
 
 from __future__ import annotations

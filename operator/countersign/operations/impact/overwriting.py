@@ -22,7 +22,7 @@ from countersign.operations.model.operation import Draft, Operation
 
 GITOPS_MANAGERS = {
     "argocd-controller": ("Argo CD", "may"),
-    # Of old versions, and of syncs that replace objects.
+    # The field manager of old Argo CD versions, and of syncs that replace objects.
     "argocd-application-controller": ("Argo CD", "may"),
     "kustomize-controller": ("Flux", "will"),
     "helm-controller": ("Flux", "may"),
@@ -132,7 +132,7 @@ def _managers(
 
 
 def _source(live: JsonObject) -> str:
-    """The object that tells the GitOps program what to apply, if the target names it."""
+    """The object that defines what the GitOps program applies, if the target names it."""
     application = strings(live, "metadata", "annotations").get("argocd.argoproj.io/tracking-id", "")
     labels = strings(live, "metadata", "labels")
     kustomization = labels.get("kustomize.toolkit.fluxcd.io/name")

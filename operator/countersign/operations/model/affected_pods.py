@@ -90,7 +90,7 @@ class AffectedPods:
     """The pods that an operation affects: those of a workload, a single pod, or a search.
 
     ``services`` are Services that the operation changes itself, ``workloads`` those that it affects
-    although no pod stops. ``unknown`` says what cannot be found out.
+    although no pod stops. ``unknown`` describes what cannot be found out.
     """
 
     disruption: Disruption | None = None

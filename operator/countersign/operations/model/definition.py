@@ -52,7 +52,7 @@ class Definition(LeanModel):
     headline: ClassVar[Phrase]
     """Its title, with ``{name}`` for the target. ``Operation.title`` can be more specific."""
     is_predictable: ClassVar[bool] = True
-    """False if it runs a program, so that a plan cannot tell what it changes."""
+    """False if it runs a program, so that a plan cannot show what it changes."""
     leaves_a_change: ClassVar[bool] = True
     """False if there is nothing to undo afterward, as after a restart."""
     delegates: ClassVar[bool] = False

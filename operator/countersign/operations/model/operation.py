@@ -160,7 +160,7 @@ class Operation(Definition, ABC):
         """The risk of the operation itself; the planner adds what holds for all operations."""
 
     def adds_risk(self, live: JsonObject | None) -> str | None:
-        """Say why an option such as force raises the risk by one level; None if none does."""
+        """Explain why an option such as force raises the risk by one level; None if none does."""
         return None
 
     @abstractmethod
@@ -222,7 +222,7 @@ class Operation(Definition, ABC):
             return read(value)
         if cls is Operation:
             found: Any = OPERATIONS[_Typed.model_validate(value).type].model_validate(value)
-            return found  # type: ignore[no-any-return]  # mypy takes cls for the subclass.
+            return found  # type: ignore[no-any-return]  # mypy treats cls as the subclass.
         value = {name: each for name, each in value.items() if each is not None}
         # Every version of a request is read, so look at the other types only if there is a reason.
         for unknown in sorted(value.keys() - {"type", "target", "targets", cls.field()}, key=str):

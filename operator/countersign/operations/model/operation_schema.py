@@ -85,7 +85,7 @@ def _kind_rules(definitions: Definitions) -> list[dict[str, str]]:
     versions = _own_versions(definitions)
 
     def allowed(target: str, kinds: tuple[str, ...], *, custom: bool) -> str:
-        if "." in kinds[0]:  # Kinds of others, with their group.
+        if "." in kinds[0]:  # Kinds of other projects, with their group.
             group = f"{target}.apiVersion.split('/')[0]"
             return f"(has({target}.apiVersion) && {target}.kind + '.' + {group} in {list(kinds)})"
         own = f"(!has({target}.apiVersion) || {target}.apiVersion in {versions})"

@@ -18,7 +18,7 @@ class StepContext:
     Its UID is written into the target's annotation ``countersign.dev/executed`` together with the
     change, so that a later attempt knows that the change was made.
 
-    ``applied`` means that the request's status already says so. If the annotation is missing
+    ``applied`` means that the request's status already records that. If the annotation is missing
     anyway, the change was reverted, and it is not made again. ``age`` is the time since the
     approval. ``printed`` gets the output of a command, which has to outlast an interruption.
     """
@@ -90,7 +90,7 @@ class Progress:
     ``continues``: Kubernetes keeps trying, although the change is ``degraded``.
     ``overwritten``: the target is gone, or no longer has a planned value.
     ``rolls_back``: whether this failure triggers a rollback that was approved.
-    ``inconclusive``: if it is still ``underway`` at the timeout, that is no failure.
+    ``inconclusive``: if it is still ``underway`` at the timeout, that is not a failure.
     """
 
     state: Literal[

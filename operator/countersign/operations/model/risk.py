@@ -26,7 +26,7 @@ class Risk(StrEnum):
 
 
 Reason: TypeAlias = tuple[Risk, str]
-"""A risk, and a clause that says why it is not lower."""
+"""A risk, and a clause that explains why it is not lower."""
 
 
 def highest(*reasons: Reason) -> Reason:

@@ -20,7 +20,7 @@ from countersign.operations.objects.secrets import HIDDEN, contains_secret
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 """The annotation with which kubectl apply stores a copy of the whole object."""
 SET_BY_SERVER = ("managedFields", "resourceVersion", "generation", "uid", "creationTimestamp")
-"""Fields of the metadata."""
+"""The metadata fields that the API server sets."""
 _TIME = re.compile(
     r'"?(?:[0-9]{4}-[0-9]{2}-[0-9]{2}[T ][0-9:.]{5,18}[-+Z0-9:]*|1[0-9]{9}(?:[0-9]{3}){0,3})"?'
 )

@@ -48,7 +48,7 @@ _AMBIGUOUS = re.compile(
 
 
 class DocumentError(ValueError):
-    """The text is rejected; the message says where and what to write instead."""
+    """The text is rejected; the message shows where and what to write instead."""
 
 
 def documents(text: str, limit: int = MANIFEST_LIMIT) -> tuple[Any, ...]:
@@ -182,7 +182,7 @@ def _plain(event: yaml.ScalarEvent) -> str | int | float | bool | None:
     if _DECIMAL.fullmatch(text):
         return float(text)
     if _EXPONENT.fullmatch(text) and math.isinf(float(text)):
-        return str(text)  # No number, so kubectl reads it as a text, and writes it without quotes.
+        return str(text)  # It overflows, so kubectl reads it as a string and writes it unquoted.
     if _OCTAL.fullmatch(text):
         raise DocumentError(
             f"line {_line(event)}: {text} is octal in YAML 1.1 and decimal in YAML 1.2; write "

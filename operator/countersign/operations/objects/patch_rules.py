@@ -119,7 +119,7 @@ def _pointer(text: Any) -> tuple[str, ...]:
 
 
 def _reject_path(op: str, path: tuple[str, ...], value: Any) -> None:
-    """Reject to change metadata that belongs to the API server or to Countersign."""
+    """Reject changes to metadata that belongs to the API server or to Countersign."""
     match path:
         case () | ("metadata",):
             raise _untouchable("metadata as a whole")

@@ -36,7 +36,7 @@ def replaced_pods(kind: str, changes: Iterable[Change], live: JsonObject, after:
         return f" ({count} of {_count(total)}; its partition keeps the others)"
     if kind == "DaemonSet" and not count:
         return " (no pods; no node matches it)" if part(after, "status") else ""
-    is_only_a_template = kind == "Deployment" and not count and not total  # Of an Argo Rollout.
+    is_only_a_template = kind == "Deployment" and not count and not total  # For an Argo Rollout.
     return "" if is_only_a_template else f" ({_count(count)})"
 
 

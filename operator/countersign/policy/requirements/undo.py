@@ -227,7 +227,7 @@ def _fits(step: PlanStep, done: PlanStep) -> bool:
     operation, made = step.operation, {each.field: each for each in done.in_full}
     if isinstance(operation, RestartRollout):
         return True
-    if isinstance(operation, Patch) and operation.edits:  # They have this as their condition.
+    if isinstance(operation, Patch) and operation.edits:  # Edits have this as a precondition.
         return all(
             HIDDEN not in (change.before, change.after) for change in without_record(step.in_full)
         )

@@ -28,11 +28,11 @@ _ALGORITHMS = (
     *("RS256", "RS384", "RS512", "PS256", "PS384", "PS512"),
     *("ES256", "ES384", "ES512", "EdDSA"),
 )
-"""Only signatures with the provider's private key."""
+"""Only algorithms that sign with the provider's private key."""
 _METHODS = ("client_secret_basic", "client_secret_post")
 _METHODS_FIELD = "token_endpoint_auth_methods_supported"
 _LEEWAY = 300
-"""Seconds for which a token may be valid only later, because clocks differ. As in Kubernetes."""
+"""Seconds of clock skew allowed for a token that is not valid yet, as in Kubernetes."""
 _MAX_ANSWER = 1 << 20
 _REASON_LIMIT = 500
 
@@ -75,7 +75,7 @@ class Challenge:
 
 @dataclass(frozen=True)
 class Identity:
-    """Who has logged in: the ID token and what it says."""
+    """Who has logged in: the ID token and its claims."""
 
     token: str
     claims: Mapping[str, Any]
@@ -93,7 +93,7 @@ class Provider:
         self._client = client
         self._metadata: Mapping[str, Any] = {}
         self._method = ""
-        """How the provider has taken this client's secret."""
+        """The authentication method with which the provider accepted this client's secret."""
 
     async def login_url(self, challenge: Challenge, state: str, scopes: str) -> str:
         """Where the user's browser has to go. Raises ``LoginError``."""
@@ -202,7 +202,7 @@ class Provider:
                 audience=self._settings.client_id,
                 issuer=self._settings.issuer,
                 leeway=_LEEWAY,
-                # When it was issued is no matter, as in Kubernetes.
+                # As in Kubernetes, it does not matter when the token was issued.
                 options={"require": ["exp", "iat", "sub"], "verify_iat": False},
             )
         except (jwt.PyJWTError, KeyError) as error:

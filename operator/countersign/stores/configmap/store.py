@@ -41,7 +41,7 @@ from countersign.stores.store import Store, StoreOptions
 
 ANOMALY_SHARDS = 4
 MAX_OCCURRENCES = 1000
-"""In one ConfigMap. Each has about 250 bytes."""
+"""The most occurrences in one ConfigMap. Each has about 250 bytes."""
 
 
 def open_store(options: StoreOptions) -> ConfigMapStore:

@@ -37,7 +37,7 @@ _CONNECT_SECONDS = 10
 _COMMAND_SECONDS = 30.0
 _MAX_PORT = 65535
 _KEEPALIVES = {"keepalives_idle": 60, "keepalives_interval": 10, "keepalives_count": 3}
-"""Load balancers forget idle connections without a word: Azure's after 4 minutes, AWS' after 6."""
+"""Load balancers silently drop idle connections: Azure's after 4 minutes, AWS' after 6."""
 
 _POSTGRESQL = re.compile(
     r"postgres(?:ql)?(?:\+\w+)?://(?P<login>[^/@]*@)?(?P<place>[^?@]*)(?:\?(?P<query>.*))?",

@@ -53,7 +53,7 @@ async def link(
                 await _keep_only(screen, client, used)
     finally:
         if unconfirmed is not None:
-            async with where.connect() as client:  # Ctrl-C also ends the first one's proxy.
+            async with where.connect() as client:  # Ctrl-C also ends the first client's proxy.
                 await delete_links(client, [unconfirmed])
             screen.info("The link is deleted, and its code is no longer valid.")
 

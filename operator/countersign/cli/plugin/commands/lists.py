@@ -141,7 +141,7 @@ class _Selection:
         )
 
     async def to_show(self, items: list[JsonObject]) -> list[JsonObject]:
-        """Those of the matching requests that the user can sign, if only these are wanted."""
+        """The matching requests; with --to-sign, only those that the user can approve."""
         if self.me is None or not self.choice.to_sign:
             return items
         from countersign.client.approvers import to_sign
@@ -213,7 +213,7 @@ def _hints(
     found: Sequence[JsonObject],
     selected: Sequence[JsonObject],
 ) -> Iterator[str]:
-    """What to say below the table: that it is empty, or that more requests may wait."""
+    """The hints below the table: that it is empty, or that more requests may wait."""
     from countersign.client.api import connection_options
 
     if not selected:

@@ -151,7 +151,7 @@ async def _check_permission(
     decision: Decision,
     where: ClusterOptions,
 ) -> None:
-    """Raise ``ClientError`` if the user lacks the permission to sign."""
+    """Raise ``ClientError`` if the user lacks permission to approve or deny."""
     from countersign.client import api, signing
     from countersign.client.approvers import missing_role, tier_of
 
@@ -187,7 +187,7 @@ async def _check_target(client: Client, request: ApprovalRequest) -> str | None:
 async def _show_signed(
     screen: Screen, client: Client, item: JsonObject, me: Person, output: OutputOptions
 ) -> None:
-    """Show what the operator makes of a signature. Raises ``ClientError`` if it does not count."""
+    """Show how the operator counted a signature. Raises ``ClientError`` if it does not count."""
     from countersign.client import api, signing, waiting
 
     signed = api.read(item)
@@ -224,7 +224,7 @@ async def _confirm(
     from countersign.client.targets import old_values
 
     old = await old_values.read(client, request)
-    # Where the question is: standard output may go into a file.
+    # Use the same stream as the question, because standard output may be redirected.
     shown = (
         summary(request, datetime.now(UTC), old_values=old),
         notice(changed),

@@ -67,7 +67,7 @@ async def wait(
 
 
 async def _show_draft(client: Client, request: ApprovalRequest, screen: Screen) -> None:
-    """Say whether the repair has become a playbook that waits for approval."""
+    """Report whether the repair has become a playbook that waits for approval."""
     from countersign.api.tasks import PLAYBOOK
 
     if PLAYBOOK not in request.status.tasks:

@@ -121,7 +121,7 @@ class _Command:
 def generate(
     text: str, where: ClusterOptions, earlier: Sequence[JsonObject] = ()
 ) -> Generated | None:
-    """Get the manifest of one step; None if it is no such command. Raises ``ClientError``.
+    """Get the manifest of one step; None for any other command. Raises ``ClientError``.
 
     ``earlier`` has the objects that earlier steps apply or create, which may not exist yet.
     """

@@ -63,7 +63,7 @@ def details(
 ) -> Iterator[Line]:
     """Everything about a request.
 
-    ``links`` are its incident and playbook, if already read. ``objection`` says why the user cannot
+    ``links`` are its incident and playbook, if already read. ``objection`` is why the user cannot
     approve it, and ``known`` what approvers should know before they decide.
     """
     yield from summary(request, now, links, old_values, origins)
@@ -263,7 +263,7 @@ def _output(request: ApprovalRequest) -> Iterator[Line]:
 
 
 def draft_line(playbook: Playbook) -> Line:
-    """What a repair has become, and how to approve that."""
+    """The line that reports a repair's Draft playbook, with the command that approves it."""
     metadata, approved = playbook.metadata, shlex.quote('{"spec":{"state":"Approved"}}')
     command = (
         f"kubectl patch playbook {metadata.name} -n {metadata.namespace}{connection_options.get()} "

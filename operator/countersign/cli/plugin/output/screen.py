@@ -62,7 +62,7 @@ class Screen:
         self._out.flush()  # A program that reads a watch from a pipe is waiting for it.
 
     def spreadsheet(self, rows: Iterable[Sequence[str]]) -> None:
-        """Write CSV to standard output, always in UTF-8, with the mark by which Excel knows it."""
+        """Write CSV to standard output, always in UTF-8, with a byte order mark for Excel."""
         if isinstance(self._out, io.TextIOWrapper):
             encoding = "utf-8" if self._out.isatty() else "utf-8-sig"
             self._out.reconfigure(encoding=encoding, newline="")
@@ -89,7 +89,7 @@ class Screen:
 
     @property
     def width(self) -> int | None:
-        """The width of the terminal in columns; None if the output is no terminal."""
+        """The width of the terminal in columns; None if the output is not a terminal."""
         return self._console.width if self._console.is_terminal else None
 
     @property

@@ -77,7 +77,7 @@ def fitted(
 ) -> tuple[list[str], list[Line]]:
     """Leave out columns that do not fit the width. The first of the optional ones matter most.
 
-    Returns the names of the others, and a line that says what was left out, if anything.
+    Returns the names of the others, and a line that lists what was left out, if anything.
     """
     fitting = [name for name in names if name not in optional]
     for each in optional:
