@@ -50,6 +50,7 @@ async def compare(cluster: Cluster, plain_pid: int, operator_pid: int, rounds: i
     """Measure every implementation once per round, in changing order."""
     plain, operator = psutil.Process(plain_pid), psutil.Process(operator_pid)
     admin, alice = Client(cluster, "admin"), Client(cluster, "alice")
+    etcd = cluster.state / "etcd.sock"
     async with admin.session, alice.session:
         implementations = [
             BareClient(admin, None),
@@ -61,7 +62,7 @@ async def compare(cluster: Cluster, plain_pid: int, operator_pid: int, rounds: i
         for number in range(rounds + 1):
             for each in implementations:
                 print(f"round {number} of {rounds}: {each.name}", file=sys.stderr)
-                measurement = await measure(each, admin, f"round{number}")
+                measurement = await measure(each, admin, etcd, f"round{number}")
                 if number > 0:  # The first round is a warm-up.
                     results[each.name].append(measurement)
             implementations.append(implementations.pop(0))
@@ -78,10 +79,13 @@ def print_report(results: Results) -> None:
     print_row("throughput, approvals/s", summarize(results, throughput))
     print_row("  x bare client", summarize(results, throughput, BareClient.name))
     print_row("  x plain Kopf", summarize(results, throughput, PlainKopf.name))
-    print_row("operator CPU, ms", summarize(results, lambda each: each.operator_cpu * 1000))
-    print_row("operator memory, MiB", summarize(results, lambda each: each.operator_memory / 2**20))
-    print_row("API server CPU, ms", summarize(results, lambda each: each.server_cpu * 1000))
-    print_row("API requests", summarize(results, lambda each: each.requests))
+    print_row("operator CPU, ms", summarize(results, lambda run: run.operator_cpu * 1000))
+    print_row("  x plain Kopf", summarize(results, lambda run: run.operator_cpu, PlainKopf.name))
+    print_row("operator memory, MiB", summarize(results, lambda run: run.operator_memory / 2**20))
+    print_row("API server CPU, ms", summarize(results, lambda run: run.server_cpu * 1000))
+    print_row("  x bare client", summarize(results, lambda run: run.server_cpu, BareClient.name))
+    print_row("API requests", summarize(results, lambda run: run.requests))
+    print_row("written to etcd, kB", summarize(results, lambda run: run.bytes_written / 1000))
 
 
 def print_row(label: str, cells: Iterable[str]) -> None:

@@ -6,6 +6,7 @@ import asyncio
 import json
 import time
 from dataclasses import dataclass
+from pathlib import Path
 
 import aiohttp
 import psutil
@@ -28,7 +29,7 @@ COUNTED_RESOURCES = {
 
 @dataclass(frozen=True)
 class Measurement:
-    """The results. CPU time (in seconds) and requests are per approval."""
+    """The results. CPU time (in seconds), requests and bytes are per approval."""
 
     latencies: list[float]
     throughput: float
@@ -36,10 +37,11 @@ class Measurement:
     operator_memory: int
     server_cpu: float
     requests: float
+    bytes_written: float
 
 
-async def measure(implementation: PlainKopf, admin: Client, prefix: str) -> Measurement:
-    """Sign approvals: first one at a time, then 16 at once."""
+async def measure(implementation: PlainKopf, admin: Client, etcd: Path, prefix: str) -> Measurement:
+    """Approve requests: first one at a time, then 16 concurrently. ``etcd`` is its socket."""
     names = [f"{prefix}-{number}" for number in range(SEQUENTIAL + CONCURRENT)]
     await prepare(implementation, admin, names)
     succeeded = {name: asyncio.Event() for name in names}
@@ -53,7 +55,7 @@ async def measure(implementation: PlainKopf, admin: Client, prefix: str) -> Meas
             return time.perf_counter() - started
 
     operator, server = implementation.operator, api_server()
-    requests = await count_requests(admin)
+    requests, written = await count_requests(admin), await count_bytes_written(etcd)
     operator_cpu, server_cpu = cpu_seconds(operator), cpu_seconds(server)
     watching = admin.session.get(implementation.approvals, params={"watch": "true"})
     async with watching as events, asyncio.TaskGroup() as group:
@@ -72,6 +74,7 @@ async def measure(implementation: PlainKopf, admin: Client, prefix: str) -> Meas
         cpu_seconds(server) - server_cpu,
     )
     requests = await count_requests(admin) - requests
+    written = await count_bytes_written(etcd) - written
 
     return Measurement(
         latencies=latencies,
@@ -80,6 +83,7 @@ async def measure(implementation: PlainKopf, admin: Client, prefix: str) -> Meas
         operator_memory=operator.memory_info().rss if operator else 0,
         server_cpu=server_cpu / len(names),
         requests=requests / len(names) - 1,  # Without the signature.
+        bytes_written=written / len(names),
     )
 
 
@@ -149,6 +153,15 @@ async def count_requests(admin: Client) -> float:
         if sample.labels["resource"] in COUNTED_RESOURCES
         and sample.labels["verb"] in {"GET", "POST", "PATCH"}  # Kubernetes' controllers use PUT.
     )
+
+
+async def count_bytes_written(etcd: Path) -> float:
+    """The size of all keys and values that etcd has stored so far, from its metrics."""
+    session = aiohttp.ClientSession(connector=aiohttp.UnixConnector(str(etcd)))
+    async with session, session.get("http://localhost/metrics") as response:
+        metrics = text_string_to_metric_families(await response.text())
+    name = "etcd_debugging_mvcc_total_put_size_in_bytes"
+    return next(metric.samples[0].value for metric in metrics if metric.name == name)
 
 
 def api_server() -> psutil.Process:
