@@ -26,7 +26,7 @@ RUN pip wheel --no-build-isolation --no-deps --wheel-dir /dist . \
 
 FROM ${PYTHON}
 LABEL org.opencontainers.image.title="countersign" \
-      org.opencontainers.image.description="A Kubernetes operator for actions that need people's approval" \
+      org.opencontainers.image.description="A Kubernetes operator for actions that require human approval" \
       org.opencontainers.image.licenses="Apache-2.0" \
       org.opencontainers.image.version="0.4.0"
 COPY --from=builder /opt/countersign /opt/countersign

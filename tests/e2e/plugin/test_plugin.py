@@ -62,7 +62,7 @@ def test_a_reason_has_several_lines_as_yaml_writes_them(people: People) -> None:
 
 @pytest.mark.oldest
 def test_kubectl_countersign_proposes_approves_waits_and_undoes(people: People) -> None:
-    """The real executable, found by kubectl, in a pipe; test_readme.py has others at a terminal."""
+    """The real executable, found by kubectl, with its output in a pipe."""
     place = people.team.namespace
     why = ("-d", "Sale at 20:00.", "--link", "graph=https://grafana.example/d/web?orgId=1")
     proposed = people.kubectl("agent", "propose", SCALE, *why, "--wait")

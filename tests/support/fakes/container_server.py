@@ -37,11 +37,11 @@ class ContainerServer:
     def __init__(self) -> None:
         self.script: Script = ends(SUCCESS)
         self.rejection: tuple[int, str] | None = None
+        """The status code and the text of the rejection."""
         self.reason: str | None = None
         """The reason of the rejection. Only an API server sends one."""
         self.hangs_up = False
         self.cuts_off = False
-        """The text of the rejection."""
         self.requests: list[web.Request] = []
         self.url = ""
 

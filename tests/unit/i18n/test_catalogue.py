@@ -84,6 +84,7 @@ NO_SENTENCES = {
     "because it is being terminated",
     "cannot get resource",
     "cannot impersonate",
+    "denied request",
     "does not contain declared merge key",
     "failed to create typed patch object",
     "is attempting to grant RBAC permissions not currently held",
