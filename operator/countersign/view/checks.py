@@ -39,7 +39,7 @@ def checks_section(request: ApprovalRequest, language: Language) -> Section | No
         Phrase("Query of {check}: {query}").of(check=each.name, query=escape(each.query))
         for each in ordered
     )
-    return Section(language.word(Phrase("Metric checks")), (*results, *map(language.word, queries)))
+    return Section(language.word(Phrase("Metrics")), (*results, *map(language.word, queries)))
 
 
 def _urgency(check: CheckReport) -> int:

@@ -17,8 +17,8 @@ def verification_section(request: ApprovalRequest, language: Language) -> Sectio
         return None
     if not (workloads_of(plan) or any(isinstance(s.operation, Polled) for s in plan.steps)):
         return None
-    line = Phrase("Off. The request does not wait for the result.")
+    line = Phrase("None. The request does not wait for the result.")
     if verification.enabled:
         waits = Phrase("A step fails if it is not complete within {timeout}.")
         line = waits.of(timeout=format_duration(verification.timeout))
-    return Section(language.word(Phrase("Verification")), (language.word(line),))
+    return Section(language.word(Phrase("Timeout")), (language.word(line),))

@@ -66,7 +66,7 @@ def test_a_request_for_approval_reads_as_a_message() -> None:
         f"⚠️ {view.marks[0]}",
         f"⚠️ {HPA}",
         f"❓ {view.unknown[0]}",
-        "Verification: A step fails if it is not complete within 5m.",
+        "Timeout: A step fails if it is not complete within 5m.",
         f"Affects: Deployment shop/web (3 pods, {view.impact[0].note})",
         f"👤 {view.missing[0]} {view.missing[1]}",
         "Deployment shop/web",
@@ -185,5 +185,5 @@ def test_a_webhook_receives_the_view() -> None:
         "diffLinesOmitted": 0,
         "steps": [],
         "checks": [],
-        "sections": [{"title": "Verification", "lines": list(view.sections[0].lines)}],
+        "sections": [{"title": "Timeout", "lines": list(view.sections[0].lines)}],
     }
