@@ -3694,7 +3694,8 @@ spec:
                             maxLength: 400
                         risk:
                           type: string
-                          description: 'Format 3 or 4: the risk of this step; not part of the digest.'
+                          description: The risk of this step, in a plan with steps or safeguards. Not
+                            part of the digest.
                           enum:
                           - low
                           - medium
@@ -3702,17 +3703,16 @@ spec:
                           - critical
                         pods:
                           type: integer
-                          description: 'Format 3 or 4: how many pods of its target the step replaces or
-                            removes; not part of the digest.'
+                          description: How many pods of its target the step replaces or removes, in a
+                            plan with steps or safeguards. Not part of the digest.
                           minimum: 0
                         rollback:
                           type: boolean
-                          description: 'Format 3 or 4: true if a failure of the request runs the undo
-                            of this step.'
+                          description: True if a failure of the request runs the undo of this step.
                         undoneOperation:
                           type: string
-                          description: 'Format 3 or 4: the type of the operation that this step undoes
-                            (spec.undoes).'
+                          description: The type of the operation that this step undoes, if spec.undoes
+                            is set.
                           maxLength: 63
                         verifiedAfter:
                           type: integer
@@ -3734,12 +3734,12 @@ spec:
                             type: integer
                         deletesStuckPods:
                           type: boolean
-                          description: 'Format 4: true if the rollback deletes the pods of this StatefulSet
-                            that the request has created and that are not ready. Kubernetes does not replace
-                            those.'
+                          description: True if the rollback deletes the pods of this StatefulSet that
+                            the request has created and that are not ready. Kubernetes does not replace
+                            those.
                         waits:
                           type: array
-                          description: 'Format 4: what the request waits for after this step, in order.'
+                          description: What the request waits for after this step, in order.
                           maxItems: 9
                           items:
                             type: object
@@ -3923,7 +3923,7 @@ spec:
                     format: date-time
                   safeguards:
                     type: object
-                    description: 'Format 3 or 4: what is approved in addition to the steps.'
+                    description: What is approved in addition to the steps.
                     properties:
                       holdSeconds:
                         type: integer
@@ -3934,8 +3934,8 @@ spec:
                         description: True if a failure triggers the rollback of the steps that have one.
                       rollbackRequired:
                         type: boolean
-                        description: 'Format 4: true if a policy requires the rollback. It then also runs
-                          if the requester cancels the request.'
+                        description: True if a policy requires the rollback. It then also runs if the
+                          requester cancels the request.
                       verify:
                         type: boolean
                         description: True if the steps are verified although spec.verify.enabled is false,

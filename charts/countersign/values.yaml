@@ -41,7 +41,7 @@ operator:
   # Environment variables (docs/reference/settings.md). A value is a string, a number, a list, or a reference:
   #   COUNTERSIGN_STORE_URL: {secretKeyRef: {name: countersign-store, key: url}}
   env: {}
-  # Channels and routes (docs/guides/notifications.md). The keys of the Secret countersign-notifications are
+  # Channels and routes (docs/reference/notifications.md). The keys of the Secret countersign-notifications are
   # mounted as files in /etc/countersign/secrets.
   notifications: {}
   # There is no CPU limit, because a throttled leader can lose its Lease.
@@ -61,9 +61,9 @@ server:
   replicas: 2
   # Environment variables in addition to those in the Secret, in the format of operator.env.
   env: {}
-  # Serve /mcp for agents (docs/guides/remote-agents.md).
+  # Serve /mcp for agents (docs/guides/agents.md).
   mcp: false
-  # Serve /alerts for Alertmanager (docs/guides/alertmanager.md).
+  # Serve /alerts for Alertmanager (docs/guides/incidents.md).
   alerts: false
   # Enable this only if the API server does not accept your identity provider's tokens.
   impersonation: false
@@ -94,7 +94,7 @@ server:
     hostnames: []
     annotations: {}
 
-# The Prometheus that the operator queries for checks on metrics (docs/guides/metric-checks.md).
+# The Prometheus that the operator queries for checks on metrics (docs/guides/policies.md).
 checks:
   # For example http://prometheus-operated.monitoring:9090.
   prometheusUrl: ""
@@ -104,7 +104,7 @@ checks:
   # A ConfigMap with the key ca.crt.
   caConfigMap: ""
 
-# Approval in Slack and Telegram (docs/guides/chat-approvals.md). It requires the Secret countersign-relay.
+# Approval in Slack and Telegram (docs/guides/chat.md). It requires the Secret countersign-relay.
 relay:
   enabled: false
   # The highest risk that can be approved in chat, by namespace, for example {shop: medium}.

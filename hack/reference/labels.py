@@ -51,7 +51,7 @@ KEYS = (
         used_on="the targets of requests with a hold",
         set_by="the operator",
         example="0b9d4f6e-7c1a-4e52-8a3d-5f2e9c7b1d40",
-        description="Marks an object with [held fields](../guides/holds.md). The value is the "
+        description="Marks an object with [held fields](../reference/holds.md). The value is the "
         "object's own UID, so a copy is not held. Removing the label ends all holds on the object.",
     ),
     Key(

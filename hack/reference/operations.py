@@ -13,6 +13,7 @@ from countersign.operations.model.parameters import Flag
 from countersign.operations.model.roles import OBJECTS
 from countersign.operations.model.target import Target
 from countersign.parsing.render import render
+from countersign.policy.requirements.chat import CHAT_OPERATIONS
 from hack.reference.fields import SchemaField
 from hack.reference.markdown import code, document, fenced, paragraph, table
 
@@ -24,6 +25,9 @@ _INTRODUCTION = """
     - **Risk** is the level for a typical target. [Risk](risk.md) lists what raises it.
     - **Undo** shows whether `kubectl countersign undo` can revert the operation. The plan of a
       request shows whether that particular change can be undone.
+    - **Trust** shows whether the operation earns [trust](../concepts/trust.md) without a playbook.
+    - **Chat** shows whether it can be [approved in chat](../guides/chat.md) without a policy that
+      names it.
     - **Role** is the least privileged built-in ClusterRole that allows the operation. To bind it
       to the executor service account, run `kubectl countersign setup --allow OPERATION`.
     """
@@ -52,6 +56,8 @@ def _section(of: type[Operation]) -> Iterator[str]:
         "Targets": ", ".join(kinds),
         "Risk": risk,
         "Undo": _undo(of),
+        "Trust": "yes" if of.earns_trust else "only with a playbook",
+        "Chat": "yes" if of.__name__ in CHAT_OPERATIONS else "only with a policy",
         "Role": code(of.role.cluster_role),
     }
     yield f"## {of.__name__}"

@@ -1,4 +1,4 @@
-# The optional chat relay. See docs/guides/chat-approvals.md.
+# The optional chat relay. See docs/guides/chat.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 labels:

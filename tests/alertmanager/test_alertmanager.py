@@ -1,8 +1,9 @@
-"""A real Alertmanager, configured as docs/guides/alertmanager.md says."""
+"""A real Alertmanager, configured as docs/guides/incidents.md says."""
 
 from __future__ import annotations
 
 import re
+import textwrap
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -26,12 +27,12 @@ DOCUMENTED = "https://approvals.example.com/alerts"
 
 
 def configuration(url: str, token_file: Path, namespace: str) -> str:
-    """What people copy, with the addresses of this test, and without waiting for more alerts."""
+    """The documented configuration, with the addresses of this test, and without waiting for more alerts."""
     blocks = re.findall(
-        r"```yaml\n(.*?)```", Path("docs/guides/alertmanager.md").read_text("utf-8"), re.DOTALL
+        r"```yaml\n(.*?)```", Path("docs/guides/incidents.md").read_text("utf-8"), re.DOTALL
     )
     [text] = [each for each in blocks if "webhook_configs" in each]
-    text = text.replace(DOCUMENTED, url).replace("shop|billing", namespace)
+    text = textwrap.dedent(text).replace(DOCUMENTED, url).replace("shop|billing", namespace)
     config = yaml.safe_load(text)
     [receiver] = [each for each in config["receivers"] if each["name"] == "countersign"]
     [webhook] = receiver["webhook_configs"]

@@ -18,16 +18,29 @@ from tests.support.cluster.team import Team
 
 SCREENSHOTS = os.environ.get("COUNTERSIGN_SCREENSHOTS")
 """A folder for screenshots: ``docs/images`` for those of the documentation."""
+REPAIR = (
+    "kubectl scale deployment/web --replicas=6",
+    "kubectl set env deployment/web CACHE=disk",
+    (
+        'kubectl patch deployment/web -p "{spec: {progressDeadlineSeconds: 2, '
+        'template: {spec: {nodeSelector: {disk: ssd}}}}}"'
+    ),
+)
+"""The repair of the demo, which fails because no node has that label."""
 
 
 @pytest.fixture(scope="module")
 def busy(cluster: Cluster, operator: OperatorProcess) -> Team:
-    """One request has succeeded, one lacks a signature, and others wait for all of them."""
+    """One request was rolled back, one has succeeded, and others wait for approvals."""
     shop = Team.new(cluster, account="all", namespace="shop")
     shop.deploy()
     shop.deploy("checkout", replicas=6)
     for name in ("web", "checkout"):
         shop.settled(name)
+    reason = "The cache is too slow. Move it to SSDs."
+    steps = [{"action": action} for action in REPAIR]
+    repair = shop.executed("ssd", steps=steps, rollbackOnFailure=True, description=reason)
+    assert "has recovered" in repair["message"]
     shop.executed("restart-web", action=RESTART, description="It leaks memory.")
     shop.create(incident("inc-2041", "Checkout answers with errors"))
     proposals = {
@@ -90,7 +103,7 @@ def test_no_page_has_a_serious_problem(
         page.get_by_role("link", name=entry, exact=True).click()
         expect(page).to_have_title(f"{entry} - Countersign")
         check(page, f"{entry.lower()}-{name}")
-    for request in ("scale-web", "update-web", "restart-web", "none"):
+    for request in ("scale-web", "update-web", "restart-web", "ssd", "none"):
         show(page, busy, request)
         check(page, f"{request}-{name}")
 
@@ -150,7 +163,7 @@ def test_a_request_s_page_is_small(web: Team, opened: Open) -> None:
     expect(page.locator("#ask-approve")).to_be_visible()
     page.wait_for_function("performance.getEntriesByName('first-contentful-paint').length")
     weight = page.evaluate(WEIGHT)
-    print(weight)  # For docs/guides/high-availability.md.
+    print(weight)  # For benchmarks/README.md.
     assert len(weight["hosts"]) == 1
     assert weight["requests"] <= 4  # The page, its style, its script and its icon.
     assert weight["bytes"] < 20_000

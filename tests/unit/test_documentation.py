@@ -7,7 +7,6 @@ import re
 from pathlib import Path
 
 from countersign.api.phase import TRANSITIONS, Phase
-from countersign.operations.model.operation import OPERATIONS
 from countersign.settings import Settings
 from countersign.telemetry.metrics import PrometheusMeter, RelayMeter
 
@@ -135,11 +134,3 @@ def _anchors(page: Path) -> set[str]:
     """The anchors that GitHub gives the headings of a page."""
     headings = re.findall(r"^#+ (.*)$", _without_code(page), re.MULTILINE)
     return {re.sub(r"[^\w\- ]", "", each.lower()).replace(" ", "-") for each in headings}
-
-
-def test_the_operations_that_earn_no_trust_are_listed() -> None:
-    text = (DOCS / "concepts/trust.md").read_text("utf-8")
-    listed = text.partition("earn no trust without a playbook:")[2].partition(".")[0]
-    assert re.findall(r"`(\w+)`", listed) == sorted(
-        name for name, operation in OPERATIONS.items() if not operation.earns_trust
-    )

@@ -3854,8 +3854,7 @@ spec:
                     maxItems: 8
                     type: array
                   safeguards:
-                    description: 'Format 3 or 4: what is approved in addition to the
-                      steps.'
+                    description: What is approved in addition to the steps.
                     properties:
                       checks:
                         description: The checks on metrics that policies require.
@@ -3922,8 +3921,8 @@ spec:
                           steps that have one.
                         type: boolean
                       rollbackRequired:
-                        description: 'Format 4: true if a policy requires the rollback.
-                          It then also runs if the requester cancels the request.'
+                        description: True if a policy requires the rollback. It then
+                          also runs if the requester cancels the request.
                         type: boolean
                       verify:
                         description: True if the steps are verified although spec.verify.enabled
@@ -3996,9 +3995,9 @@ spec:
                           maxItems: 32
                           type: array
                         deletesStuckPods:
-                          description: 'Format 4: true if the rollback deletes the
-                            pods of this StatefulSet that the request has created
-                            and that are not ready. Kubernetes does not replace those.'
+                          description: True if the rollback deletes the pods of this
+                            StatefulSet that the request has created and that are
+                            not ready. Kubernetes does not replace those.
                           type: boolean
                         effect:
                           description: SHA-256 digest of all changes in full. It does
@@ -4638,8 +4637,9 @@ spec:
                           - type
                           type: object
                         pods:
-                          description: 'Format 3 or 4: how many pods of its target
-                            the step replaces or removes; not part of the digest.'
+                          description: How many pods of its target the step replaces
+                            or removes, in a plan with steps or safeguards. Not part
+                            of the digest.
                           minimum: 0
                           type: integer
                         restartAfter:
@@ -4651,8 +4651,8 @@ spec:
                           maxItems: 32
                           type: array
                         risk:
-                          description: 'Format 3 or 4: the risk of this step; not
-                            part of the digest.'
+                          description: The risk of this step, in a plan with steps
+                            or safeguards. Not part of the digest.
                           enum:
                           - low
                           - medium
@@ -4660,8 +4660,8 @@ spec:
                           - critical
                           type: string
                         rollback:
-                          description: 'Format 3 or 4: true if a failure of the request
-                            runs the undo of this step.'
+                          description: True if a failure of the request runs the undo
+                            of this step.
                           type: boolean
                         serverWarnings:
                           description: Warnings that the API server returned for the
@@ -5351,8 +5351,8 @@ spec:
                           - type
                           type: object
                         undoneOperation:
-                          description: 'Format 3 or 4: the type of the operation that
-                            this step undoes (spec.undoes).'
+                          description: The type of the operation that this step undoes,
+                            if spec.undoes is set.
                           maxLength: 63
                           type: string
                         verifiedAfter:
@@ -5362,8 +5362,8 @@ spec:
                           minimum: 1
                           type: integer
                         waits:
-                          description: 'Format 4: what the request waits for after
-                            this step, in order.'
+                          description: What the request waits for after this step,
+                            in order.
                           items:
                             description: A pause, or a wait for objects. If it times
                               out, the step before it fails.

@@ -1,4 +1,4 @@
-# For agents (docs/guides/remote-agents.md) and Alertmanager (docs/guides/alertmanager.md). The server reviews the
+# For agents (docs/guides/agents.md) and Alertmanager (docs/guides/incidents.md). The server reviews the
 # caller's token and impersonates that service account, but only to propose, report incidents and read.
 # The service account still needs its own role, such as countersign-proposer or countersign-incident-reporter.
 # Before Kubernetes 1.36, only the permission to review tokens has an effect; the first guide lists what to add.

@@ -72,7 +72,7 @@ def server() -> None:
 def relay() -> None:
     """Run the relay, which records approvals from Slack and Telegram.
 
-    It reads the operator's notification settings. See docs/guides/chat-approvals.md.
+    It reads the operator's notification settings. See docs/guides/chat.md.
     """
     from countersign.relay.process import run as run_relay
 

@@ -36,7 +36,7 @@ async def own_links(client: Client, service: str | None = None) -> list[ChatLink
             raise
         raise ClientError(
             "Approval in chat is turned off in this cluster, or you lack the role "
-            "countersign-chat-user. See docs/guides/chat-approvals.md."
+            "countersign-chat-user. See docs/guides/chat.md."
         ) from error
     own = (link for link in links if link.spec.user == person.name)
     return [link for link in own if service in (None, link.spec.service)]

@@ -139,7 +139,7 @@ def signature_body(
 
 
 def field_manager(person: Person) -> str:
-    """The field manager for signatures: the user name, as docs/guides/rbac.md recommends.
+    """The field manager for signatures: the user name, as docs/guides/plugin.md recommends.
 
     With a shared one, each signature would remove the others.
     """

@@ -1,6 +1,6 @@
 """Configures and starts Kopf so that it writes nothing to the cluster.
 
-``handlers.py`` has the handlers. docs/concepts/decisions/0018-kopf.md explains the settings.
+``handlers.py`` has the handlers. docs/concepts/decisions/0018-kopf.md explains the design.
 """
 
 from __future__ import annotations
@@ -62,17 +62,26 @@ def without_finalizers(registry: kopf.OperatorRegistry) -> kopf.OperatorRegistry
 
 
 def kopf_settings(settings: Settings) -> kopf.OperatorSettings:
-    """Kopf's settings; docs/concepts/decisions/0018-kopf.md explains them."""
+    """Kopf's settings.
+
+    Three features stay off. Where ``WatchList`` is disabled (Kubernetes 1.31, 1.33), a watch with
+    ``initial_streaming`` is rejected and Kopf exits. A semaphore limits executions instead of
+    ``worker_limit``. The cost of indexes grows faster than the number of objects.
+    """
     result = kopf.OperatorSettings()
     result.process.ultimate_exiting_timeout = _MAX_EXIT_SECONDS
+    # The next step follows from the phase, and both would add annotations.
     result.persistence.diffbase_storage = _NoDiffBase()
     result.persistence.progress_storage = _NoProgress()
-    result.queueing.idle_timeout = 0.2
+    result.queueing.idle_timeout = 0.2  # The worker for each object takes memory until it ends.
     result.watching.chunk_size = 500
-    result.watching.inactivity_timeout = math.inf  # It can end a watch for good.
+    # If it expires while Kopf handles an event, the watch ends and nothing restarts it.
+    result.watching.inactivity_timeout = math.inf
+    # Reopen watches regularly, because a dead connection looks like one without events.
     result.watching.client_timeout = settings.sweep_seconds + min(10.0, settings.sweep_seconds)
-    result.watching.field_selectors[GROUP, PLURAL] = f"{COMPLETED_ON}="
-    result.scanning.disabled = True
+    result.watching.field_selectors[GROUP, PLURAL] = f"{COMPLETED_ON}="  # Not finished requests.
+    result.scanning.disabled = True  # The operator starts Kopf only when all CRDs are served.
+    # The operator creates Events itself, with names that prevent duplicates.
     result.posting.enabled = False
     result.posting.loggers = False
     result.networking.request_timeout = settings.request_timeout

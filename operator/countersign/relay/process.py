@@ -45,7 +45,7 @@ async def run(settings: Settings) -> None:
     set_up_logs(settings.log_format, settings.log_level)
     config, language = read_configuration(settings), Language(settings.locale, settings.time_zone)
     if not config.bots_with_approvals:
-        raise ConfigError("No bot has approvals: true. See docs/guides/chat-approvals.md.")
+        raise ConfigError("No bot has approvals: true. See docs/guides/chat.md.")
     listening = config.bots_with_approvals if config.enabled else {}
     bots = {name: create_bot(name, each, language) for name, each in listening.items()}
     stop, clock, problems = asyncio.Event(), ServerClock(), dict.fromkeys(bots, "not connected")

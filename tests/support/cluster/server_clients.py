@@ -35,8 +35,8 @@ def create_account(team: Team, name: str, role: str) -> str:
 
 
 def name_account(team: Team, name: str) -> None:
-    """Let the server act as one account, with the commands in docs/guides/remote-agents.md."""
-    found = _DOCUMENTED.search(Path("docs/guides/remote-agents.md").read_text("utf-8"))
+    """Let the server act as one account, with the commands in docs/guides/agents.md."""
+    found = _DOCUMENTED.search(Path("docs/guides/agents.md").read_text("utf-8"))
     assert found is not None
     text = found[1].replace("\\\n", "").replace("-n shop", f"-n {team.namespace}")
     for command in text.replace("=claude", f"={name}").splitlines():

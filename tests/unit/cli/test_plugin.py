@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from countersign.cli.plugin.app import create_app, invoke, main
+from countersign.cli.plugin.app import invoke, main
 from countersign.cli.plugin.commands import completion
 from countersign.cli.plugin.exits import Exit
 from countersign.cli.plugin.options import TimeoutOptions
@@ -246,12 +246,10 @@ def test_there_is_a_script_for_each_shell(shell: str, capsys: pytest.CaptureFixt
     assert "_KUBECTL_COUNTERSIGN_COMPLETE" in said
 
 
-def test_the_documentation_has_every_command_and_every_status() -> None:
-    documented = (Path(__file__).parents[3] / "docs/guides/plugin.md").read_text("utf-8")
-    for command in create_app().registered_commands:
-        assert re.search(rf"^\| `{command.name}[ `]", documented, re.MULTILINE), command.name
+def test_the_reference_has_every_exit_status() -> None:
+    documented = (Path(__file__).parents[3] / "docs/reference/commands.md").read_text("utf-8")
     for status in Exit:
-        assert f"\n| {status.value} | " in documented
+        assert re.search(rf"^  {status.value} +\w", documented, re.MULTILINE), status
 
 
 def test_a_timeout_of_0s_means_no_limit() -> None:

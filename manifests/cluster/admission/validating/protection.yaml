@@ -1,7 +1,7 @@
 # Protected namespaces (docs/guides/protection.md): changes there need an approved request. The policy matches only
 # namespaces with the label countersign.dev/protection.
 #
-# docs/concepts/decisions/0017-protected-namespaces.md lists every exemption, who can use it, and for what.
+# docs/reference/protection.md lists every exemption, who can use it, and for what.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -1,7 +1,7 @@
 """The resources that are never granted, and those whose grant comes with a statement.
 
 Resources are written as in ``kubectl api-resources -o name``. The chart gets the same tables.
-docs/concepts/decisions/0024-granting-permissions.md has the reasons.
+docs/reference/threats.md has the reasons.
 """
 
 from __future__ import annotations

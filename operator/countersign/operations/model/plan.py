@@ -90,21 +90,23 @@ class PlanStep(Model):
         json_schema_extra={"items": {"type": "string", "maxLength": 400}},
     )
     risk: Risk | None = Field(
-        default=None, description="Format 3 or 4: the risk of this step; not part of the digest."
+        default=None,
+        description="The risk of this step, in a plan with steps or safeguards. Not part of the "
+        "digest.",
     )
     pods: int | None = Field(
         default=None,
-        description="Format 3 or 4: how many pods of its target the step replaces or removes; not "
-        "part of the digest.",
+        description="How many pods of its target the step replaces or removes, in a plan with "
+        "steps or safeguards. Not part of the digest.",
         ge=0,
     )
     rollback: bool | None = Field(
         default=None,
-        description="Format 3 or 4: true if a failure of the request runs the undo of this step.",
+        description="True if a failure of the request runs the undo of this step.",
     )
     undone_operation: str | None = Field(
         default=None,
-        description="Format 3 or 4: the type of the operation that this step undoes (spec.undoes).",
+        description="The type of the operation that this step undoes, if spec.undoes is set.",
         max_length=63,
     )
     verified_after: int | None = Field(
@@ -127,12 +129,12 @@ class PlanStep(Model):
     )
     deletes_stuck_pods: bool | None = Field(
         default=None,
-        description="Format 4: true if the rollback deletes the pods of this StatefulSet that the "
+        description="True if the rollback deletes the pods of this StatefulSet that the "
         "request has created and that are not ready. Kubernetes does not replace those.",
     )
     waits: tuple[Wait, ...] | None = Field(
         default=None,
-        description="Format 4: what the request waits for after this step, in order.",
+        description="What the request waits for after this step, in order.",
         max_length=MAX_WAITS,
     )
 
@@ -305,7 +307,7 @@ class Plan(Model):
 
     safeguards: Safeguards = Field(
         default_factory=Safeguards,
-        description="Format 3 or 4: what is approved in addition to the steps.",
+        description="What is approved in addition to the steps.",
     )
 
     @field_validator("steps", mode="before")

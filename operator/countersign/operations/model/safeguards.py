@@ -30,7 +30,7 @@ class Safeguards(LeanModel):
     )
     rollback_required: bool | None = Field(
         default=None,
-        description="Format 4: true if a policy requires the rollback. It then also runs if the "
+        description="True if a policy requires the rollback. It then also runs if the "
         "requester cancels the request.",
     )
     verify: bool | None = Field(
