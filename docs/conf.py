@@ -12,6 +12,8 @@ include_patterns = ["*.md", "docs/**.md", "benchmarks/README.md"]
 html_theme = "furo"
 html_static_path = ["static"]
 html_copy_source = False
+html_show_copyright = False
+html_search_scorer = str(Path(__file__).parent / "static/scorer.js")
 myst_heading_anchors = 4  # As on GitHub.
 suppress_warnings = ["misc.highlighting_failure"]  # Commands can have several lines.
 
