@@ -30,7 +30,7 @@ def main(
     requests: Annotated[int, typer.Option(min=1, help="How many.")] = 2000,
     batch: Annotated[int | None, typer.Option(min=1, help="Finish so many at a time.")] = None,
 ) -> None:
-    """Measure the operator while it plans the requests, restarts, and executes all at once."""
+    """Measure the operator while it plans the requests, restarts, and executes all concurrently."""
     with start(Options(controllers=False)) as cluster:
         cluster.kubectl("create", "namespace", Countersign.namespace)
         cluster.kubectl("apply", "-n", Countersign.namespace, "-f", EXECUTOR)

@@ -1,4 +1,4 @@
-"""``python -m benchmarks.records``: how Countersign bears many finished requests.
+"""``python -m benchmarks.records``: the cost of many finished requests.
 
 They are copies of one that was executed here, in 20 namespaces and over 100 days. Writing them
 takes longer than everything else.
@@ -110,7 +110,9 @@ async def _write(admin: Client, original: JsonObject, numbers: Iterator[int], en
     while time.monotonic() < end and (number := next(numbers, None)) is not None:
         name, namespace = f"web-{number}", f"records-{number % NAMESPACES}"
         path = f"/apis/{kind['apiVersion']}/namespaces/{namespace}/approvalrequests"
-        await admin.create(path, {**kind, "metadata": {"name": name}, "spec": spec})
+        # Without generateName, archive would take it for a request from Git, and keep it.
+        metadata = {"name": name, "generateName": "web-"}
+        await admin.create(path, {**kind, "metadata": metadata, "spec": spec})
         day = datetime.now(UTC) - timedelta(days=number % DAYS)
         await admin.patch(f"{path}/{name}/status", {"status": _on(day, original["status"])})
         written += 1
