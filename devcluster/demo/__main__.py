@@ -132,7 +132,7 @@ def open_shell(terminal: Terminal) -> int:
 
 
 def explain_cluster(terminal: Terminal, operator: OperatorProcess) -> None:
-    """Say who may do what, and what to try."""
+    """Print each user's permissions, and what to try."""
     terminal.say("Contexts, and what each may do:")
     terminal.lines("", _USERS)
     terminal.lines("", _ALLOWED)
@@ -143,7 +143,7 @@ def explain_cluster(terminal: Terminal, operator: OperatorProcess) -> None:
 
 
 def keep_running(terminal: Terminal, cluster: Cluster, operator: OperatorProcess) -> None:
-    """Explain how to use the cluster, and serve Alice's web page until Ctrl-C."""
+    """Explain how to use the cluster, and serve Alice's web UI until Ctrl-C."""
     terminal.say("The cluster is still running. In another terminal, in this directory:")
     terminal.lines("", f"  export KUBECONFIG={cluster.kubeconfig}")
     if not all(map(shutil.which, ("kubectl", "kubectl-countersign"))):

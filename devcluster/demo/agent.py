@@ -35,7 +35,7 @@ async def main() -> None:
 
 
 async def approve(name: str) -> str:
-    """Open Alice's page and press its button. Returns what she says of it."""
+    """Open Alice's page and press its button. Returns a description of what she did."""
     server = await asyncio.create_subprocess_exec("kubectl", *_PAGE, stdout=PIPE, stderr=DEVNULL)
     try:
         line = await server.stdout.readline() if server.stdout else b""

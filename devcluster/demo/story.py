@@ -17,7 +17,7 @@ class Say:
 class Run:
     """A command and its expected result.
 
-    `shows` are regular expressions that its output has to contain. `fails` says whether it has to
+    `shows` are regular expressions that its output has to contain. `fails` is whether it has to
     fail.
     """
 

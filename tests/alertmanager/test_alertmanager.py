@@ -1,4 +1,4 @@
-"""A real Alertmanager, configured as docs/guides/incidents.md says."""
+"""A real Alertmanager, configured as in docs/guides/incidents.md."""
 
 from __future__ import annotations
 

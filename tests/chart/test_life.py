@@ -1,4 +1,4 @@
-"""Installations, upgrades and removals on a real API server, while people approve requests."""
+"""Installations, upgrades and removals on a real API server, while users approve requests."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ def version(cluster: Cluster) -> str:
 
 
 def half_signed(cluster: Cluster) -> Team:
-    """A namespace with a request that needs two people, and has one."""
+    """A namespace with a request that needs two approvals, and has one."""
     team = Team.new(cluster)
     team.deploy(replicas=1)
     team.settled()

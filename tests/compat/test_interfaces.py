@@ -23,7 +23,7 @@ def test_agents_have_the_same_tools() -> None:
 
 @pytest.fixture(scope="module")
 def server(cluster: Cluster) -> Iterator[httpx.Client]:
-    """`countersign server`. It takes itself for its OpenID Connect provider: nobody logs in."""
+    """`countersign server`. It is its own identity provider, because no one logs in."""
     port = free_port()
     address = f"http://127.0.0.1:{port}"
     settings = {"ISSUER": address, "MCP": "true", "ALERTS": "true"}

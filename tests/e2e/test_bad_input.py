@@ -20,7 +20,7 @@ NOWHERE = {"template": {"spec": {"nodeSelector": {"no": "such-node"}}}}
 
 @dataclass(frozen=True)
 class Bad:
-    """What is wrong, the condition's reason, and words of the sentence that says what to do."""
+    """What is wrong, the condition's reason, and words from the message with the fix."""
 
     spec: dict[str, Any]
     reason: str
@@ -104,7 +104,7 @@ BAD = {
 
 @pytest.fixture(scope="module")
 def refused(cluster: Cluster, operator: OperatorProcess) -> dict[str, JsonObject]:
-    """All of it sent at once, and what became of each."""
+    """Create all requests together, and return their statuses."""
     team = Team.new(cluster)
     team.deploy("web", replicas=1)
     _open_account(team, "powerless")
@@ -188,7 +188,7 @@ def test_two_hundred_requests_at_once_all_end(team: Team, operator: OperatorProc
     assert operator.alive()
 
 
-# --- Deleted while it is carried out --------------------------------------------------------------
+# --- Deleted while it is executed -----------------------------------------------------------------
 
 
 def _under_way(team: Team) -> JsonObject:

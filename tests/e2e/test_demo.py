@@ -53,7 +53,7 @@ def others() -> Iterator[dict[str, tuple[Path, subprocess.Popen[str]]]]:
 
 
 def environment(folder: Path, **more: str) -> dict[str, str]:
-    """Somebody's environment, with a kubeconfig of theirs and no wish for colours in a pipe."""
+    """A user's environment, with their own kubeconfig and without color settings."""
     (folder / "theirs").write_text(THEIRS)
     forced = ("FORCE_COLOR", "TTY_COMPATIBLE", "TTY_INTERACTIVE")
     ours = {name: value for name, value in os.environ.items() if name not in forced}
@@ -114,7 +114,7 @@ def test_the_demo_shows_every_step_and_runs_until_a_signal_and_leaves_nothing_be
 
 @pytest.mark.parametrize("option", OTHERS)
 def test_the_demo_in_chinese_and_the_one_with_all_chapters(others, option: str) -> None:
-    """Every command and chat message is compared with what the story says."""
+    """Every command and chat message is compared with the story."""
     folder, demo = others[option]
     printed, _ = demo.communicate(timeout=240)
     assert demo.returncode == 0, printed

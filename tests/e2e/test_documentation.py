@@ -34,7 +34,7 @@ UNKNOWN_HERE = {
     "route": "Alertmanager's configuration",
     "volumes": "a part of Alertmanager's pods",
 }
-"""Blocks that begin like this are for somebody else than the API server."""
+"""Blocks that begin like this are not for the API server."""
 Block = dict[str, Any]
 
 
@@ -98,12 +98,12 @@ def test_the_api_server_knows_every_field_of_a_documented_object(team: Team, whe
     admin = Caller(team.cluster)
     namespace = "" if found["kind"] == "ApprovalPolicy" else team.namespace
     answer = admin.create(found, namespace, dryRun="All")
-    if "signatures" in found.get("spec", {}):  # Its shape was right: only who sends it was not.
+    if "signatures" in found.get("spec", {}):  # The object is valid, but the caller is not alice.
         assert "'countersign-signatures' with binding" in answer.message
     else:
         assert answer.accepted()
 
 
-def test_the_documented_file_of_notifications_makes_sense() -> None:
+def test_the_documented_notification_file_is_valid() -> None:
     [whole_file] = [each for each in blocks().values() if "enabled" in each]
     assert parse_config(yaml.safe_dump(whole_file)).channels.keys() == {"sre", "audit"}

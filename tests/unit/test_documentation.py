@@ -1,4 +1,4 @@
-"""What the documentation says of settings, metrics and phases is what the operator has."""
+"""The documented settings, metrics and phases match the operator's."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ WORDS = {
 
 
 def documented() -> dict[str, str]:
-    """Each setting and its default, as the table says."""
+    """Each setting and its default, from the table."""
     found: dict[str, str] = {}
     page = (DOCS / "reference/settings.md").read_text("utf-8")
     for names, defaults in ROW.findall(page.partition("\n## Server")[0]):
@@ -93,7 +93,7 @@ def test_every_link_between_pages_leads_to_a_file_and_a_heading() -> None:
     assert broken == []
 
 
-def test_the_chinese_readme_reports_the_same() -> None:
+def test_the_chinese_readme_has_the_same_structure() -> None:
     """It has the same headings, commands, pictures and links. Only comments are translated."""
 
     def structure(name: str) -> tuple[list[str], ...]:

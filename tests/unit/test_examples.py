@@ -26,10 +26,10 @@ PLACEHOLDERS = {
     "COMMAND": "date", "FILE": "x.yaml", "HOST": "worker-1", "KEY": "k", "KIND": "deployment", "NAME": "web", "OPERATION": "Scale",
     "P": "restart-web", "POD": "web-0", "VALUE": "v", "…": "",
 }  # fmt: skip
-SHOWN_AS_REFUSED = {
+SHOWN_AS_REJECTED = {
     "kubectl label deployment/web countersign.dev/held-",
     "kubectl delete pod",
-    "kubectl label namespace shop countersign.dev/protection=warn",  # Nobody approves that.
+    "kubectl label namespace shop countersign.dev/protection=warn",  # This cannot be proposed.
     # Administrators run these two themselves.
     "kubectl label namespace shop countersign.dev/protection-",
     """kubectl patch approval web -n shop --type=merge --dry-run=server -p '{"spec":{"signatures":[{"signer":"nobody"}]}}'""",
@@ -84,7 +84,7 @@ ACTIONS = [
 
 
 @for_each("command", OWN)
-def test_our_programs_take_every_command_that_is_shown(command: str) -> None:
+def test_our_programs_accept_every_command_that_is_shown(command: str) -> None:
     words = shlex.split(command)
     app = operator
     if words[0] == "kubectl":
@@ -98,13 +98,13 @@ def test_our_programs_take_every_command_that_is_shown(command: str) -> None:
         texts = [given["text"]] if name == "parse" else given.get("action") or ()
         steps = (step for text in texts for step in text.split(" && "))
         assert all(
-            isinstance(parse(each), Rejection) is (each in SHOWN_AS_REFUSED) for each in steps
+            isinstance(parse(each), Rejection) is (each in SHOWN_AS_REJECTED) for each in steps
         )
 
 
 @for_each("action", ACTIONS)
 def test_every_action_that_is_shown_is_understood(action: str) -> None:
-    assert isinstance(parse(action), Rejection) is (action in SHOWN_AS_REFUSED)
+    assert isinstance(parse(action), Rejection) is (action in SHOWN_AS_REJECTED)
 
 
 def test_there_are_examples_of_all_kinds() -> None:
@@ -121,7 +121,7 @@ TEXTS = sorted({
 
 
 def advice(pattern: str) -> dict[str, str]:
-    """What refusals suggest, with one of the texts that were refused."""
+    """The commands that errors suggest, each with one of the rejected texts."""
     said = {text: getattr(parse(text), "message", "") for text in TEXTS}
     return {found: text for text in TEXTS for found in re.findall(pattern, said[text])}
 

@@ -1,4 +1,4 @@
-"""A client of the API server for requests, playbooks, incidents, and the user's own person.
+"""A client of the API server for requests, playbooks, incidents, and the user's own identity.
 
 The models are imported when they are needed, because that takes longer than most requests.
 """

@@ -29,7 +29,7 @@ _REJECTIONS = (HTTPStatus.FORBIDDEN, HTTPStatus.UNPROCESSABLE_ENTITY, HTTPStatus
 
 
 class Decision(StrEnum):
-    """What a signature says. BREAK_GLASS approves in an emergency, without other signatures."""
+    """The decision of a signature. BREAK_GLASS approves in an emergency, without others."""
 
     APPROVE = "Approve"
     DENY = "Deny"
@@ -164,7 +164,7 @@ def is_signed(
 
 
 def outdated(request: ApprovalRequest, person: Person) -> str | None:
-    """Say that the user has signed a plan that is outdated; None if it is not."""
+    """The warning that the user has approved an outdated plan; None if it is not."""
     plan, entry = request.current_plan, signature_of(request, person.name)
     if request.phase is not Phase.PENDING or plan is None or entry is None:
         return None

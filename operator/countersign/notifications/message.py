@@ -69,7 +69,7 @@ class NotificationStatus(StrEnum):
 
 
 class Signer(Model):
-    """A person who has approved the request."""
+    """A user who has approved the request."""
 
     name: str
     comment: str | None = None

@@ -37,7 +37,7 @@ class RejectionClass(StrEnum):
 class Rejection:
     """A text that was not understood.
 
-    The message says why and what to write instead, in at most 400 characters.
+    The message explains why and what to write instead, in at most 400 characters.
     """
 
     rejected: RejectionClass
@@ -49,7 +49,7 @@ class Foreign:
     """An action that was understood, but is for another program, file or cluster.
 
     It is shown to users and never executed. ``described`` is JSON as in ``render.describe``. The
-    message says why it cannot be executed and what to write instead, in at most 400 characters.
+    message shows why it cannot be executed and what to write instead, in at most 400 characters.
     """
 
     described: dict[str, Any]

@@ -58,7 +58,7 @@ class ServerSettings(EnvironmentSettings):
     token: Literal["id", "access"] = "id"  # noqa: S105 - which one, not a secret
     """Which of the provider's tokens the API server receives. GKE and AKS need ``access``."""
     username_claim: str | None = None
-    """With impersonation: the claim that contains the name which a person has in kubectl."""
+    """With impersonation: the claim that contains the user name that kubectl uses."""
     username_prefix: str | None = None
     """With impersonation: what comes before it in kubectl; nothing if it is empty or ``-``."""
     groups_claim: str = "groups"
@@ -68,7 +68,7 @@ class ServerSettings(EnvironmentSettings):
 
     @property
     def alert_labels(self) -> LabelNames:
-        """Which labels of alerts say what an incident contains."""
+        """Which labels of alerts determine what an incident contains."""
         return LabelNames(self.alert_namespace, self.alert_category, self.alert_services.split())
 
     @property

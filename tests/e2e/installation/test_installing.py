@@ -25,7 +25,7 @@ CHANGED = ["no-such-resource"]
 
 @pytest.fixture(scope="module")
 def installed() -> Iterator[tuple[Cluster, str]]:
-    """A cluster of its own, and what the documented command has said about it."""
+    """A cluster of its own, and the output of the documented command."""
     with start(Options(install=False, controllers=False)) as bare:
         folder = bare.project_manifests
         command = f"kubectl apply --server-side -k {folder.relative_to(MANIFESTS.parent)}"

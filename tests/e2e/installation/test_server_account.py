@@ -1,4 +1,4 @@
-"""What whoever controls the server in the cluster could do with its service account."""
+"""What an attacker who controls the server could do with its service account."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ class Attacker:
     token: str
 
     def ask(self, path: str, body: Any = None, **impersonated: str) -> Answer:
-        """Read, patch an object or create a token, as somebody else."""
+        """Read, patch an object or create a token, as another user."""
         method = "GET" if body is None else "POST" if path.endswith("/token") else "PATCH"
         headers = {f"Impersonate-{name}": value for name, value in impersonated.items()}
         headers["Content-Type"] = FORMS["merge"] if method == "PATCH" else "application/json"

@@ -41,7 +41,7 @@ def test_the_page_shows_what_the_plugin_prints(people: People, tmp_path: Path) -
 
 
 def in_the_namespace(people: People, folder: Path) -> People:
-    """The same people, whose contexts name the namespace."""
+    """The same users, whose contexts name the namespace."""
     config = yaml.safe_load(people.team.cluster.kubeconfig.read_text())
     for each in config["contexts"]:
         each["context"]["namespace"] = people.team.namespace
@@ -51,7 +51,7 @@ def in_the_namespace(people: People, folder: Path) -> People:
 
 
 def said(people: People, command: str) -> str:
-    """What a person reads; where there is a question, they say yes."""
+    """The output that a user sees. Prompts are answered with yes."""
     words = shlex.split(command)
     out = without_colours(people.at_terminal(*words, keys="y\n", width=200).out)
     if words[0] == "propose":

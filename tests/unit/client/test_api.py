@@ -19,7 +19,7 @@ from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
 from tests.support.objects.builders import incident, item
 
-# --- Rights ---------------------------------------------------------------------------------------
+# --- Permissions ----------------------------------------------------------------------------------
 
 
 def allows(*tiers: tuple[str, str]) -> Any:
@@ -110,7 +110,7 @@ async def test_the_api_server_sends_no_requests_of_other_phases() -> None:
     server = Server({"items": [item()]})
     assert len(await server.client.requests("shop", phases={"Pending", "Approved"})) == 1
     [call] = server.calls
-    # Not "status.phase=Pending": one that nobody has looked at yet has none.
+    # Not "status.phase=Pending": a new request has no phase yet.
     assert dict(call.query)["fieldSelector"] == (
         "status.phase!=Executing,status.phase!=Succeeded,status.phase!=Failed,"
         "status.phase!=Denied,status.phase!=Expired,status.phase!=Cancelled"

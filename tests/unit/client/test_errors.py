@@ -1,4 +1,4 @@
-"""Refusals and failures, in one sentence that says what to do."""
+"""Rejections and failures are reported in one sentence, with the fix."""
 
 from __future__ import annotations
 

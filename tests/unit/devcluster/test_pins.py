@@ -1,4 +1,4 @@
-"""The pinned modules are the versions that we say."""
+"""The pinned modules have the declared versions."""
 
 from __future__ import annotations
 

@@ -139,7 +139,7 @@ def test_the_longest_texts_fit_into_discord_messages() -> None:
 
 
 def test_discord_accepts_links_to_any_host() -> None:
-    """As ``url`` it refuses those without a dot, with the whole message."""
+    """As ``url`` a host without a dot makes it reject the whole message."""
     link = "http://countersign:8080/requests/shop/web"
     [embed] = discord_body(message(url=link))["embeds"]
     assert link in embed["description"].split("\n")
@@ -242,7 +242,7 @@ def test_the_official_library_verifies_our_signatures(secret: str) -> None:
 
 @for_each("secret", [base64.b64encode(KEY).decode(), "any text that is long enough"])
 def test_a_secret_without_prefix_is_used_as_written(secret: str) -> None:
-    """As the first release had it, for which people have written receivers."""
+    """The payload of the first release, for which users have written receivers."""
     payload = webhook_payload(hostile(), signing_keys(secret), datetime.now(UTC))
     assert Webhook(secret.encode()).verify(payload.body, dict(payload.headers))
 

@@ -2,7 +2,7 @@
 
 It is measured as the executor service account and with few requests: Services and budgets are
 listed once for each namespace with affected pods, and pods only if the object itself does not tell
-their number and labels (see docs/reference/risk.md). ``unknown`` says what was not measured.
+their number and labels (see docs/reference/risk.md). ``unknown`` lists what was not measured.
 """
 
 from __future__ import annotations
@@ -316,7 +316,7 @@ def _stopped_workloads(found: Sequence[_FoundPods], namespaces: Iterable[_Namesp
     def is_last(pod: JsonObject) -> bool:
         if pods.controller_of(pod) is None:
             return True
-        # If the replicas could not be listed, ``unknown`` says so.
+        # If the replicas could not be listed, ``unknown`` reports that.
         could_list = bool(replicas.get(pods.name_of(pod)[0]))
         return could_list and pods.workload_of(pod) not in still_ready
 

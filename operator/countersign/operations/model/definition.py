@@ -43,7 +43,7 @@ class Definition(LeanModel):
     earns_trust: ClassVar[bool]
     """Whether past successes on a target make the next one more likely.
 
-    False if the content differs each time: a good image says nothing about the next one. A number
+    False if the content differs each time: a good image proves nothing about the next one. A number
     of replicas does."""
     repeatable: ClassVar[bool] = True
     """Whether it may be executed again after an interruption. If not, its start is recorded first,

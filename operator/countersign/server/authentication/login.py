@@ -152,7 +152,7 @@ class OidcLogin:
     ) -> web.HTTPSeeOther:
         """Begin a login. What belongs to it is in its state, so that tabs do not disturb others.
 
-        The cookie is the same for all of them, and says that it is the same browser.
+        The cookie is the same for all of them, and identifies the browser.
         """
         challenge, browser = Challenge.new(), self._browser(request) or secrets.token_urlsafe()
         login = {"to": to, "scopes": scopes, "again": again, "browser": browser}
@@ -286,7 +286,7 @@ def _page_of(request: web.Request) -> str:
 
 
 def _is_opened(request: web.Request) -> bool:
-    """Whether a person opens a page, and not a script that updates it. Old browsers do not say."""
+    """Whether a user opens a page, not a script. Old browsers send no ``Sec-Fetch-Mode``."""
     asks_for_page = "text/html" in request.headers.get("Accept", "")
     return request.headers.get("Sec-Fetch-Mode", asks_for_page and "navigate") == "navigate"
 

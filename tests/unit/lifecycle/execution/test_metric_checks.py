@@ -54,7 +54,7 @@ async def approved(metrics: StoredMetrics | None, **require: Any) -> ReconcilerH
     harness.reconciler = harness.started()
     await harness.approve()
     rolled_out = workload(replicas=5)["status"] | {"observedGeneration": 2}
-    harness.cluster.objects[harness.path]["status"] = rolled_out  # So the checks start at once.
+    harness.cluster.objects[harness.path]["status"] = rolled_out  # The checks can start now.
     return harness
 
 

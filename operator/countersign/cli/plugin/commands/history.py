@@ -41,7 +41,7 @@ _NAMED = 5
 """The most executions without a request that are named."""
 _AUTOMATIC = "(automatic)"
 _SIGNED = {"-": "", _AUTOMATIC: ", approved automatically"}
-"""What that line says if no one has approved."""
+"""The text of that line if no one has approved."""
 
 
 @dataclass(frozen=True)

@@ -116,7 +116,7 @@ def _check_url(web_page: str | None) -> None:
 
 
 async def _warning(client: Client) -> str:
-    """What to say if the agent's identity may approve requests; empty if it may not."""
+    """The warning if the agent's identity may approve requests; empty if it may not."""
     from countersign.client.api import Tier, gather
     from countersign.operations.model.risk import Risk
 
