@@ -105,7 +105,7 @@ def test_an_agent_cannot_approve_even_outside_of_its_tools(people: People, tmp_p
     agent = People(people.team, kubeconfig=file)
     refused = agent.run("claude", "approve", "r", "-y")
     assert refused.status == Exit.REFUSED
-    assert "the verb approve on approvalrequests/medium, which system:serviceaccount" in refused.err
+    assert ':claude" cannot approve resource "approvalrequests/medium"' in refused.err
     assert "Warning" not in agent.kubectl("claude", "mcp", input="").err
     warned = people.kubectl("alice", "mcp", input="")
     assert "Warning: alice may approve requests, and an agent must not." in warned.err

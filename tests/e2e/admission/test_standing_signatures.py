@@ -31,7 +31,9 @@ class TestWithdrawing:
     def test_withdrawing_requires_the_same_permission_as_approving(self, planned: Request) -> None:
         accepted(planned.sign("alice"))
         planned.plan("high")
-        assert "Approving, denying or withdrawing" in forbidden(planned.apply("alice", {}))
+        assert "To approve, deny or withdraw, ask for the role" in forbidden(
+            planned.apply("alice", {})
+        )
 
     def test_bob_cannot_drop_alices_signature_by_a_merge_patch(self, planned: Request) -> None:
         accepted(planned.sign("alice"))

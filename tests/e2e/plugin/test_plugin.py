@@ -373,7 +373,7 @@ def test_a_missing_permission_to_approve_is_named_in_one_sentence(people: People
     people.team.planned("h")
     high = people.run("alice", "approve", "h", "-y")
     assert high.status == Exit.REFUSED
-    assert high.err.startswith("error: This request is high risk. Approving,")
+    assert high.err.startswith('error: This request is high risk. User "alice" cannot approve ')
     assert high.err.count("\n") == 1
 
 
