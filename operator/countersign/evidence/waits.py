@@ -3,34 +3,30 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import datetime
 from http import HTTPStatus
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import listed, number, part
+from countersign.cluster.pods import is_leaving
 from countersign.errors import ApiError
+from countersign.evidence.replacements import StartedSteps, is_replacement
 from countersign.operations.model.target import Target
 from countersign.operations.model.wait import Wait, awaited
 from countersign.operations.objects.rollout_status import rollout_progress
-from countersign.schema.models import format_seconds
 from countersign.text.untrusted import clip
 
 _MAX_OBJECTS = 500
 
 
-async def why_waiting(api: Api, wait: Wait, since: datetime | None) -> str | None:
-    """The first thing that the wait is still waiting for, if any. Raises ``ApiError``.
-
-    ``since`` is when the step before it started, if that step removes objects. Later objects are
-    their replacements, whose deletion is not awaited.
-    """
+async def why_waiting(api: Api, wait: Wait, steps: StartedSteps) -> str | None:
+    """The first thing that a wait after these steps is still waiting for. Raises ``ApiError``."""
     for target in wait.targets:
         objects = await matching(api, target)
         if len(objects) > _MAX_OBJECTS:
             return f"more than {_MAX_OBJECTS} objects match {awaited(target)}"
         if wait.until == "deleted":
-            reasons = (_why_not_deleted(target, live, since) for live in objects)
-        elif objects := [live for live in objects if not _is_terminating(live)]:
+            reasons = (_why_not_deleted(target, live, steps) for live in objects)
+        elif objects := [live for live in objects if not is_leaving(live)]:
             reasons = (_why_not_reached(wait, target, live) for live in objects)
         else:
             return f"nothing matches {awaited(target)}"
@@ -56,11 +52,9 @@ async def matching(api: Api, target: Target) -> list[JsonObject]:
     return await api.select(replace(path, name=""), fields=f"metadata.name={target.name}")
 
 
-def _why_not_deleted(target: Target, live: JsonObject, since: datetime | None) -> str | None:
-    created = live["metadata"].get("creationTimestamp", "")
-    if since is not None and created >= format_seconds(since) and not _is_terminating(live):
-        return None
-    return f"{_described(target, live)} still exists"
+def _why_not_deleted(target: Target, live: JsonObject, steps: StartedSteps) -> str | None:
+    name = _described(target, live)
+    return None if is_replacement(steps, name, live) else f"{name} still exists"
 
 
 def _why_not_reached(wait: Wait, target: Target, live: JsonObject) -> str | None:
@@ -85,10 +79,6 @@ def _why_not_reached(wait: Wait, target: Target, live: JsonObject) -> str | None
 
 def _is_word(value: object, word: str) -> bool:
     return str(value).lower() == word.lower()
-
-
-def _is_terminating(live: JsonObject) -> bool:
-    return "deletionTimestamp" in live["metadata"]
 
 
 def _described(target: Target, live: JsonObject) -> str:

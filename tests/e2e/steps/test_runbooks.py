@@ -105,6 +105,57 @@ def test_a_wait_for_a_deletion_ignores_only_replacements(team: Team) -> None:
     assert f"ConfigMap {team.namespace}/new still exists" in team.ended("stays")["message"]
 
 
+@pytest.mark.parametrize(
+    ("removal", "unrelated"),
+    [
+        ("kubectl rollout restart deployment/web", "deployment/api"),
+        ("kubectl rollout restart deployment/web", "pod -l app=api"),
+        ("kubectl delete pod -l app=web", "pod -l app=api"),
+    ],
+)
+def test_a_new_object_that_replaces_nothing_is_awaited(
+    web: Team, removal: str, unrelated: str
+) -> None:
+    paste(
+        web,
+        f"""{removal}
+kubectl wait --for=condition=ready pod -l app=api --timeout=2m
+kubectl wait --for=delete {unrelated} --timeout=0""",
+    )
+    web.approve("fix")
+    web.when("fix", lambda status: "waitingSince" in str(status.get("progress")))
+    web.deploy("api", replicas=1)
+    status = web.ended("fix")
+    assert status["phase"] == "Failed"
+    assert "still exists" in status["message"]
+
+
+@pytest.mark.parametrize(
+    "removal",
+    ["kubectl rollout restart deployment/web", "kubectl delete pod -l app=web"],
+)
+def test_the_replacements_of_all_removed_pods_are_ignored(web: Team, removal: str) -> None:
+    paste(
+        web,
+        f"""{removal}
+kubectl label deployment/web restarted=yes
+kubectl wait --for=delete pod -l app=web --timeout=30s""",
+    )
+    succeeds(web)
+
+
+def test_an_object_that_the_request_creates_again_is_awaited(team: Team) -> None:
+    team.create(config_map("lock"))
+    paste(
+        team,
+        f"""kubectl delete configmap lock
+{document(config_map("lock"))}
+kubectl wait --for=delete configmap/lock --timeout=0""",
+    )
+    team.approve("fix")
+    assert f"ConfigMap {team.namespace}/lock still exists" in team.ended("fix")["message"]
+
+
 def test_a_wait_for_objects_that_the_account_cannot_read_is_rejected(web: Team) -> None:
     status = paste(web, "kubectl label deploy/web a=b && kubectl wait --for=delete secret/login")
     assert status["message"].startswith("Action 2: The wait cannot read Secret")

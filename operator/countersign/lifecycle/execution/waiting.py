@@ -14,8 +14,6 @@ from countersign.lifecycle.execution.actions import Pause
 from countersign.lifecycle.execution.metric_checks import PATIENCE
 from countersign.lifecycle.execution.status import STOPPED
 from countersign.lifecycle.execution.step import Execution
-from countersign.operations.bases.delete_operation import DeleteOperation
-from countersign.operations.drain_node import DrainNode
 from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.operations.model.wait import Wait
 from countersign.schema.models import format_seconds
@@ -35,15 +33,13 @@ async def run_wait(execution: Execution, action: Pause) -> None:
         raise ValueError("a wait follows a step that has not started")
     since = entry.waiting_since or execution.clock.now()
     end = since + timedelta(seconds=wait.seconds)
-    removes = step.pods or isinstance(step.operation, DeleteOperation | DrainNode)
-    removed_at = entry.started_at if removes else None
     try:
         if stop.is_set():
             raise StoppedError  # noqa: TRY301 - as if it had been set during the wait
         journal.note(ref, waiting_since=since)
         await journal.checkpoint(result.verifying_message(journal.plan, ref, _what(wait, end)))
         stop.only_watching.set()
-        failed = await unless_stopped(_complete(execution, wait, removed_at, end), stop)
+        failed = await unless_stopped(_complete(execution, wait, end), stop)
     except StoppedError:
         following = ref.index + 1 if ref.index + 1 < len(journal.plan.steps) else None
         message = f"it was {stop.reason}"
@@ -68,23 +64,22 @@ def _what(wait: Wait, end: datetime) -> str:
     return f"waiting for {wait.described}, until {until} at most"
 
 
-async def _complete(
-    execution: Execution, wait: Wait, removed_at: datetime | None, end: datetime
-) -> tuple[str, str] | None:
+async def _complete(execution: Execution, wait: Wait, end: datetime) -> tuple[str, str] | None:
     """Wait, and return the reason and the message if that fails.
 
     It looks at least once, even if the time was up before the operator restarted.
     """
-    clock = execution.clock
+    clock, journal = execution.clock, execution.journal
     if wait.until == "time":
         await asyncio.sleep(max((end - clock.now()).total_seconds(), 0))
         return None
-    api = execution.cluster.acting_as(execution.journal.request.service_account)
+    api = execution.cluster.acting_as(journal.request.service_account)
+    steps = [(journal.plan.steps[entry.step], entry.started_at) for entry in journal.progress.steps]
     last_retry = max(end, clock.now()) + PATIENCE
     while True:
         is_last = clock.now() >= end
         try:
-            if (reason := await why_waiting(api, wait, removed_at)) is None:
+            if (reason := await why_waiting(api, wait, steps)) is None:
                 return None
             if is_last:
                 timeout = format_duration(timedelta(seconds=wait.seconds))

@@ -1,0 +1,47 @@
+"""Whether an object replaces one that a request has removed. A wait ignores such objects."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from countersign.cluster import pods
+from countersign.cluster.interface import JsonObject
+from countersign.evidence.changed_workloads import is_created_since, scales_down, workload_of
+from countersign.operations.bases.delete_operation import DeleteOperation, PodOperation
+from countersign.operations.bases.pod_template import WORKLOADS
+from countersign.operations.drain_node import DrainNode
+from countersign.operations.model.plan import PlanStep
+
+StartedSteps = Sequence[tuple[PlanStep, datetime]]
+"""The steps that have run so far, in order, each with its start."""
+
+
+def is_replacement(steps: StartedSteps, described: str, live: JsonObject) -> bool:
+    """Whether it has the name of a deleted object, or is a new pod of a workload that lost pods.
+
+    The latest step on an object decides: what a request deletes and creates again replaces nothing.
+    """
+    if pods.is_leaving(live):
+        return False
+    workload = pods.workload_of(live) if described.startswith("Pod ") else None
+    for step, started in reversed(steps):
+        if step.described == described:
+            is_deletion = isinstance(step.operation, DeleteOperation)
+            return is_deletion and step.target.uid != live["metadata"]["uid"]
+        if workload is not None and _removes_pods_of(step, workload):
+            if is_created_since(live, started) and not scales_down(step):
+                return True
+            if workload_of(step) is not None:  # It has removed earlier replacements as well.
+                return False
+    return False
+
+
+def _removes_pods_of(step: PlanStep, workload: pods.Workload) -> bool:
+    if isinstance(step.operation, PodOperation) or step.workload:
+        return step.workload == workload.described
+    if not (step.pods or isinstance(step.operation, DrainNode)):
+        return False
+    if (target := workload_of(step)) is not None:
+        return target == workload
+    return workload.kind in WORKLOADS  # The step does not name them, for example a drain.
