@@ -8,25 +8,26 @@ from datetime import datetime
 from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.evidence.changed_workloads import is_created_since, scales_down, workload_of
-from countersign.operations.bases.delete_operation import DeleteOperation, PodOperation
-from countersign.operations.bases.pod_template import WORKLOADS
+from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.drain_node import DrainNode
+from countersign.operations.model.affected_pods import POD_CONTROLLERS
 from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.target import Target
 
 StartedSteps = Sequence[tuple[PlanStep, datetime]]
 """The steps that have run so far, in order, each with its start."""
 
 
-def is_replacement(steps: StartedSteps, described: str, live: JsonObject) -> bool:
-    """Whether it has the name of a deleted object, or is a new pod of a workload that lost pods.
+def is_replacement(steps: StartedSteps, target: Target, live: JsonObject) -> bool:
+    """Whether a target has a deleted object's name, or is a new pod of a workload that lost pods.
 
     The latest step on an object decides: what a request deletes and creates again replaces nothing.
     """
     if pods.is_leaving(live):
         return False
-    workload = pods.workload_of(live) if described.startswith("Pod ") else None
+    workload = pods.workload_of(live) if target.kind == "Pod" else None
     for step, started in reversed(steps):
-        if step.described == described:
+        if step.described == target.described:
             is_deletion = isinstance(step.operation, DeleteOperation)
             return is_deletion and step.target.uid != live["metadata"]["uid"]
         if workload is not None and _removes_pods_of(step, workload):
@@ -38,10 +39,10 @@ def is_replacement(steps: StartedSteps, described: str, live: JsonObject) -> boo
 
 
 def _removes_pods_of(step: PlanStep, workload: pods.Workload) -> bool:
-    if isinstance(step.operation, PodOperation) or step.workload:
+    if step.workload:
         return step.workload == workload.described
     if not (step.pods or isinstance(step.operation, DrainNode)):
         return False
     if (target := workload_of(step)) is not None:
         return target == workload
-    return workload.kind in WORKLOADS  # The step does not name them, for example a drain.
+    return workload.kind in POD_CONTROLLERS  # A drain, for example, names no workloads.

@@ -53,12 +53,12 @@ async def matching(api: Api, target: Target) -> list[JsonObject]:
 
 
 def _why_not_deleted(target: Target, live: JsonObject, steps: StartedSteps) -> str | None:
-    name = _described(target, live)
-    return None if is_replacement(steps, name, live) else f"{name} still exists"
+    named = _named(target, live)
+    return None if is_replacement(steps, named, live) else f"{named.described} still exists"
 
 
 def _why_not_reached(wait: Wait, target: Target, live: JsonObject) -> str | None:
-    name = _described(target, live)
+    name = _named(target, live).described
     if wait.condition is None:
         progress = rollout_progress(target.kind, live)
         return None if progress.state == "done" else f"{name}: {progress.message}"
@@ -81,5 +81,5 @@ def _is_word(value: object, word: str) -> bool:
     return str(value).lower() == word.lower()
 
 
-def _described(target: Target, live: JsonObject) -> str:
-    return target.model_copy(update={"name": live["metadata"]["name"]}).described
+def _named(target: Target, live: JsonObject) -> Target:
+    return target.model_copy(update={"name": live["metadata"]["name"]})
