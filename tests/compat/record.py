@@ -1,4 +1,4 @@
-"""Records what a release stores: ``.venv/bin/python -m tests.compat.record 0.3.0``.
+"""Records what a release stores: ``.venv/bin/python -m tests.compat.record VERSION``.
 
 The release's own operator and plugin run ``scenario.py`` on a new control plane. What they leave
 there goes to ``tests/compat/stored``, with the answers that the plugin gives about it.
@@ -43,9 +43,21 @@ _NAMESPACES = (
     "configmap",
     "steps",
     "held",
+    "held-client-side",
     "chat",
+    "waits",
+    "copies",
 )
-_KINDS = ("ServiceAccount", "RoleBinding", "Deployment", "Incident", "Playbook", "ApprovalRequest")
+_KINDS = (
+    "ServiceAccount",
+    "RoleBinding",
+    "Deployment",
+    "Incident",
+    "Playbook",
+    "ApprovalRequest",
+    "ConfigMap",  # After the requests, or Kubernetes would delete a restored copy as an orphan.
+)
+_CREATED_BY_KUBERNETES = ("default", "kube-root-ca.crt")
 _QUESTIONS = (
     "search memroy grows -n {namespace} -o json",
     "search 記憶體 -n {namespace} -o json",
@@ -80,7 +92,10 @@ def record(release: str, folder: Path, scratch: Path) -> None:
             scenario.open_requests(users)
             scenario.protected_namespaces(users)
             scenario.held_object(users)
+            scenario.object_held_against_client_side_apply(users)
             scenario.chat_links(users, scratch)
+            scenario.interrupted_waits(users)
+            scenario.copies_of_config_maps(users)
             scenario.interrupted_steps(users)
             scenario.interrupted_executions(users)
             operator.kill()
@@ -161,13 +176,16 @@ def _objects(cluster: Cluster) -> list[JsonObject]:
         names,
         ["approvalpolicies,chatlinks"],
         ["configmaps", "-n", NAMESPACE, "-l", "countersign.dev/store"],
+        ["configmaps", "-n", NAMESPACE, "--field-selector=metadata.name=countersign-namespaces"],
         *([",".join(_KINDS), "-n", each] for each in _NAMESPACES),
     ]
     found = []
     for query in queries:
         text = cluster.kubectl("get", *query, "-o", "json", "--show-managed-fields").stdout
         found += [
-            each for each in json.loads(text)["items"] if each["metadata"]["name"] != "default"
+            item
+            for item in json.loads(text)["items"]
+            if item["metadata"]["name"] not in _CREATED_BY_KUBERNETES
         ]
     for each in found:
         del each["metadata"]["resourceVersion"]  # It is not part of what etcd has.

@@ -14,10 +14,10 @@ from devcluster.controllers import NODE_NAME
 from devcluster.operator_process import NAMESPACE
 from devcluster.system.ports import free_port
 from tests.support.cluster.caller import OWN
-from tests.support.cluster.holds import in_git
+from tests.support.cluster.holds import argo_cd_applies, in_git
 from tests.support.cluster.pod_accounts import let_edit
 from tests.support.cluster.policies import apply_policy
-from tests.support.cluster.team import JsonObject, Team
+from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import answers, eventually
 from tests.support.network.fault_proxy import (
     Answer,
@@ -27,6 +27,7 @@ from tests.support.network.fault_proxy import (
     Happening,
     refused,
 )
+from tests.support.objects.workloads import config_map
 from tests.support.releases import released
 from tests.support.services.chat_services import TOKENS, FakeSlack, FakeTelegram, bots
 
@@ -68,10 +69,15 @@ class Users:
             self.run(team, approver, "approve", name, "-y", "-m", "Go ahead.")
 
     def disturb(
-        self, team: Team, deployment: str, happens: Happening, times: int = _ALWAYS
+        self,
+        team: Team,
+        name: str,
+        happens: Happening,
+        times: int = _ALWAYS,
+        resource: str = "deployments",
     ) -> Fault:
-        """Inject a fault into the next changes that the operator makes to a Deployment."""
-        path = f"/namespaces/{team.namespace}/deployments/{deployment}"
+        """Inject a fault into the next changes that the operator makes to an object."""
+        path = f"/namespaces/{team.namespace}/{resource}/{name}"
         fault = Fault(
             lambda asked: (
                 asked.method == "PATCH"
@@ -178,6 +184,17 @@ def held_object(users: Users) -> None:
     team.when("hold", lambda status: "hold" in status, "to report its hold")
 
 
+def object_held_against_client_side_apply(users: Users) -> None:
+    """A Deployment that Argo CD manages, with a hold on two fields that has outlasted a sync."""
+    team = users.namespace("held-client-side")
+    argo_cd_applies(team, in_git(QUEUE="old"))
+    team.settled()
+    actions = f"{_scale('web')} && kubectl set env deployment/web QUEUE=new"
+    users.propose(team, "hold", actions, "--hold=24h", approver="alice")
+    team.when("hold", lambda status: "hold" in status, "to report its hold")
+    argo_cd_applies(team, in_git(QUEUE="old"))
+
+
 def install_relay(cluster: Cluster, source: Path) -> None:
     """Install the CRD and the roles of the chat relay from a source tree."""
     files = [f"--filename={source}/manifests/relay/{name}.yaml" for name in ("links", "roles")]
@@ -265,6 +282,54 @@ def interrupted_steps(users: Users) -> None:
     run_until("after-back", 1, _never_answered, 1)
     run("observing", "10m")
     team.when("observing", lambda status: status.get("progress", {}).get("observedSince"))
+
+
+def interrupted_waits(users: Users) -> None:
+    """Plans of format 4: pending, in a wait, and suspended between two steps.
+
+    Each request scales NAME-1, waits until the ConfigMap NAME is deleted, and scales NAME-2.
+    """
+    names = ("pending", "waiting", "suspended")
+    team = users.namespace("waits", *(f"{name}-{step}" for name in names for step in (1, 2)))
+    users.run(team, "admin", "setup", "--allow", "objects")
+    team.create(*map(config_map, names))
+    apply_policy(team, "two", signatures=2, match=_only("pending-1"))
+    for name in names:
+        wait = f"kubectl wait --for=delete configmap/{name} --timeout=14m"
+        actions = f"{_scale(f'{name}-1')} && {wait} && sleep 1 && {_scale(f'{name}-2')}"
+        users.propose(team, name, actions, approver="alice")
+    for name in ("waiting", "suspended"):
+        team.when(name, lambda status: "waitingSince" in str(status.get("progress")), "to wait")
+    apply_policy(team, "stop", suspend=True, match=_only("suspended-2"))
+    team.delete("ConfigMap", "suspended")
+    team.when("suspended", lambda status: condition(status, "Executed")["reason"] == "Suspended")
+
+
+def copies_of_config_maps(users: Users) -> None:
+    """Plans of format 4 that have saved a copy: one that has succeeded, and one that rolls back.
+
+    Each request changes the ConfigMap NAME, and restarts the Deployment NAME, which uses it.
+    """
+    names = ("succeeded", "rolling-back")
+    team = users.namespace("copies", *names, "rejected")
+    users.run(team, "admin", "setup", "--allow", "objects")
+
+    def run(name: str, *more: str) -> None:
+        team.kubectl("set", "env", f"deployment/{name}", f"--from=configmap/{name}")
+        team.settled(name)
+        patch = f"""kubectl patch configmap/{name} -p '{{"data": {{"pool": "new"}}}}'"""
+        actions = " && ".join((patch, _restart(name), *more))
+        safeguards = ("--rollback-on-failure", "--observe-for=1s")
+        users.propose(team, name, actions, *safeguards, approver="alice")
+
+    team.create(*(config_map(name, pool="old") for name in names))
+    run("succeeded")
+    team.when("succeeded", lambda status: status.get("completedOn"), "to be complete")
+    users.disturb(team, "rejected", refused(403))
+    users.disturb(team, "rolling-back", Exchange.passed_on, times=1, resource="configmaps")
+    restoring = users.disturb(team, "rolling-back", _never_sent, resource="configmaps")
+    run("rolling-back", _scale("rejected"))
+    eventually(lambda: restoring.met, what="the rollback of the ConfigMap")
 
 
 def interrupted_executions(users: Users) -> None:

@@ -19,15 +19,16 @@ from devcluster import Cluster, Options, start
 from tests.compat.scenario import install_relay
 from tests.conftest import OPERATOR_ENV
 from tests.support.cluster.caller import OWN, Answer, Caller, request_object
-from tests.support.cluster.holds import in_git, lines, outcome
+from tests.support.cluster.holds import argo_cd_applies, in_git, lines, outcome
 from tests.support.cluster.plugin import People
 from tests.support.cluster.pod_accounts import run_as_pod, with_token
-from tests.support.cluster.steps import states
+from tests.support.cluster.roles import set_cluster_wide_roles
+from tests.support.cluster.steps import env_of, planned_steps, states
 from tests.support.cluster.team import STAMP, TERMINAL, JsonObject, Team, condition
 from tests.support.eventually import eventually
 from tests.support.for_each import for_each
 from tests.support.releases.promises import missing
-from tests.support.releases.released import BEFORE_STEPS, ROOT
+from tests.support.releases.released import BEFORE_FORMAT_4, BEFORE_STEPS, ROOT
 from tests.support.releases.stored import FOLDER, RECORDED, key_of, restore, stored
 from tests.support.services import databases
 
@@ -69,17 +70,18 @@ def upgrade(request: pytest.FixtureRequest) -> Iterator[Upgrade]:
 
 
 def made_recent(objects: tuple[JsonObject, ...]) -> Iterator[JsonObject]:
-    """Holds and chat links expire, so their times are moved to an hour before the test."""
+    """Holds, chat links and waits expire, so their times move as if the recording had just ended."""
     recorded = max(
         datetime.fromisoformat(item["metadata"]["creationTimestamp"]) for item in objects
     )
-    shift = timedelta(seconds=int((datetime.now(UTC) - recorded).total_seconds()) - 3600)
+    shift = timedelta(seconds=int((datetime.now(UTC) - recorded).total_seconds()))
 
     def shifted(time: re.Match[str]) -> str:
         return (datetime.fromisoformat(time[0]) + shift).isoformat()
 
     for item in objects:
-        expires = item["kind"] == "ChatLink" or item["metadata"].get("namespace") == "held"
+        namespace = item["metadata"].get("namespace")
+        expires = item["kind"] == "ChatLink" or namespace in ("held", "held-client-side", "waits")
         text = json.dumps(item)
         yield json.loads(
             re.sub(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d", shifted, text) if expires else text
@@ -88,6 +90,9 @@ def made_recent(objects: tuple[JsonObject, ...]) -> Iterator[JsonObject]:
 
 with_steps = pytest.mark.parametrize(
     "upgrade", [release for release in RECORDED if release not in BEFORE_STEPS], indirect=True
+)
+with_format_4 = pytest.mark.parametrize(
+    "upgrade", [release for release in RECORDED if release not in BEFORE_FORMAT_4], indirect=True
 )
 
 
@@ -210,6 +215,93 @@ def test_an_interrupted_observation_ends_without_another_change(upgrade: Upgrade
     assert [upgrade.changes("steps", f"observing-{step}") for step in (1, 2, 3)] == [0, 0, 0]
 
 
+# --- Waits, copies of ConfigMaps and the namespace index ------------------------------------------
+
+
+def stored_status(upgrade: Upgrade, name: str) -> JsonObject:
+    """The status that the release has left in a request whose plan has format 4."""
+    status: JsonObject = upgrade.written[f"ApprovalRequest {name}"]["status"]
+    assert {step["format"] for step in planned_steps(status)} == {4}
+    return status
+
+
+def assert_finishes(upgrade: Upgrade, name: str, changes: list[int]) -> None:
+    """A request with waits succeeds with its old plan, and changes each Deployment this often."""
+    status = upgrade.team("waits").ended(name)
+    assert status["phase"] == "Succeeded", status["message"]
+    assert status["plan"]["digest"] == stored_status(upgrade, f"waits/{name}")["plan"]["digest"]
+    assert [upgrade.changes("waits", f"{name}-{step}") for step in (1, 2)] == changes
+
+
+@with_format_4
+def test_the_last_approval_executes_the_waits_that_the_release_has_planned(
+    upgrade: Upgrade,
+) -> None:
+    team = upgrade.team("waits")
+    digest = stored_status(upgrade, "waits/pending")["plan"]["digest"]
+    team.sign("pending", user="carol", plan=digest)
+    team.when("pending", lambda status: "waitingSince" in str(status.get("progress")), "to wait")
+    team.delete("ConfigMap", "pending")
+    assert_finishes(upgrade, "pending", [1, 1])
+
+
+@with_format_4
+def test_an_interrupted_wait_continues_until_its_condition_is_met(upgrade: Upgrade) -> None:
+    team = upgrade.team("waits")
+    [before] = stored_status(upgrade, "waits/waiting")["progress"]["steps"]
+    [after] = team.request("waiting")["status"]["progress"]["steps"]
+    assert after["waitingSince"] == before["waitingSince"]
+    team.delete("ConfigMap", "waiting")
+    assert_finishes(upgrade, "waiting", [0, 1])
+
+
+@with_format_4
+def test_a_suspended_request_continues_when_the_stop_is_lifted(upgrade: Upgrade) -> None:
+    team = upgrade.team("waits")
+    assert condition(team.request("suspended")["status"], "Executed")["reason"] == "Suspended"
+    assert upgrade.changes("waits", "suspended-2") == 0
+    team.delete("ApprovalPolicy", "waits-stop")
+    assert_finishes(upgrade, "suspended", [0, 1])
+
+
+@with_format_4
+def test_an_interrupted_rollback_restores_a_config_map_from_its_copy(upgrade: Upgrade) -> None:
+    team = upgrade.team("copies")
+    assert (0, "Started") in states(stored_status(upgrade, "copies/rolling-back"), "rollback")
+    assert upgrade.written["ConfigMap copies/rolling-back"]["data"] == {"pool": "new"}
+    status = team.ended("rolling-back")
+    assert status["phase"] == "Failed"
+    assert sorted(states(status, "rollback")) == [(0, "Succeeded"), (1, "Succeeded")]
+    assert team.get("ConfigMap", "rolling-back")["data"] == {"pool": "old"}
+    assert upgrade.changes("copies", "rolling-back") == 1, "one restart loads the old data"
+
+
+@with_format_4
+def test_an_undo_uses_the_copy_that_the_release_has_saved(upgrade: Upgrade) -> None:
+    team = upgrade.team("copies")
+    assert team.get("ConfigMap", "succeeded")["data"] == {"pool": "new"}
+    said = People(team).run("agent", "undo", "succeeded", "--name", "undo")
+    assert said.status == 0, said.err
+    team.planned("undo")
+    team.approve("undo")
+    assert team.ended("undo")["phase"] == "Succeeded"
+    assert team.get("ConfigMap", "succeeded")["data"] == {"pool": "old"}
+
+
+@with_format_4
+def test_the_namespace_index_still_leads_a_team_to_its_requests(upgrade: Upgrade) -> None:
+    written = upgrade.written["ConfigMap countersign-system/countersign-namespaces"]
+    index = upgrade.team("countersign-system").get("ConfigMap", "countersign-namespaces")
+    assert index["metadata"]["uid"] == written["metadata"]["uid"]
+    set_cluster_wide_roles(upgrade.cluster, granted=False)
+    try:
+        users = People(upgrade.team("open"))
+        listed = users.run("alice", "list", "-A", "--phase=Succeeded", "-o", "name")
+    finally:
+        set_cluster_wide_roles(upgrade.cluster, granted=True)
+    assert {"done/scaled", "copies/succeeded"} <= set(listed.out.split()), listed.err
+
+
 # --- Holds and chat links -------------------------------------------------------------------------
 
 
@@ -224,6 +316,18 @@ def test_a_hold_keeps_its_value_until_git_has_it(upgrade: Upgrade) -> None:
     live = sync(1)
     assert (live["spec"]["replicas"], lines(live)) == (2, [["spec/replicas", "1", "2"]])
     assert lines(sync(2)) == []
+    assert outcome(team, "hold") == "Persisted"
+
+
+@with_format_4
+def test_a_hold_against_client_side_apply_ends_for_each_field_that_git_has(
+    upgrade: Upgrade,
+) -> None:
+    team = upgrade.team("held-client-side")
+    live = argo_cd_applies(team, in_git(QUEUE="old"))
+    assert (live["spec"]["replicas"], env_of(live), len(lines(live))) == (2, {"QUEUE": "new"}, 2)
+    assert lines(argo_cd_applies(team, in_git(QUEUE="new"))) == [["spec/replicas", "1", "2"]]
+    assert lines(argo_cd_applies(team, in_git(2, QUEUE="new"))) == []
     assert outcome(team, "hold") == "Persisted"
 
 

@@ -50,7 +50,7 @@ def assert_shown(team: Team, release: str) -> None:
     assert all(each in shown for each in ("spec.replicas", "QUEUE", "rolls back on failure")), shown
 
 
-@pytest.mark.parametrize("release", [*released.BEFORE_STEPS, "0.3.0"])
+@pytest.mark.parametrize("release", released.BEFORE_FORMAT_4)
 def test_its_operator_executes_no_part_of_a_sequence(upgraded, release):
     team = Team.new(upgraded, "all")
     team.add(workload("Deployment"))
@@ -107,7 +107,7 @@ def test_a_request_that_0_3_0_planned_keeps_its_rollback(upgraded):
     assert team.get("Deployment", "web")["spec"] == before
 
 
-@pytest.mark.parametrize("release", [*released.BEFORE_STEPS, "0.3.0"])
+@pytest.mark.parametrize("release", released.BEFORE_FORMAT_4)
 def test_its_plugin_undoes_a_change_to_a_list(upgraded, release):
     team = Team.new(upgraded, "all")
     team.add(workload("Deployment"))

@@ -15,6 +15,8 @@ from tests.support.cluster.caller import FORMS, place
 from tests.support.cluster.holds import (
     HELD,
     HOLD,
+    LAST_APPLIED,
+    argo_cd_applies,
     held,
     in_git,
     lines,
@@ -27,7 +29,6 @@ from tests.support.cluster.holds import (
 from tests.support.cluster.team import Team
 from tests.support.objects.workloads import config_map
 
-LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 MAIN = "spec/template/spec/containers/main"
 PROBE = {"httpGet": {"path": "/healthz", "port": 80}}
 FAR = "2999-01-01T00:00:00Z"
@@ -46,11 +47,6 @@ def main(body):
 def patch_of_main(**fields):
     patch = {"spec": {"template": {"spec": {"containers": [{"name": "main", **fields}]}}}}
     return f"kubectl patch deployment/web -p {shlex.quote(json.dumps(patch))}"
-
-
-def argo_cd_applies(team, body):
-    team.kubectl("apply", "--field-manager=argocd-controller", "-f-", input=json.dumps(body))
-    return team.get(body["kind"], body["metadata"]["name"])
 
 
 def test_last_applied_stays_valid_and_what_an_earlier_release_corrupted_is_repaired(team: Team):

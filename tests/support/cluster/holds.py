@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import uuid
 from typing import Any
 
@@ -15,6 +16,7 @@ HELD, HOLD, HOLD_ENDED = (
     "countersign.dev/hold",
     "countersign.dev/hold-ended",
 )
+LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 
 
 def in_git(replicas: int = 1, image: str = "example/web:1", **env: str) -> JsonObject:
@@ -33,6 +35,12 @@ def sync(team: Team, body: JsonObject | None = None) -> JsonObject:
         body or in_git(), team.namespace, manager="kustomize-controller", force="true"
     )
     return applied.accepted()
+
+
+def argo_cd_applies(team: Team, body: JsonObject) -> JsonObject:
+    """Apply a manifest as Argo CD does by default, on the client side."""
+    team.kubectl("apply", "--field-manager=argocd-controller", "-f-", input=json.dumps(body))
+    return team.get(body["kind"], body["metadata"]["name"])
 
 
 def scale(replicas: int) -> str:

@@ -25,11 +25,14 @@ RELEASES = {
     "0.1.0": "ae20537d07641550c281dbc20d0ada13adc90f16",
     "0.2.0": "bc8fe1afc322906b500af27b129937086cb47c39",
     "0.3.0": "a811ed479cc94cf279d1e7cdd6a2c8a1723855b8",
+    "0.4.0": "32c7c075ff5c30d5f59031e6450ace85119cb34a",
 }
 """The commit of each release, oldest first."""
 FIRST, *_, LATEST = RELEASES
 BEFORE_STEPS = ("0.1.0", "0.2.0")
 """The releases without steps, holds and chat links."""
+BEFORE_FORMAT_4 = (*BEFORE_STEPS, "0.3.0")
+"""The releases without waits, copies of ConfigMaps and the namespace index."""
 ROOT = Path(__file__).parents[3]
 
 
