@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   name: approvalrequests.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
 spec:
   group: countersign.dev
   scope: Namespaced
@@ -5563,7 +5563,7 @@ kind: CustomResourceDefinition
 metadata:
   name: approvalpolicies.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
 spec:
   group: countersign.dev
   scope: Cluster
@@ -6427,7 +6427,7 @@ kind: CustomResourceDefinition
 metadata:
   name: incidents.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
 spec:
   group: countersign.dev
   scope: Namespaced
@@ -6758,7 +6758,7 @@ kind: CustomResourceDefinition
 metadata:
   name: playbooks.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
 spec:
   group: countersign.dev
   scope: Namespaced

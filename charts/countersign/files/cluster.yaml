@@ -7,7 +7,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
   name: approvalpolicies.countersign.dev
 spec:
   group: countersign.dev
@@ -940,7 +940,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
   name: approvalrequests.countersign.dev
 spec:
   group: countersign.dev
@@ -6909,7 +6909,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
   name: incidents.countersign.dev
 spec:
   group: countersign.dev
@@ -7263,7 +7263,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
   name: playbooks.countersign.dev
 spec:
   group: countersign.dev
