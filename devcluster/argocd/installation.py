@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 import json
+import secrets
 from pathlib import Path
 from typing import Any, Final
 
@@ -29,7 +30,7 @@ def install(cluster: Cluster, manifests: Path, *, account: str) -> None:
         timeout=_SERVED_TIMEOUT,
         what="Argo CD's own kinds to be served",
     )
-    own = [_settings(), _project(), _destination(cluster, account)]
+    own = [_settings(), _secret(), _project(), _destination(cluster, account)]
     cluster.kubectl(*_APPLY, "--filename=-", input=yaml.safe_dump_all(own))
     cluster.kubectl("apply", "--server-side", "--field-manager=countersign", "--kustomize", LUA)
 
@@ -37,6 +38,12 @@ def install(cluster: Cluster, manifests: Path, *, account: str) -> None:
 def _settings() -> dict[str, Any]:
     # Without this setting Argo CD fails if there are kinds that it may not read.
     return {**_object("v1", "ConfigMap", "argocd-cm"), "data": {"resource.respectRBAC": "normal"}}
+
+
+def _secret() -> dict[str, Any]:
+    # argocd-server would generate the key. Without it, the controller ignores changed settings.
+    key = {"server.secretkey": secrets.token_urlsafe()}
+    return {**_object("v1", "Secret", "argocd-secret"), "stringData": key}
 
 
 def _project() -> dict[str, Any]:

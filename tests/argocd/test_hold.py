@@ -15,7 +15,9 @@ from devcluster.argocd import ArgoCD
 from tests.argocd.syncing import ManualSync, settings
 from tests.support.cluster.caller import FORMS, place
 from tests.support.cluster.holds import (
+    HOLD,
     HOLD_ENDED,
+    LAST_APPLIED,
     held,
     in_git,
     lines,
@@ -54,7 +56,7 @@ def test_a_hold_lasts_until_git_has_another_value_or_the_time_is_up(
         application.when(lambda status: status["sync"]["revision"] == revision, "to compare")
 
     assert held(team, "fix", "kubectl scale deployment/web --replicas=3")["hold"]["state"] == "Held"
-    after_self_heal(application)
+    after_self_heal(team, application)
     becomes(3, V1, is_held=True)
     merge(1, V2)
     becomes(3, V2, is_held=True)
@@ -120,7 +122,7 @@ def test_the_revert_of_a_merged_fix_is_applied(
 
     [warning] = held(team, "fix", "kubectl scale deployment/web --replicas=3")["plan"]["warnings"]
     if self_heal:
-        after_self_heal(application)
+        after_self_heal(team, application)
     live = team.get("Deployment", "web")
     assert (values(live), lines(live)) == ((3, V1), [["spec/replicas", "1", "3"]])
 
@@ -179,7 +181,7 @@ def protect(team: Team) -> None:
     eventually(is_protected, what="the namespace to be protected")
 
 
-def after_self_heal(application: Application) -> None:
+def after_self_heal(team: Team, application: Application) -> None:
     """With server-side apply, the dry run shows no difference, so there is nothing to heal."""
     application.refresh()
     eventually(lambda: not application.get()["metadata"].get("annotations"), what="the refresh")
@@ -187,12 +189,14 @@ def after_self_heal(application: Application) -> None:
         application.when(lambda status: status["sync"]["status"] == "Synced", "to be synced")
         return
 
-    def has_healed(status: JsonObject) -> bool:
-        last = operation_of(status)
-        is_heal = last.get("operation", {}).get("sync", {}).get("autoHealAttemptsCount")
-        return bool(is_heal) and last["phase"] == "Succeeded"
-
-    application.when(has_healed, "to heal")
+    # Not its count of attempts to heal, which can include one from before the hold.
+    team.becomes(
+        "Deployment",
+        "web",
+        lambda live: HOLD in live["metadata"]["annotations"].get(LAST_APPLIED, ""),
+        "to have the hold's marker in what Argo CD last applied",
+    )
+    application.when(lambda status: operation_of(status).get("phase") == "Succeeded", "to heal")
 
 
 def sync(application: Application) -> None:

@@ -149,16 +149,10 @@ class Application:
         self.refresh()
 
         def is_so(status: JsonObject) -> bool:
-            operation = operation_of(status)
-            has_synced = operation.get("phase") == "Succeeded"
-            if has_synced and status.get("health", {}).get("status") == "Missing":
-                # It has compared before its cache had the new objects, and can wait minutes for
-                # its next periodic comparison.
-                self.refresh()
             return (
                 status["sync"]["status"] == "Synced"
                 and status["sync"]["revision"] == revision
-                and operation.get("phase") == "Succeeded"
+                and operation_of(status).get("phase") == "Succeeded"
             )
 
         return self.when(lambda status: "sync" in status and is_so(status), f"synced to {revision}")
