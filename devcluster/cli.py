@@ -12,8 +12,8 @@ from rich.console import Console
 from devcluster.command import run_command
 from devcluster.errors import DevclusterError
 from devcluster.options import Options, Source
-from devcluster.programs.binaries import binaries_folder, cache_root
-from devcluster.programs.builder import build
+from devcluster.programs.binaries import cache_root
+from devcluster.programs.builder import build, cached
 from devcluster.programs.pins import (
     ALERTMANAGER_BUNDLE,
     ARGOCD_BUNDLE,
@@ -100,8 +100,8 @@ def build_binaries(what: _Bundle = Build.CONTROL_PLANE) -> None:
 @app.command("path")
 def path(what: _Bundle = Build.CONTROL_PLANE) -> None:
     """Print the folder of the binaries; exit with 1 if they are not built."""
-    folder = binaries_folder(cache_root(), what.bundle)
-    if not folder.is_dir():
+    folder = cached(what.bundle, cache_root())
+    if folder is None:
         print(f"not built: `python -m devcluster build {what}` does it", file=sys.stderr)
         raise typer.Exit(1)
     print(folder)

@@ -16,6 +16,8 @@ from devcluster.system.ports import free_port
 from devcluster.system.processes import Guard, Process, terminate_all
 from devcluster.system.waiting import wait_until
 
+ETCD_SOCKET = "etcd.sock:0"
+"""Its name in the folder `state`. etcd 3.4 accepts only relative names of the form HOST:PORT."""
 _READY_TIMEOUT = 90.0  # usually 3 seconds
 
 # With the stage RequestReceived every request would be logged twice.
@@ -59,10 +61,11 @@ class ControlPlane:
         """A client with all permissions. It needs `ca_file`, which the API server writes."""
         return Api(self.server, self.ca_file, self.tokens[users.HARNESS.name])
 
-    def process(self, name: str, argv: Sequence[str | Path]) -> Process:
+    def process(self, name: str, argv: Sequence[str | Path], **variables: str) -> Process:
         """Create a process of this cluster, but do not start it yet.
 
-        It does not inherit our environment, from which for example etcd would read flags.
+        It does not inherit our environment, from which for example etcd would read flags. It runs
+        in the folder `state`.
         """
         env = {
             "PATH": os.defpath,
@@ -72,7 +75,9 @@ class ControlPlane:
             "GOMEMLIMIT": "1GiB",
         }
         log = self.state / f"{name}.log"
-        return Process(argv, name=name, guard=self.guard, log=log, env=env)
+        return Process(
+            argv, name=name, guard=self.guard, log=log, env=env | variables, folder=self.state
+        )
 
     def start(self) -> None:
         """Start both processes and wait until they are ready."""
@@ -124,8 +129,8 @@ class ControlPlane:
         # Sockets in a private folder, not ports: other users of this machine cannot access them.
         return [
             f"--data-dir={self.state / 'etcd'}",
-            f"--listen-client-urls=unix://{self.state / 'etcd.sock'}",
-            f"--listen-peer-urls=unix://{self.state / 'peer.sock'}",
+            f"--listen-client-urls=unix://{ETCD_SOCKET}",
+            "--listen-peer-urls=unix://peer.sock:0",
             "--advertise-client-urls=http://localhost:2379",
             "--unsafe-no-fsync",
             "--log-level=warn",
@@ -134,7 +139,7 @@ class ControlPlane:
     def _apiserver_flags(self) -> list[str]:
         key = self.state / "service-account.key"
         flags = [
-            f"--etcd-servers=unix://{self.state / 'etcd.sock'}",
+            f"--etcd-servers=unix://{self.state / ETCD_SOCKET}",
             f"--cert-dir={self.ca_file.parent}",
             "--bind-address=127.0.0.1",
             "--advertise-address=127.0.0.1",

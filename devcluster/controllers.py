@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import sys
+from pathlib import Path
 from typing import Any, Final
 
 import httpx
@@ -67,11 +69,13 @@ class Controllers:
             "--kube-api-burst=400",
             "--horizontal-pod-autoscaler-sync-period=1s",  # The default is 15 seconds.
         ]
+        if not self._binaries.has_kwok:
+            manager.append("--node-monitor-grace-period=24h")  # Nothing renews the Node's Lease.
         scheduler = self._component(users.SCHEDULER)
         self._processes = [
             self._plane.process("kube-controller-manager", manager),
             self._plane.process("kube-scheduler", scheduler),
-            self._plane.process("kwok", self._kwok()),
+            self._kubelet(),
         ]
         for process in self._processes:
             process.start()
@@ -116,6 +120,15 @@ class Controllers:
             "--leader-elect=false",
             "--secure-port=0",
         ]
+
+    def _kubelet(self) -> Process:
+        """Return the process that simulates the Node: kwok, or else the simpler `kubelet.py`."""
+        plane = self._plane
+        if self._binaries.has_kwok:
+            return plane.process("kwok", self._kwok())
+        program = Path(__file__).with_name("kubelet.py")
+        command: list[str | Path] = [sys.executable, "-P", program, plane.server, plane.ca_file]
+        return plane.process("kubelet", command, TOKEN=plane.tokens[users.KWOK.name])
 
     def _kwok(self) -> list[str]:
         """Return the command of kwok, and write its configuration."""

@@ -13,6 +13,10 @@ class BuildError(DevclusterError):
     """The control plane could not be built."""
 
 
+class NotDownloadedError(DevclusterError):
+    """Programs could not be downloaded, and the caller did not want them built."""
+
+
 class StartError(DevclusterError):
     """A process has ended, or did not become ready in time."""
 

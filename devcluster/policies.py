@@ -59,14 +59,15 @@ def wait_until_enforced(
 
     `applied` are names as `kubectl --output=name` prints them.
     """
-    kinds = {name.partition(".")[0] for name in applied}
-    mutating = "mutatingadmissionpolicy" in kinds
-    if not mutating and "validatingadmissionpolicy" not in kinds:
+    by_kind = {name.partition(".")[0]: name for name in applied}
+    mutating = by_kind.get("mutatingadmissionpolicy")
+    if not mutating and "validatingadmissionpolicy" not in by_kind:
         return
     sentinels = _validating_sentinel()
     probes = [_probe(_CONFIG_MAP, "v1", labels={} if mutating else {_PROBE: "labelled"})]
     if mutating:
-        sentinels += _mutating_sentinel(resources)
+        version = kubectl.run("get", mutating, "--output=jsonpath={.apiVersion}").stdout
+        sentinels += _mutating_sentinel(version, resources)
         probes += [_probe(resource, v) for resource in resources for v in resource.versions]
     manifest = yaml.safe_dump_all(sentinels)
     kubectl.run("apply", "--server-side", "--filename=-", input=manifest)
@@ -104,11 +105,13 @@ def _validating_sentinel() -> list[dict[str, Any]]:
     validation = {"expression": unlabelled, "message": "the sentinel is on duty"}
     spec = {**_matching([_CONFIG_MAP]), "validations": [validation]}
     binding = {"policyName": _VALIDATING, "validationActions": ["Deny"]}
-    return _policy("ValidatingAdmissionPolicy", _VALIDATING, spec, binding)
+    return _policy(
+        "admissionregistration.k8s.io/v1", "ValidatingAdmissionPolicy", _VALIDATING, spec, binding
+    )
 
 
-def _mutating_sentinel(resources: Sequence[CustomResource]) -> list[dict[str, Any]]:
-    """Return a policy that adds this label to probes."""
+def _mutating_sentinel(version: str, resources: Sequence[CustomResource]) -> list[dict[str, Any]]:
+    """Return a policy that adds this label to probes. `version` is its `apiVersion`."""
     label = f'Object{{metadata: Object.metadata{{labels: {{"{_PROBE}": "labelled"}}}}}}'
     mutation = {"patchType": "ApplyConfiguration", "applyConfiguration": {"expression": label}}
     spec = {
@@ -116,7 +119,7 @@ def _mutating_sentinel(resources: Sequence[CustomResource]) -> list[dict[str, An
         "reinvocationPolicy": "Never",
         "mutations": [mutation],
     }
-    return _policy("MutatingAdmissionPolicy", _MUTATING, spec, {"policyName": _MUTATING})
+    return _policy(version, "MutatingAdmissionPolicy", _MUTATING, spec, {"policyName": _MUTATING})
 
 
 def _matching(resources: Iterable[CustomResource]) -> dict[str, Any]:
@@ -134,9 +137,8 @@ def _matching(resources: Iterable[CustomResource]) -> dict[str, Any]:
 
 
 def _policy(
-    kind: str, name: str, spec: dict[str, Any], binding: dict[str, Any]
+    version: str, kind: str, name: str, spec: dict[str, Any], binding: dict[str, Any]
 ) -> list[dict[str, Any]]:
-    version = "admissionregistration.k8s.io/v1"
     return [
         {**_object(version, kind, name), "spec": spec},
         {**_object(version, f"{kind}Binding", name), "spec": binding},

@@ -27,10 +27,11 @@ from devcluster.system.progress import spinner
 _ATTEMPTS = 5
 
 
-def start(options: Options | None = None) -> Cluster:
+def start(options: Options | None = None, binaries: Binaries | None = None) -> Cluster:
     """Start a cluster and return it when it is ready. Raises DevclusterError.
 
-    All its processes and files are removed when this process ends, however it ends.
+    All its processes and files are removed when this process ends, however it ends. `binaries`
+    replace those that `find_binaries` would choose for a local control plane.
     """
     options = options or Options()
     match options.source:
@@ -48,7 +49,7 @@ def start(options: Options | None = None) -> Cluster:
                 )
                 return _use_existing(kubeconfig, state, guard, options, tokens)
         case Source.AUTO | Source.BUILD:
-            return _start_control_plane(options)
+            return _start_control_plane(options, binaries)
 
 
 def _use_existing(
@@ -65,8 +66,8 @@ def _use_existing(
     return cluster
 
 
-def _start_control_plane(options: Options) -> Cluster:
-    binaries = find_binaries(options.source, partial(build, quiet=options.quiet))
+def _start_control_plane(options: Options, binaries: Binaries | None) -> Cluster:
+    binaries = binaries or find_binaries(options.source, partial(build, quiet=options.quiet))
     if options.controllers and not binaries.has_controllers:
         raise MissingToolError(
             f"{binaries.folder} has no controllers, so Deployments would not roll out: unset "

@@ -21,6 +21,7 @@ from benchmarks.approval.implementations import (
 )
 from benchmarks.approval.measurement import Measurement, measure
 from devcluster import Cluster, Options, start
+from devcluster.control_plane import ETCD_SOCKET
 
 HERE = Path(__file__).parent
 EXECUTOR = HERE.parents[1] / "manifests" / "samples" / "executor.yaml"
@@ -50,7 +51,7 @@ async def compare(cluster: Cluster, plain_pid: int, operator_pid: int, rounds: i
     """Measure every implementation once per round, in changing order."""
     plain, operator = psutil.Process(plain_pid), psutil.Process(operator_pid)
     admin, alice = Client(cluster, "admin"), Client(cluster, "alice")
-    etcd = cluster.state / "etcd.sock"
+    etcd = cluster.state / ETCD_SOCKET
     async with admin.session, alice.session:
         implementations = [
             BareClient(admin, None),

@@ -83,7 +83,11 @@ def demo(
 def show_steps(terminal: Terminal, story: Story, *, keep: bool) -> None:
     """Start a cluster and show all steps. With `keep`, wait for Ctrl-C at the end."""
     terminal.title(story.title)
-    with Chat() as chat, demo_cluster(terminal, story, chat) as (cluster, operator):
+    is_short = story is not details.STORY and not keep
+    with (
+        Chat() as chat,
+        demo_cluster(terminal, story, chat, may_be_older=is_short) as (cluster, operator),
+    ):
         try:
             run_actions(story.introduction, terminal, cluster, chat)
             for number, step in enumerate(story.steps, 1):

@@ -11,11 +11,13 @@ import yaml
 from devcluster import Cluster, OperatorProcess, Options, Source, start
 from devcluster.credentials.kubeconfig import write_private
 from devcluster.demo.chat import Chat
+from devcluster.demo.older_kubernetes import build_as_last_resort, start_older
 from devcluster.demo.story import Story
 from devcluster.demo.terminal import Terminal
 from devcluster.programs.binaries import find_binaries
 from devcluster.programs.builder import build
-from devcluster.programs.pins import control_plane
+from devcluster.programs.packages import conda_folder
+from devcluster.programs.pins import DEMO_PACKAGES
 from devcluster.system.progress import spinner
 
 _NAMESPACE = "shop"
@@ -24,14 +26,18 @@ _OPERATOR_ENV = {"COUNTERSIGN_APPROVER_GROUPS": '["sre", "owners", "sre-leads"]'
 
 @contextmanager
 def demo_cluster(
-    terminal: Terminal, story: Story, chat: Chat | None = None
+    terminal: Terminal, story: Story, chat: Chat | None = None, *, may_be_older: bool = False
 ) -> Generator[tuple[Cluster, OperatorProcess]]:
-    """Start a cluster with the operator and a Deployment, and stop it at the end."""
-    find_binaries(Source.AUTO, build)  # Build them first, which shows its own progress.
-    terminal.say(story.starting.format(cluster=control_plane().title))
-    started = time.monotonic()
+    """Start a cluster with the operator and a Deployment, and stop it at the end.
+
+    With `may_be_older`, an older Kubernetes is preferred to a build: see `older_kubernetes`.
+    """
     # Not the default source, which could be an existing cluster.
-    cluster = start(Options(source=Source.AUTO))
+    binaries = find_binaries(Source.AUTO, build_as_last_resort if may_be_older else build)
+    terminal.say(story.starting.format(cluster=f"Kubernetes {binaries.version}"))
+    started = time.monotonic()
+    is_older = binaries.folder == conda_folder(DEMO_PACKAGES)
+    cluster = start_older(binaries) if is_older else start(Options(Source.AUTO), binaries)
     try:
         with spinner("Starting the operator", quiet=False):
             env = {**_OPERATOR_ENV, **story.settings}

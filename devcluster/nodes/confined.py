@@ -12,8 +12,10 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from devcluster.errors import MissingToolError, StartError, UnsupportedError
-from devcluster.nodes import cgroups, machine, programs
+from devcluster.nodes import cgroups, machine
 from devcluster.programs.binaries import cache_root
+from devcluster.programs.packages import conda_programs, debian_packages
+from devcluster.programs.pins import NODE_PACKAGES
 from devcluster.system.processes import Guard
 
 _TOOLS = ("unshare", "nsenter", "ip", "iptables", "iptables-save", "openssl")
@@ -47,8 +49,8 @@ def prepare() -> None:
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     if done.returncode:
         raise UnsupportedError(f"cannot create a network for nodes: {done.stderr.strip()}")
-    programs.kubernetes_node()
-    programs.debian_packages(*_PACKAGES)
+    conda_programs(NODE_PACKAGES)
+    debian_packages(*_PACKAGES)
 
 
 def run(command: Sequence[str], images: Path) -> int:
@@ -84,8 +86,8 @@ def _own_cgroups() -> dict[str, Path]:
 
 
 def _environment(state: Path, images: Path) -> Mapping[str, str]:
-    packages = programs.debian_packages(*_PACKAGES)
-    folders = (programs.kubernetes_node(), packages / "usr/bin", packages / "usr/sbin")
+    packages = debian_packages(*_PACKAGES)
+    folders = (conda_programs(NODE_PACKAGES), packages / "usr/bin", packages / "usr/sbin")
     return {
         "PATH": os.pathsep.join(map(str, (*folders, os.environ["PATH"]))),
         "HOME": str(state),

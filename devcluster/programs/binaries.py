@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import subprocess
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from pathlib import Path
@@ -41,10 +42,21 @@ class Binaries:
         return tuple(sorted((self.folder / KWOK_STAGES.target).glob("*.yaml")))
 
     @property
+    def version(self) -> str:
+        """The version of Kubernetes, as the API server reports it: `1.37.2`."""
+        output = subprocess.check_output([self.path("kube-apiserver"), "--version"], text=True)
+        return output.strip().removeprefix("Kubernetes v")
+
+    @property
     def has_controllers(self) -> bool:
-        """Whether all programs are there, not only etcd and the API server."""
-        programs = map(self.path, CONTROL_PLANE.programs)
-        return all(program.is_file() for program in programs) and bool(self.stages)
+        """Whether there are controllers and a scheduler, not only etcd and the API server."""
+        programs = map(self.path, ("kube-controller-manager", "kube-scheduler"))
+        return all(program.is_file() for program in programs)
+
+    @property
+    def has_kwok(self) -> bool:
+        """Whether kwok and its stages are there."""
+        return self.path("kwok").is_file() and bool(self.stages)
 
 
 def find_binaries(
@@ -62,7 +74,7 @@ def find_binaries(
         bundle = control_plane(environ)
         cached = binaries_folder(cache_root(environ), bundle)
         return Binaries(cached if cached.is_dir() else build(bundle))
-    binaries = Binaries(Path(assets))
+    binaries = Binaries(Path(assets).absolute())
     missing = [name for name in ("etcd", "kube-apiserver") if not binaries.path(name).is_file()]
     if missing:
         raise MissingToolError(

@@ -26,13 +26,18 @@ _SILENCE = 20.0  # seconds
 _ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64"}
 
 
+def downloads_are_on() -> bool:
+    """Whether official releases may be downloaded. make turns that on, and CI turns it off."""
+    return os.environ.get("COUNTERSIGN_DOWNLOAD") == "1"
+
+
 def download(bundle: Bundle, target: Path, reporter: Reporter) -> bool:
     """Download a bundle's programs into the folder `target`, or return False: build them.
 
     This needs COUNTERSIGN_DOWNLOAD=1, and a release for this platform in the bundle's `checksums`.
     """
     releases = _releases(bundle)
-    if os.environ.get("COUNTERSIGN_DOWNLOAD") != "1" or not releases:
+    if not downloads_are_on() or not releases:
         return False
     if not _reachable(releases):
         reporter.say(f"The releases of {bundle.title} cannot be reached")

@@ -7,7 +7,7 @@ import os
 import platform
 import sys
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
 
@@ -26,6 +26,7 @@ HELM = "4.3.2"
 PROMETHEUS = "0.316.0"
 
 _VERSION_PACKAGE = "k8s.io/component-base/version"
+_KUBERNETES_SERVER = ("kube-apiserver", "kube-controller-manager", "kube-scheduler")
 
 
 @dataclass(frozen=True)
@@ -43,12 +44,21 @@ class Extract:
 
 
 @dataclass(frozen=True)
+class CondaPackages:
+    """Packages of conda-forge: their versions by name, and the programs to take from them."""
+
+    versions: dict[str, str]
+    programs: tuple[str, ...]
+
+
+@dataclass(frozen=True)
 class Bundle:
     """Programs that are built together.
 
     `programs` maps their names to Go packages. `packages` is the number of packages that a build
     compiles (`go list -deps tool`), for the progress bar. `minutes` is its duration on two cores.
-    `tags` are Go's build tags. Without `optimized`, the build is faster.
+    `tags` are Go's build tags. Without `optimized`, the build is faster. `conda` names
+    packages that save the build on a machine with micromamba. Their versions can be older.
     """
 
     name: str
@@ -61,6 +71,7 @@ class Bundle:
     ldflags: str = "-s -w"
     tags: str = ""
     optimized: bool = True
+    conda: CondaPackages | None = None
 
     @property
     def folder(self) -> Path:
@@ -102,7 +113,7 @@ def _control_plane(name: str, kubernetes: str, *, etcd: str, kwok: str, packages
             "kwok": "sigs.k8s.io/kwok/cmd/kwok",
         },
         packages=packages,
-        minutes=7,
+        minutes=10,
         extract=KWOK_STAGES,
         # Otherwise the API server's version would be v0.0.0-master.
         ldflags=(
@@ -120,11 +131,20 @@ CONTROL_PLANES: Final = {
     "1.35": _control_plane(
         "control-plane-1.35", "1.35.12", etcd="3.6.5", kwok="0.6.1", packages=2585
     ),
-    "1.31": _control_plane(
-        "control-plane-1.31", "1.31.14", etcd="3.5.16", kwok="0.6.1", packages=2467
+    "1.31": replace(
+        _control_plane("control-plane-1.31", "1.31.14", etcd="3.5.16", kwok="0.6.1", packages=2467),
+        conda=CondaPackages({"kubernetes-server": "1.31.4"}, _KUBERNETES_SERVER),
     ),
 }
 """By Kubernetes version. Each has an etcd and a kwok that can be built with its libraries."""
+
+DEMO_PACKAGES = CondaPackages(
+    {"kubernetes-server": "1.34.3", "etcd": "3.4.16"}, (*_KUBERNETES_SERVER, "etcd")
+)
+"""The newest control plane on conda-forge, which has no kwok."""
+
+NODE_PACKAGES = CondaPackages({"kubernetes-node": "1.34.3"}, ("kubelet", "kube-proxy"))
+"""For real nodes. A kubelet can be at most three minor versions older than the API server."""
 
 ARGOCD_BUNDLE = Bundle(
     name="argocd",
@@ -179,6 +199,7 @@ HELM_BUNDLE = Bundle(
     programs={"helm": "helm.sh/helm/v4/cmd/helm"},
     packages=1184,
     minutes=2,
+    conda=CondaPackages({"kubernetes-helm": "4.2.0"}, ("helm",)),
 )
 
 PROMETHEUS_BUNDLE = Bundle(

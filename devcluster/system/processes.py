@@ -96,18 +96,24 @@ class Process:
         guard: Guard,
         log: Path,
         env: Mapping[str, str],
+        folder: Path | None = None,
     ) -> None:
         self.name = name
         self.log_path = log
         self._argv = [str(part) for part in argv]
         self._guard = guard
         self._env = dict(env)
+        self._folder = folder
         self._popen: subprocess.Popen[bytes] | None = None
 
     def start(self) -> None:
         with self.log_path.open("ab") as log:
             self._popen = self._guard.spawn(
-                self._argv, env=self._env, output=log.fileno(), errors=subprocess.STDOUT
+                self._argv,
+                env=self._env,
+                output=log.fileno(),
+                errors=subprocess.STDOUT,
+                folder=self._folder,
             )
 
     @property

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import shutil
 import signal
 import subprocess
 import sys
@@ -22,6 +23,9 @@ from devcluster.demo.commands import Result, UnexpectedResultError, check
 from devcluster.demo.steps import STORY
 from devcluster.demo.story import Run
 from devcluster.demo.terminal import Terminal
+from devcluster.programs.packages import conda_folder, conda_programs
+from devcluster.programs.pins import DEMO_PACKAGES
+from devcluster.system.ports import free_port
 
 DEMO = [sys.executable, "-m", "devcluster.demo"]
 ROOT = Path(__file__).parents[2]
@@ -73,7 +77,7 @@ def assert_nothing_is_left(folder: Path) -> None:
 
 
 @contextmanager
-def no_cluster(*_: object) -> Generator[tuple[object, object]]:
+def no_cluster(*_: object, **__: object) -> Generator[tuple[object, object]]:
     """In place of the demo's own."""
     yield None, SimpleNamespace(tail=lambda: "what the operator logged")
 
@@ -121,6 +125,26 @@ def test_the_demo_in_chinese_and_the_one_with_all_chapters(others, option: str) 
     for number, step in enumerate(OTHERS[option].steps, 1):
         assert f"\n{number}. {step.title}\n" in printed
         assert f"\n✓ {step.conclusion}\n" in printed
+    assert_nothing_is_left(folder)
+
+
+@pytest.mark.skipif(not shutil.which("micromamba"), reason="it requires micromamba")
+def test_without_a_download_the_demo_runs_on_the_older_kubernetes_of_conda_forge(
+    folder: Path, tmp_path: Path
+) -> None:
+    """The cache has only those packages, and the proxy for downloads does not listen."""
+    conda_folder(DEMO_PACKAGES, tmp_path).parent.symlink_to(conda_programs(DEMO_PACKAGES).parent)
+    settings = {
+        "COUNTERSIGN_CACHE": str(tmp_path),
+        "COUNTERSIGN_DOWNLOAD": "1",
+        "https_proxy": f"http://127.0.0.1:{free_port()}",
+        "no_proxy": "127.0.0.1",
+    }
+    env = environment(folder, **settings)
+    demo = subprocess.run(DEMO, capture_output=True, text=True, check=False, env=env, timeout=240)
+    assert demo.returncode == 0, demo.stdout + demo.stderr
+    assert "Starting Kubernetes 1.34.3 " in demo.stdout
+    assert STORY.end in demo.stdout
     assert_nothing_is_left(folder)
 
 

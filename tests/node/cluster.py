@@ -15,8 +15,8 @@ from pathlib import Path
 from devcluster import Options, Source, start
 from devcluster.errors import MissingToolError, UnsupportedError
 from devcluster.nodes import confined
-from devcluster.nodes.programs import debian_packages
 from devcluster.programs.builder import build
+from devcluster.programs.packages import debian_packages
 from devcluster.programs.pins import HELM_BUNDLE
 from devcluster.system.processes import Guard
 from tests.node import workloads

@@ -42,6 +42,7 @@ def test_a_build_puts_every_program_and_kwok_stages_in_the_cache(
     folder = build(quiet=True, root=tmp_path, find=find_fake_go)
     assert folder == binaries_folder(tmp_path)
     assert Binaries(folder).has_controllers
+    assert Binaries(folder).has_kwok
     assert (folder / "etcd").read_text("utf-8") == "go.etcd.io/etcd/server/v3"
     assert {file.name for file in Binaries(folder).stages} == {
         "node-fast.yaml",

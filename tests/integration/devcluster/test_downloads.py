@@ -101,6 +101,7 @@ def test_releases_are_downloaded_and_nothing_is_built(
 ) -> None:
     folder = build(root=tmp_path, find=find_fake_go)
     assert Binaries(folder).has_controllers
+    assert Binaries(folder).has_kwok
     assert {each.name for each in folder.iterdir()} == {*CONTROL_PLANE.programs, "stages"}
     assert (folder / "kube-apiserver").read_text("utf-8") == "server/bin/kube-apiserver"
     assert (folder / "kwok").stat().st_mode & 0o111

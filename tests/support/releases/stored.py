@@ -16,6 +16,7 @@ import httpx
 import yaml
 
 from devcluster import Cluster
+from devcluster.control_plane import ETCD_SOCKET
 from tests.support.cluster.caller import OWN, place
 from tests.support.releases.released import FIRST, RELEASES
 
@@ -44,7 +45,7 @@ def restore(cluster: Cluster, objects: Iterable[JsonObject]) -> None:
 
     The API server would give them new UIDs, and reject the signatures of others.
     """
-    transport = httpx.HTTPTransport(uds=str(cluster.state / "etcd.sock"))
+    transport = httpx.HTTPTransport(uds=str(cluster.state / ETCD_SOCKET))
     with httpx.Client(transport=transport, base_url="http://etcd") as etcd:
         for each in objects:
             pair = {"key": _encoded(_key(each)), "value": _encoded(json.dumps(each))}

@@ -1,0 +1,81 @@
+"""Downloads packages of conda-forge and Debian into the cache. Nothing is installed system-wide."""
+
+from __future__ import annotations
+
+import platform
+import shutil
+import subprocess
+import tempfile
+from collections.abc import Callable
+from pathlib import Path
+
+from devcluster.errors import MissingToolError
+from devcluster.programs.binaries import cache_root
+from devcluster.programs.pins import CondaPackages
+
+
+def conda_folder(packages: CondaPackages, root: Path | None = None) -> Path:
+    """Return the folder in the cache for the programs of conda packages. It may not exist yet."""
+    name = "_".join(f"{package}-{version}" for package, version in packages.versions.items())
+    return _folder(name, root)
+
+
+def conda_programs(
+    packages: CondaPackages,
+    root: Path | None = None,
+    complete: Callable[[Path], None] = lambda _: None,
+) -> Path:
+    """Return a folder with programs from conda-forge. Raises MissingToolError.
+
+    After a download, `complete` can add files to the folder before it enters the cache.
+    """
+
+    def download(work: Path, target: Path) -> None:
+        place = ("--yes", "--quiet", f"--root-prefix={work / 'root'}", f"--prefix={work / 'env'}")
+        # Go programs need no libraries other than those of the system.
+        source = ("--override-channels", "--channel=conda-forge", "--no-deps")
+        wanted = (f"{package}={version}" for package, version in packages.versions.items())
+        _run(work, "micromamba", "create", *place, *source, *wanted)
+        for program in packages.programs:
+            shutil.copy(work / "env" / "bin" / program, target)
+        # Otherwise the user's list of environments would keep this one.
+        _run(work, "micromamba", "env", "remove", *place)
+        complete(target)
+
+    return _cached(conda_folder(packages, root), download)
+
+
+def debian_packages(*names: str) -> Path:
+    """Return a folder with the files of Debian packages. Raises MissingToolError."""
+
+    def download(work: Path, target: Path) -> None:
+        _run(work, "apt-get", "download", *names)
+        for package in work.glob("*.deb"):
+            _run(work, "dpkg-deb", "--extract", str(package), str(target))
+
+    return _cached(_folder("_".join(names)), download)
+
+
+def _folder(name: str, root: Path | None = None) -> Path:
+    return (root or cache_root()) / "packages" / f"{name}_{platform.machine()}"
+
+
+def _cached(folder: Path, download: Callable[[Path, Path], None]) -> Path:
+    if not folder.is_dir():
+        folder.parent.mkdir(parents=True, exist_ok=True)
+        with tempfile.TemporaryDirectory(dir=folder.parent) as work:
+            target = Path(work) / "files"
+            target.mkdir()
+            download(Path(work), target)
+            if not folder.is_dir():  # Another process may have downloaded it in the meantime.
+                target.rename(folder)
+    return folder
+
+
+def _run(folder: Path, *command: str) -> None:
+    try:
+        done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
+    except FileNotFoundError:
+        raise MissingToolError(f"{command[0]} was not found") from None
+    if done.returncode:
+        raise MissingToolError(f"`{command[0]} {command[1]}` failed:\n{done.stderr.strip()}")
