@@ -180,15 +180,23 @@ class Cluster:
 
     @contextmanager
     def operators_stopped(self) -> Iterator[None]:
-        """Stop all operators during the block, so that others can run in their place."""
-        running = [operator for operator in self._operators if operator.alive()]
-        for operator in running:
-            operator.terminate()
+        """Stop all operators during the block, so that others can run in their place.
+
+        At the end, even after an error, the others are stopped and the first ones are ready again.
+        """
+        running = self._stop_operators()
         try:
             yield
         finally:
+            self._stop_operators()
             for operator in running:
-                operator.start()
+                operator.restart()
+
+    def _stop_operators(self) -> list[OperatorProcess]:
+        running = [operator for operator in self._operators if operator.alive()]
+        for operator in running:
+            operator.terminate()
+        return running
 
     def stop_apiserver(self) -> None:
         """Stop the API server; etcd keeps the data."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import signal
 import sys
+import time
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
@@ -19,6 +20,7 @@ from devcluster.system.waiting import wait_until
 NAMESPACE = "countersign-system"
 SERVICE_ACCOUNT = "countersign-operator"
 _READY_TIMEOUT = 60.0
+_SAFE_PAUSE = 5.0  # seconds, a third of the Lease
 
 
 class OperatorProcess(Process):
@@ -63,11 +65,24 @@ class OperatorProcess(Process):
                     raise  # With the end of the log.
                 raise StartError(f"{error}. The last lines of its log:\n{self.tail()}") from None
 
+    def restart(self) -> None:
+        """Stop the process if it runs, start it again, and wait until it is ready."""
+        if self.alive():
+            self.terminate()
+        self.start()
+        self.wait_until_ready()
+
     @contextmanager
     def paused(self) -> Iterator[None]:
-        """Pause the process (SIGSTOP) during the block. It must be shorter than the Lease."""
+        """Pause the process (SIGSTOP) during the block.
+
+        After a long pause it is restarted, because it could lose its Lease and exit at any moment.
+        """
+        started = time.monotonic()
         self.signal(signal.SIGSTOP)
         try:
             yield
         finally:
             self.signal(signal.SIGCONT)
+            if time.monotonic() - started > _SAFE_PAUSE:
+                self.restart()

@@ -16,7 +16,7 @@ from devcluster import Cluster, OperatorProcess, Options, start
 from devcluster.system.tools import find_tool
 from tests.support.cluster.audit_trail import AuditTrail
 from tests.support.cluster.roles import set_cluster_wide_roles
-from tests.support.cluster.team import Team
+from tests.support.cluster.team import Team, temporary_team
 
 # A busy machine must not fail a test. ``max_examples`` is a percentage of a property's count. Only
 # "random" varies the examples, so that a change does not fail because of an older bug.
@@ -100,10 +100,10 @@ def operator(cluster: Cluster) -> OperatorProcess:
 
 
 @pytest.fixture
-def team(cluster: Cluster, operator: OperatorProcess) -> Team:
+def team(cluster: Cluster, operator: OperatorProcess) -> Iterator[Team]:
     """A namespace of the test's own, with an executor service account; the operator runs."""
-    assert operator.alive(), operator.log_path.read_text()[-2000:]
-    return Team.new(cluster)
+    with temporary_team(cluster, operator) as team:
+        yield team
 
 
 @pytest.fixture

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser, Page, expect, sync_playwright
 
-from devcluster import Cluster, OperatorProcess, Options, start
+from devcluster import Cluster, Options, start
 from tests.support.cluster.roles import set_cluster_wide_roles
 from tests.support.cluster.team import Team
 from tests.support.services.oidc_provider import OidcProvider
@@ -40,7 +40,8 @@ def cluster(provider: OidcProvider) -> Iterator[Cluster]:
 
 @pytest.fixture(scope="session")
 def browser() -> Iterator[Browser]:
-    program = shutil.which("chromium")
+    # The whole browser takes over twice the CPU time, because it also renders its own interface.
+    program = shutil.which("chromium-headless-shell") or shutil.which("chromium")
     assert program, "There is no chromium. Install it, for example: apt install chromium"
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path=program)
@@ -104,9 +105,8 @@ def opened(browser: Browser, serve: Callable[[str], Site]) -> Iterator[Callable[
 
 
 @pytest.fixture
-def web(cluster: Cluster, operator: OperatorProcess) -> Team:
+def web(team: Team) -> Team:
     """A namespace with a Deployment that is rolled out."""
-    team = Team.new(cluster)
     team.deploy()
     team.settled()
     return team

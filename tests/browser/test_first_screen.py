@@ -12,7 +12,7 @@ from tests.browser.test_accessibility import SCREENSHOTS, check, incident
 from tests.browser.test_approving import Open, show
 from tests.support.cluster.holds import in_git, sync
 from tests.support.cluster.plugin import People
-from tests.support.cluster.steps import UNSCHEDULABLE, steps
+from tests.support.cluster.steps import FAILING_ROLLOUT, steps
 from tests.support.cluster.team import Team
 from tests.support.objects.workloads import config_map, workload
 
@@ -63,10 +63,9 @@ def shop(cluster: Cluster, operator: OperatorProcess) -> Team:
 def finish(team: Team) -> None:
     repair = steps(
         "kubectl scale deployment/web --replicas=4",
-        UNSCHEDULABLE,
+        FAILING_ROLLOUT,
         "kubectl label deployment/web pool=new",
         rollbackOnFailure=True,
-        verify={"timeout": "6s"},
     )
     team.propose("rolled-back", description="Move web to the new nodes.", **repair)
     team.planned("rolled-back")

@@ -1,13 +1,11 @@
 """The MCP Inspector, a program in TypeScript, calls every tool for agents.
 
-It is here because `make test-browser` may need more than Python. ``NPX`` starts npx of Node.js 22 or newer.
+It is here because `make test-browser` installs Node.js.
 """
 
 from __future__ import annotations
 
 import json
-import os
-import shlex
 import subprocess
 from collections.abc import Iterator
 from pathlib import Path
@@ -20,8 +18,9 @@ from tests.support.cluster.agents import other_calls, report
 from tests.support.cluster.server_clients import create_account
 from tests.support.cluster.server_process import start_server
 from tests.support.cluster.team import JsonObject, Team
+from tests.support.services import node_js
 
-INSPECTOR = "@modelcontextprotocol/inspector@2.12.0"
+INSPECTOR = node_js.FOLDER / "node_modules" / ".bin" / "mcp-inspector"
 RESTART = "kubectl rollout restart deployment/web"
 
 
@@ -33,9 +32,8 @@ class Inspector:
         self._config.write_text(json.dumps({"mcpServers": {"countersign": server}}))
 
     def ask(self, method: str, *options: str) -> Any:
-        npx = shlex.split(os.environ.get("NPX", "npx"))
         where = ("--config", str(self._config), "--server", "countersign", "--method", method)
-        words = [*npx, "--yes", INSPECTOR, "--cli", *where, *options]
+        words = [node_js.node(), INSPECTOR, "--cli", *where, *options]
         done = subprocess.run(words, capture_output=True, text=True, check=False, timeout=300)
         assert done.returncode == 0, done.stderr + done.stdout
         return json.loads(done.stdout)

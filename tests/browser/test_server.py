@@ -102,11 +102,11 @@ def test_a_logged_in_user_approves_under_the_same_name_as_in_kubectl(
     expect(page.get_by_role("heading")).to_have_text("You are logged out")
 
 
-def test_a_strict_provider_lets_users_in_as_well(cluster: Cluster, tmp_path: Path) -> None:
+def test_a_strict_provider_lets_users_in_as_well(cluster: Cluster) -> None:
     cluster.kubectl("apply", "-k", "manifests/server/impersonation")
     port = free_port()
     address = f"http://127.0.0.1:{port}"
-    with strict_provider(tmp_path, f"{address}/callback", user="bob") as issuer:
+    with strict_provider(f"{address}/callback", user="bob") as issuer:
         known = {
             "COUNTERSIGN_SERVER_ISSUER": issuer,
             "COUNTERSIGN_SERVER_CLIENT_ID": STRICT_CLIENT,
@@ -151,13 +151,26 @@ def test_a_user_who_cannot_be_impersonated_sees_what_an_administrator_has_to_do(
 
 
 def test_a_session_ends_with_its_token(
-    web: Team,
     start: Start,
     visitor: Callable[[], Page],
     provider: OidcProvider,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
+    """If the token expires before the page is shown, the browser gets a new one by itself."""
     monkeypatch.setattr(provider, "token_seconds", 4)
+    address, page = start(), visitor()
+    page.goto(address)
+    log_in(page, "alice")
+    expect(page.get_by_role("button", name="Log out")).to_be_visible()
+    cookies = {each["name"]: each["value"] for each in page.context.cookies(address)}
+    eventually(
+        lambda: httpx.get(address, cookies=cookies).status_code == 401, what="the session to end"
+    )
+
+
+def test_a_comment_outlasts_the_session(
+    web: Team, start: Start, visitor: Callable[[], Page]
+) -> None:
     web.propose("restart-web", action=RESTART)
     web.planned("restart-web")
     address, page = start(), visitor()
@@ -165,10 +178,7 @@ def test_a_session_ends_with_its_token(
     log_in(page, "alice")
     page.locator("#ask-approve").click()
     page.get_by_label("Comment").fill("Go ahead.")
-    cookies = {each["name"]: each["value"] for each in page.context.cookies(address)}
-    eventually(
-        lambda: httpx.get(address, cookies=cookies).status_code == 401, what="the session to end"
-    )
+    page.context.clear_cookies(domain="127.0.0.1")  # The identity provider is on localhost.
     page.get_by_role("button", name="Yes: ").click()
     # The identity provider still has her session and redirects back. The comment is kept.
     expect(page.locator("#note-unsent")).to_be_visible()

@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 from devcluster import Cluster, OperatorProcess
 from tests.browser.test_accessibility import check
 from tests.browser.test_approving import Open, show
-from tests.support.cluster.steps import UNSCHEDULABLE, steps
+from tests.support.cluster.steps import FAILING_ROLLOUT, steps
 from tests.support.cluster.team import Team
 
 
@@ -18,7 +18,7 @@ def test_the_page_follows_the_steps_and_their_rollback(
     web.deploy()
     web.settled()
     scale, label = "kubectl scale deployment/web --replicas=4", "kubectl label deployment/web a=b"
-    fields = steps(scale, UNSCHEDULABLE, label, rollbackOnFailure=True, verify={"timeout": "6s"})
+    fields = steps(scale, FAILING_ROLLOUT, label, rollbackOnFailure=True)
     web.propose("fix", description="Move web to the new nodes.", **fields)
     web.planned("fix")
     page = opened("alice", size={"width": 390, "height": 844})

@@ -3,12 +3,8 @@
 from __future__ import annotations
 
 import asyncio
-import os
-import shlex
-import subprocess
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from pathlib import Path
 
 import httpx
 import pytest
@@ -22,31 +18,21 @@ from countersign.notifications.config import BotConfig
 from devcluster.system.ports import free_port
 from tests.support.objects.messages import wanted
 from tests.support.services.chat_services import buttons
+from tests.support.services.node_js import node_server
 
 TOKEN = "42:token"
 _PROGRAM = """
-const Server = require("telegram-test-api");
+import Server from "telegram-test-api";
 new Server({ port: Number(process.argv[1]), host: "127.0.0.1" }).start().then(() => console.log("ready"));
 process.stdin.on("end", () => process.exit()).resume();
 """
 
 
 @pytest.fixture
-def emulator(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
+def emulator(monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
     monkeypatch.setenv("TELEGRAM", TOKEN)
-    node, port = shlex.split(os.environ.get("NPX", "npx"))[:-1], free_port()
-    install = ["npm", "install", "--silent", "--no-audit", "--no-fund", "--ignore-scripts"]
-    package = ["--prefix", ".", "telegram-test-api@4.2.1"]
-    subprocess.run([*node, *install, *package], cwd=tmp_path, check=True)
-    with subprocess.Popen(
-        [*node, "node", "-e", _PROGRAM, str(port)],
-        cwd=tmp_path,
-        stdin=subprocess.PIPE,
-        stdout=subprocess.PIPE,
-        text=True,
-    ) as process:
-        assert process.stdout is not None
-        assert process.stdout.readline() == "ready\n"
+    port = free_port()
+    with node_server(_PROGRAM, str(port)):
         yield f"http://127.0.0.1:{port}"
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import ExitStack
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from functools import partial
@@ -141,13 +142,16 @@ class Crashed:
 
 @pytest.fixture(scope="module")
 def crashed(cluster: Cluster) -> Iterator[Crashed]:
-    operator = cluster.start_operator(name="crashes", env=SETTINGS)
-    with Crowd.gathered(cluster, ["retried", "expires"]) as crowd:
+    with ExitStack() as stack:
+        operator = cluster.start_operator(name="crashes", env=SETTINGS)
+        stack.callback(operator.terminate)
+        crowd = stack.enter_context(Crowd.gathered(cluster, ["retried", "expires"]))
         crowd.deploy("changed", replicas=1, minReadySeconds=500)  # Its verification lasts.
         crowd.propose("changed", action="kubectl scale deployment/changed --replicas=3")
         crowd.propose("retried", retry={"limit": 1, "delay": "3s"})
         crowd.when_all_planned("changed", "retried")
         cut_off_writes(crowd.team, "retried")
+        stack.callback(open_writes, crowd.team)
         crowd.sign("changed", "retried")
         eventually(lambda: crowd.statuses()["changed"]["phase"] == "Executing", what="Executing")
         eventually(lambda: crowd.statuses()["retried"].get("attempts"), what="a failed attempt")
@@ -160,8 +164,6 @@ def crashed(cluster: Cluster) -> Iterator[Crashed]:
         before = crowd.statuses()
         operator.start()
         yield Crashed(crowd, before)
-        operator.terminate()
-        open_writes(crowd.team)
 
 
 def test_what_expired_while_no_operator_ran_is_found(crashed: Crashed) -> None:

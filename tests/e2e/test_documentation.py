@@ -89,6 +89,12 @@ def _kind(spec: Block) -> str:
     return "ApprovalRequest" if is_request else "ApprovalPolicy"
 
 
+@pytest.fixture(scope="module")
+def team(cluster) -> Team:
+    """Dry runs need only one namespace, and no operator."""
+    return Team.new(cluster)
+
+
 @pytest.mark.parametrize("where", BLOCKS)
 def test_the_api_server_knows_every_field_of_a_documented_object(team: Team, where: str) -> None:
     found = whole(BLOCKS[where])

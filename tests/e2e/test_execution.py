@@ -52,7 +52,8 @@ def test_a_rollout_that_does_not_end_in_time_has_failed(team: Team) -> None:
     assert verified["message"].startswith("Applied, but ")
     assert condition(status, "Recorded")["status"] == "True"
     assert status["result"]["changed"] is True
-    assert [event["reason"] for event in team.events("r")] == ["Failed"]
+    team.assert_event("r", "Failed")
+    assert team.reasons("r") == ["Failed"]
 
 
 def test_an_outcome_is_not_awaited_if_verification_is_off(team: Team) -> None:

@@ -16,7 +16,7 @@ from countersign.notifications.message import message_of
 from countersign.parsing.request_secrets import public_action
 from countersign.server import request_page
 from countersign.view.request import view_of
-from tests.support.cluster.steps import UNSCHEDULABLE, steps
+from tests.support.cluster.steps import FAILING_ROLLOUT, steps
 from tests.support.cluster.team import Team
 from tests.support.harnesses.pages import user_who_sees
 from tests.support.harnesses.terminals import plain
@@ -125,7 +125,7 @@ def test_every_interface_shows_every_warning_and_mark(cluster, operator):
 
 DOWN, UP = (f"kubectl scale deployment/web --replicas={each}" for each in (0, 2))
 LABEL = "kubectl label configmap/settings tier=web"
-ROLLBACK = {"rollbackOnFailure": True, "verify": {"timeout": "3s"}}
+ROLLBACK = {"rollbackOnFailure": True}
 SEQUENCES = {
     "one-object": steps(DOWN, ACTIONS["variable"], UP, **ROLLBACK),
     "restart": steps(LABEL, ACTIONS["restart"], **ROLLBACK),
@@ -170,7 +170,7 @@ def test_every_interface_shows_the_steps_and_the_rollback(cluster, operator):
     assert views["no-workload"].sections[0].lines[1].startswith("Nothing is observed")
     assert "Adds 3 pods." in views["command"].effect
 
-    failing = steps(LABEL, UNSCHEDULABLE, ACTIONS["scale-up"], **ROLLBACK)
+    failing = steps(LABEL, FAILING_ROLLOUT, ACTIONS["scale-up"], **ROLLBACK)
     team.executed("fails", **failing)
     item = team.request("fails")
     request = ApprovalRequest.model_validate(item)

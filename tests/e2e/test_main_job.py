@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.cluster.audit_trail import AuditTrail, assert_cost, now
+from tests.support.cluster.audit_trail import AuditTrail, assert_cost, now, once_logged
 from tests.support.cluster.team import Team, condition
-from tests.support.eventually import eventually
 
 pytestmark = pytest.mark.oldest
 
 
+@pytest.mark.core
 def test_a_signed_restart_runs_once_and_can_be_read_with_kubectl(team: Team) -> None:
     team.deploy("web")
     team.settled()
@@ -31,8 +31,8 @@ def test_a_signed_restart_runs_once_and_can_be_read_with_kubectl(team: Team) -> 
     assert team.revisions("web") == 2
     stamp = team.get("deployment", "web")["metadata"]["annotations"]["countersign.dev/executed"]
     assert stamp == done["metadata"]["uid"]
-    [event] = team.events("restart")
-    assert event["reason"] == "Succeeded"
+    team.assert_event("restart", "Succeeded")
+    assert team.reasons("restart") == ["Succeeded"]
     table = team.kubectl("get", "approvals").stdout
     assert table.split("\n")[0].split() == [
         "NAME", "PHASE", "OPERATION", "TARGET", "RISK", "SIGNED", "REQUESTED-BY", "AGE",
@@ -44,6 +44,7 @@ def test_a_signed_restart_runs_once_and_can_be_read_with_kubectl(team: Team) -> 
         team.kubectl("wait", "approval/restart", f"--for=condition={awaited}", "--timeout=5s")
 
 
+@pytest.mark.core
 def test_anyone_who_waits_for_a_request_notices_that_it_is_denied(team: Team) -> None:
     team.deploy("web", replicas=1)
     team.settled()
@@ -54,6 +55,7 @@ def test_anyone_who_waits_for_a_request_notices_that_it_is_denied(team: Team) ->
     assert team.request("restart")["status"]["phase"] == "Denied"
 
 
+@pytest.mark.core
 def test_the_knowledge_entry_is_in_a_config_map_under_the_requests_uid(team: Team) -> None:
     team.deploy("web", replicas=1)
     team.settled()
@@ -108,7 +110,5 @@ def test_each_signature_below_the_quorum_costs_one_status_write(
     assert condition(team.request("two")["status"], "Approved")["status"] == "False"
     half = team.when("two", lambda status: status.get("signed") == "1/2")
     assert "approved by alice" in condition(half, "Approved")["message"]
-    asked = eventually(
-        lambda: audit.by_operator(team.namespace, since=since), what="the write to be logged"
-    )
+    asked = once_logged(1, lambda: audit.by_operator(team.namespace, since=since))
     assert [(a.verb, a.uri.rsplit("/", 1)[1]) for a in asked] == [("patch", "status")]

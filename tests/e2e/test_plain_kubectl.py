@@ -12,7 +12,7 @@ from tests.support.cluster.caller import request_object
 from tests.support.cluster.team import JsonObject, Team
 from tests.support.eventually import eventually
 
-pytestmark = pytest.mark.oldest
+pytestmark = [pytest.mark.core, pytest.mark.oldest]
 
 
 def apply_request(team: Team, **labels: str) -> None:
@@ -46,6 +46,7 @@ def test_two_users_approve_an_applied_request_at_the_same_time(applied: Team) ->
         warnings = list(pool.map(lambda user: apply_approval(applied, user), ("alice", "bob")))
     assert warnings == ["", ""]
     status = applied.ended("fix")
+    applied.assert_event("fix", "Succeeded")
     [event] = applied.events("fix")
     approvers = ", ".join(status["approval"]["signers"])
     assert (event["reason"], sorted(approvers.split(", "))) == ("Succeeded", ["alice", "bob"])

@@ -235,7 +235,7 @@ def test_what_a_policy_approves_automatically_is_marked_so_everywhere(web: Team)
     assert condition(status, "Approved")["reason"] == "AutoApproved"
     assert status["approval"]["mode"] == "Automatic"
     assert name in status["approval"]["reason"]
-    assert "AutoApproved" in [event["reason"] for event in web.events("r")]
+    web.assert_event("r", "AutoApproved")
     web.propose("second", user="alice", action=RESTART)
     web.when("second", lambda status: "which is its limit" in (status.get("message") or ""))
 
@@ -345,6 +345,7 @@ def test_in_an_emergency_one_signature_with_a_reason_stands_for_the_quorum(web: 
         "reason": "Site is down.",
     }
     assert condition(status, "Approved")["reason"] == "BreakGlass"
+    web.assert_event("r", "BreakGlass")
     [event] = [event for event in web.events("r") if event["reason"] == "BreakGlass"]
     assert event["type"] == "Warning"
     assert "Site is down." in event["note"]

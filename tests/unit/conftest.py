@@ -12,6 +12,11 @@ import structlog
 from countersign.operations.model.operation import OPERATIONS
 
 
+def pytest_itemcollected(item: pytest.Item) -> None:
+    """`make test` runs all unit tests."""
+    item.add_marker(pytest.mark.core)
+
+
 @pytest.fixture(autouse=True)
 def plain_logs() -> Iterator[None]:
     """Log to standard output, which pytest shows for tests that fail; undo what a test sets up."""

@@ -22,7 +22,7 @@ from tests.support.cluster.admission import (
     plan_of,
 )
 
-pytestmark = pytest.mark.oldest
+pytestmark = [pytest.mark.core, pytest.mark.oldest]
 
 THEN, LATER = "2026-01-01T00:00:00.000000Z", "2026-01-02T00:00:00.000000Z"
 FINAL: dict[str, tuple[Any, Any]] = {

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from devcluster import Cluster
 from tests.support.cluster.admission import (
     ACTION,
@@ -14,6 +16,8 @@ from tests.support.cluster.admission import (
 )
 from tests.support.cluster.users import grant
 from tests.support.eventually import eventually
+
+pytestmark = pytest.mark.core
 
 
 class TestGitOps:

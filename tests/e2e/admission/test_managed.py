@@ -11,7 +11,7 @@ from devcluster import Cluster
 from tests.support.cluster.admission import ACTION, Request, accepted, forbidden
 from tests.support.cluster.caller import Caller, request_object
 
-pytestmark = pytest.mark.oldest
+pytestmark = [pytest.mark.core, pytest.mark.oldest]
 
 APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 HELM = "meta.helm.sh/release-name"

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from devcluster import Cluster
 from tests.support.cluster.admission import (
     ACTION,
@@ -16,6 +18,8 @@ from tests.support.cluster.admission import (
     rejection,
 )
 from tests.support.cluster.caller import Caller, request_object
+
+pytestmark = pytest.mark.core
 
 
 class TestProposing:

@@ -7,7 +7,7 @@ import pytest
 from devcluster import Cluster
 from tests.support.cluster.admission import ACTION, accepted, create, forbidden
 
-pytestmark = pytest.mark.oldest
+pytestmark = [pytest.mark.core, pytest.mark.oldest]
 
 UNDO = {"action": ACTION, "undoes": "other", "requestedBy": "alice"}
 

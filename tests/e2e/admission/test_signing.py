@@ -20,6 +20,8 @@ from tests.support.cluster.admission import (
     rejection,
 )
 
+pytestmark = pytest.mark.core
+
 
 class TestSigning:
     def test_alice_signs_by_merge_patch_and_binds_to_the_current_plan(

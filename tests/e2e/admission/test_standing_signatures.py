@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from devcluster import Cluster
 from tests.support.cluster.admission import (
     DIGEST,
@@ -14,6 +16,8 @@ from tests.support.cluster.admission import (
 )
 from tests.support.cluster.caller import Caller, request_object
 from tests.support.cluster.users import grant
+
+pytestmark = pytest.mark.core
 
 
 class TestWithdrawing:

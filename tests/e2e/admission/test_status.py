@@ -17,6 +17,8 @@ from tests.support.cluster.caller import place
 from tests.support.cluster.users import grant
 from tests.support.eventually import eventually
 
+pytestmark = pytest.mark.core
+
 OPERATOR = "system:serviceaccount:countersign-system:countersign-operator"
 
 

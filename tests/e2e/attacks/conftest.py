@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator
 import pytest
 
 from devcluster import Cluster, OperatorProcess
-from tests.support.cluster.team import Team
+from tests.support.cluster.team import Team, temporary_team
 from tests.support.cluster.users import JsonObject, Person
 from tests.support.objects.workloads import workload
 
@@ -24,11 +24,9 @@ LABEL: JsonObject = {
 @pytest.fixture(scope="module")
 def team(cluster: Cluster, operator: OperatorProcess) -> Iterator[Team]:
     """A namespace with a Deployment and an executor service account, for the attacks of a file."""
-    assert operator.alive(), operator.log_path.read_text()[-2000:]
-    opened = Team.new(cluster, account="all")
-    opened.add(workload("Deployment"))
-    yield opened
-    opened.clean_up()
+    with temporary_team(cluster, operator, "all") as team:
+        team.add(workload("Deployment"))
+        yield team
 
 
 @pytest.fixture(scope="module")

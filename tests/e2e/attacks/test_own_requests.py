@@ -12,7 +12,7 @@ from tests.support.cluster.team import Team
 from tests.support.cluster.users import Person
 from tests.support.eventually import eventually
 
-pytestmark = pytest.mark.oldest
+pytestmark = [pytest.mark.core, pytest.mark.oldest]
 
 Grant = Callable[[str, str], None]
 

@@ -13,6 +13,8 @@ from tests.support.cluster.users import JsonObject
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import workload
 
+pytestmark = pytest.mark.core
+
 RESTART = {"type": "RestartRollout"}
 POD = {
     "apiVersion": "v1",

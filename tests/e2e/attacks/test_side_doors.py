@@ -10,6 +10,8 @@ from tests.support.cluster.team import Team
 from tests.support.cluster.users import Person
 from tests.support.eventually import eventually
 
+pytestmark = pytest.mark.core
+
 NOBODY = "11111111-1111-1111-1111-111111111111"
 ORPHAN = {"apiVersion": "v1", "kind": "ConfigMap", "name": "gone", "uid": NOBODY}
 APPROVERS = ("alice", "carol", "dave")

@@ -8,7 +8,7 @@ from tests.e2e.attacks.conftest import People, Propose, counted
 from tests.support.cluster.team import Team
 from tests.support.cluster.users import Person
 
-pytestmark = pytest.mark.oldest
+pytestmark = [pytest.mark.core, pytest.mark.oldest]
 
 
 def signed(team: Team, name: str) -> dict[str, dict[str, object]]:

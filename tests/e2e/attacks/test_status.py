@@ -12,7 +12,7 @@ from tests.e2e.attacks.conftest import People
 from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
 
-pytestmark = pytest.mark.oldest
+pytestmark = [pytest.mark.core, pytest.mark.oldest]
 
 USERS = ("alice", "carol", "agent", "gitops", "dave", "eve")
 APPROVED = {"status": {"phase": "Approved", "signed": "9/1"}}

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import os
-import signal
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -167,15 +165,11 @@ class TestExpiry:
     ) -> None:
         name = proposed(operation={**LABEL, "label": {"set": {"late": "yes"}}}, expiresAfter="10s")
         expires = datetime.fromisoformat(team.request(name)["status"]["expiresAt"])
-        # No sooner: an operator that is away for long loses its Lease, and ends.
-        soon = expires - timedelta(seconds=2)
+        soon = expires - timedelta(seconds=2)  # A longer pause would cost a restart.
         eventually(lambda: datetime.now(UTC) > soon, what="the request to expire soon")
-        os.kill(operator.pid, signal.SIGSTOP)
-        try:
+        with operator.paused():
             eventually(lambda: datetime.now(UTC) > expires, what="the request to expire")
             people("alice").sign(name).accepted()  # Admission cannot check the time.
-        finally:
-            os.kill(operator.pid, signal.SIGCONT)
         status: JsonObject = team.ended(name)
         assert status["phase"] == "Expired"
         assert condition(status, "Executed").get("status") != "True"

@@ -12,7 +12,7 @@ from tests.support.cluster.caller import Caller
 from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
 
-pytestmark = pytest.mark.oldest
+pytestmark = [pytest.mark.core, pytest.mark.oldest]
 
 RISKS = ("low", "medium", "high", "critical")
 

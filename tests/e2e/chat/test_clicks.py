@@ -24,6 +24,7 @@ pytestmark = pytest.mark.oldest
 # --- Abuse ----------------------------------------------------------------------------------------
 
 
+@pytest.mark.core
 def test_users_can_link_only_themselves(chat: Chat) -> None:
     def create(caller: Caller, user: str, *groups: str) -> Answer:
         spec = {"user": user, "groups": groups, "service": "slack", "codeHash": "0" * 64}
@@ -42,6 +43,7 @@ def test_users_can_link_only_themselves(chat: Chat) -> None:
     moved.refused("cannot be changed", 422)
 
 
+@pytest.mark.core
 def test_the_api_server_bounds_a_compromised_relay(chat: Chat) -> None:
     team = chat.team
     chat.ask("bounded", user="bob")

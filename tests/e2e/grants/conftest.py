@@ -8,13 +8,12 @@ import pytest
 
 from devcluster import Cluster, OperatorProcess
 from tests.support.cluster.policies import delete_policies
-from tests.support.cluster.team import Team
+from tests.support.cluster.team import Team, temporary_team
 
 
 @pytest.fixture
 def team(cluster: Cluster, operator: OperatorProcess) -> Iterator[Team]:
     """It has no executor service account."""
-    assert operator.alive(), operator.log_path.read_text()[-2000:]
-    opened = Team.new(cluster, account=None)
-    yield opened
-    delete_policies(opened)
+    with temporary_team(cluster, operator, None) as team:
+        yield team
+        delete_policies(team)

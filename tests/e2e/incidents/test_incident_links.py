@@ -13,6 +13,8 @@ from tests.support.cluster.users import RBAC
 from tests.support.eventually import eventually
 from tests.support.objects.linked_incidents import BINDINGS, report
 
+pytestmark = pytest.mark.core
+
 RESTART = "kubectl rollout restart deployment/web"
 
 

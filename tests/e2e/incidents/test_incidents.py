@@ -15,7 +15,7 @@ import pytest
 
 from countersign.api.incident import IncidentSpec
 from devcluster import Cluster
-from tests.support.cluster.audit_trail import AuditTrail
+from tests.support.cluster.audit_trail import AuditTrail, once_logged
 from tests.support.cluster.caller import Answer, Caller
 from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
@@ -114,6 +114,7 @@ def status_writer(cluster: Cluster) -> StatusWriter:
     return StatusWriter(cluster, name)
 
 
+@pytest.mark.core
 class TestIncidents:
     def test_a_requester_can_create_and_update_an_incident(
         self, status_writer: StatusWriter
@@ -180,6 +181,7 @@ class TestIncidents:
                 refused(answer, "Create a new Incident")
 
 
+@pytest.mark.core
 class TestPlaybooks:
     def test_a_requester_can_create_a_draft(self, status_writer: StatusWriter) -> None:
         what = status_writer.drafted()
@@ -283,6 +285,7 @@ class TestPlaybooks:
         assert "status" not in status_writer.get(what)
 
 
+@pytest.mark.core
 class TestStatus:
     @pytest.mark.parametrize(
         ("kind", "an"), [("incident", "an incident"), ("playbook", "a playbook")]
@@ -354,7 +357,8 @@ class TestOperator:
         ).stdout
         assert "Open" in lines
         assert "availability" in lines
-        writes = audit.by_operator(f"/namespaces/{status_writer.namespace}/incidents/inc-1/status")
+        path = f"/namespaces/{status_writer.namespace}/incidents/inc-1/status"
+        writes = once_logged(1, lambda: audit.by_operator(path))
         assert [(each.verb, each.code) for each in writes] == [("patch", 200)]
 
     def test_users_can_close_an_incident(self, status_writer: StatusWriter) -> None:

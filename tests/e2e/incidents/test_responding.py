@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 import yaml
 
-from tests.support.cluster.audit_trail import AuditTrail
+from tests.support.cluster.audit_trail import AuditTrail, once_logged
 from tests.support.cluster.caller import OWN, RejectedError
 from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy, delete_policies
@@ -152,7 +152,7 @@ def test_without_the_account_the_operator_makes_one_lookup_and_proposes_nothing(
 ) -> None:
     report(web, "inc-1")
     assert "response" not in opened(web, "inc-1")
-    asked = audit.by_operator(f"/namespaces/{web.namespace}/")
+    asked = once_logged(2, lambda: audit.by_operator(f"/namespaces/{web.namespace}/"))
     of = [(each.verb, each.resource) for each in asked]
     assert of == [("get", "serviceaccounts"), ("patch", "incidents/status")]
     assert web.requests() == {}

@@ -8,7 +8,7 @@ import pytest
 
 from devcluster import Cluster, OperatorProcess
 from tests.support.cases import Case
-from tests.support.cluster.team import Team
+from tests.support.cluster.team import Team, temporary_team
 from tests.support.objects.workloads import WIDGET_CRD
 
 
@@ -22,10 +22,8 @@ def widgets(cluster: Cluster) -> None:
 @pytest.fixture
 def team(cluster: Cluster, operator: OperatorProcess, widgets: None) -> Iterator[Team]:
     """A namespace for one test. Objects that the test creates outside it are also removed."""
-    assert operator.alive(), operator.log_path.read_text()[-2000:]
-    opened = Team.new(cluster, account="all")
-    yield opened
-    opened.clean_up()
+    with temporary_team(cluster, operator, "all") as team:
+        yield team
 
 
 def named(case: Case) -> str:

@@ -7,6 +7,8 @@ import pytest
 from tests.support.cases import CASES, Case, state_of
 from tests.support.cluster.team import JsonObject, Team, condition
 
+pytestmark = pytest.mark.core
+
 REQUEST, UNDO = "do-it", "undo-it"
 
 
@@ -31,6 +33,7 @@ def assert_readable(case: Case, team: Team, status: JsonObject) -> None:
 
 def assert_remembered(team: Team, request: str) -> None:
     """One Event, and one knowledge entry that can be found."""
+    team.assert_event(request, "Succeeded")
     assert team.reasons(request) == ["Succeeded"]
     uid = team.request(request)["metadata"]["uid"]
     entry = team.knowledge(uid)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import json
 import re
+from functools import partial
 
 import pytest
 import yaml
@@ -18,7 +19,7 @@ from countersign.cluster.interface import PatchType
 from countersign.cluster.transport.credentials import load_context
 from countersign.cluster.transport.https import HttpsConnection
 from countersign.errors import ApiError
-from tests.support.cluster.audit_trail import AuditTrail, now
+from tests.support.cluster.audit_trail import AuditTrail, now, once_logged
 from tests.support.cluster.caller import request_object
 from tests.support.cluster.plugin import ESCAPE, People, Said, without_colours
 from tests.support.cluster.policies import apply_policy, delete_policies
@@ -450,7 +451,7 @@ def test_the_commands_cost_few_requests(people: People, audit: AuditTrail) -> No
     for (user, *command), cost in costs.items():
         since = now()
         assert people.run(user, *command).status == Exit.DONE, command
-        asked = audit.by_user(user, since=since)
+        asked = once_logged(cost, partial(audit.by_user, user, since=since))
         assert len(asked) == cost, (command, asked)
 
 
@@ -471,7 +472,7 @@ def test_of_many_requests_the_api_server_sends_those_that_are_wanted(
         since = now()
         said = people.run("dave", *command, "-o", "json")
         assert [each["metadata"]["name"] for each in said.json["items"]] == [name]
-        listed = audit.by_user("dave", since=since)
+        listed = once_logged(1, partial(audit.by_user, "dave", since=since))
         [asked] = [each for each in listed if each.verb == "list" and "/configmaps" not in each.uri]
         assert "fieldSelector=status.phase" in asked.uri
         assert asked.code == 200

@@ -23,7 +23,7 @@ from tests.support.cluster.team import EXECUTOR, Team
 from tests.support.cluster.users import RBAC
 from tests.support.objects.workloads import node, on_node, workload
 
-pytestmark = pytest.mark.oldest
+pytestmark = [pytest.mark.core, pytest.mark.oldest]
 _CREDENTIALS = "or change its protection with these credentials"
 _RECORDS = "can record signatures or write the status of a request only with a token"
 

@@ -13,7 +13,7 @@ from tests.support.cluster.users import RBAC
 from tests.support.for_each import for_each
 from tests.support.objects.workloads import pod
 
-pytestmark = pytest.mark.oldest
+pytestmark = [pytest.mark.core, pytest.mark.oldest]
 _POD = "authentication.kubernetes.io/pod-name"
 _REJECTED = "need an approval"
 

@@ -13,7 +13,7 @@ from tests.support.cluster.team import Team
 from tests.support.for_each import for_each
 from tests.support.objects.workloads import autoscaler, config_map, cron_job, workload
 
-pytestmark = pytest.mark.oldest
+pytestmark = [pytest.mark.core, pytest.mark.oldest]
 _PROPOSE = "Propose it: kubectl countersign propose "
 _FILE = (
     "kubectl countersign propose 'YOUR COMMAND'. Instead of kubectl edit, propose kubectl patch. "

@@ -10,7 +10,7 @@ from tests.support.cluster.team import EXECUTOR, Team
 from tests.support.cluster.users import RBAC
 from tests.support.for_each import for_each
 
-pytestmark = pytest.mark.oldest
+pytestmark = [pytest.mark.core, pytest.mark.oldest]
 _PROTECT = "exempt for users with the protect verb on the namespace"
 _OURS = {"app.kubernetes.io/name": "countersign"}
 _OPERATIONS = "countersign.dev/operations"

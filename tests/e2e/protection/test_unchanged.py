@@ -11,7 +11,7 @@ from tests.support.cluster.caller import FORMS, place
 from tests.support.cluster.team import Team
 from tests.support.objects.workloads import config_map, workload
 
-pytestmark = pytest.mark.oldest
+pytestmark = [pytest.mark.core, pytest.mark.oldest]
 
 
 def test_secrets_can_be_stored_again_with_a_new_key(shop: Team) -> None:

@@ -17,6 +17,7 @@ from tests.support.objects.workloads import autoscaler
 pytestmark = pytest.mark.oldest
 
 
+@pytest.mark.core
 def test_an_approved_request_changes_it_and_the_audit_log_names_the_request(
     shop: Team, cluster: Cluster
 ) -> None:

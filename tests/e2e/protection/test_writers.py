@@ -12,7 +12,7 @@ from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
 from tests.support.for_each import for_each
 
-pytestmark = pytest.mark.oldest
+pytestmark = [pytest.mark.core, pytest.mark.oldest]
 
 
 def write(caller: Caller, team: Team) -> Answer:

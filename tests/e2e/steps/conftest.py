@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.cluster.team import Team
+from tests.support.cluster.team import temporary_team
 
 
 @pytest.fixture
-def team(cluster, operator) -> Team:
-    assert operator.alive()
-    return Team.new(cluster, "all")
+def team(cluster, operator):
+    with temporary_team(cluster, operator, "all") as team:
+        yield team

@@ -91,6 +91,7 @@ def test_a_rollback_by_a_user_is_accepted_and_brings_no_marks_back(team: Team):
     assert (values(live), lines(live)) == ((2, "example/web:bad"), [])
 
 
+@pytest.mark.core
 def test_a_field_that_git_has_merged_can_be_reverted_while_another_is_held(team: Team):
     sync(team)
     held(team, "fix", scale(3), "kubectl set image deployment/web main=example/web:2")
@@ -150,6 +151,7 @@ def test_a_map_that_an_earlier_release_removed_stays_removed(team: Team):
     assert "securityContext" not in main(sync(team, git))
 
 
+@pytest.mark.core
 def test_a_commit_that_changes_a_partner_ends_the_holds_that_depend_on_it(team: Team):
     def memory(request, limit):
         return with_main(resources={"requests": {"memory": request}, "limits": {"memory": limit}})

@@ -21,7 +21,7 @@ from tests.support.cluster.holds import (
 )
 from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy, delete_policies
-from tests.support.cluster.steps import UNSCHEDULABLE, steps
+from tests.support.cluster.steps import FAILING_ROLLOUT, steps
 from tests.support.cluster.team import JsonObject, Team
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import config_map
@@ -34,6 +34,7 @@ def ask(team: Team, user: str, kind: str, name: str, body: JsonObject, sub: str 
     return team.by(user).ask("PATCH", place(kind, team.namespace, name, sub), body, FORMS["merge"])
 
 
+@pytest.mark.core
 @pytest.mark.oldest
 def test_a_hold_is_planned_only_where_it_can_work(team: Team) -> None:
     sync(team)
@@ -59,6 +60,7 @@ def test_a_hold_is_planned_only_where_it_can_work(team: Team) -> None:
         team.by("agent").create(request_object("bad", **spec), team.namespace).refused(why, 422)
 
 
+@pytest.mark.core
 def test_only_an_approved_request_starts_a_hold_and_only_its_users_end_it(team: Team) -> None:
     uid = sync(team)["metadata"]["uid"]
     forged = {HOLD: "spec/replicas\t1\t9\t2999-01-01T00:00:00Z\tr"}
@@ -118,8 +120,8 @@ def test_steps_a_rollback_and_an_undo_leave_the_right_fields_held(team: Team) ->
     assert values(live) == (2, "example/web:fix")
     assert live["spec"]["template"]["spec"]["containers"][0]["env"] == [{"name": "B", "value": "2"}]
 
-    rolls_back = {"rollbackOnFailure": True, "verify": {"timeout": "8s"}}
-    status = held(team, "fails", scale(3), UNSCHEDULABLE, **rolls_back)
+    rolls_back = {"rollbackOnFailure": True, "verify": {"enabled": True}}
+    status = held(team, "fails", scale(3), FAILING_ROLLOUT, **rolls_back)
     assert (status["phase"], status["hold"]["state"]) == ("Failed", "Ended")
     live = sync(team, git)
     assert (values(live), lines(live)) == ((2, "example/web:fix"), first)
@@ -164,6 +166,7 @@ def test_the_later_check_accepts_held_and_superseded_changes_and_a_hold_expires(
     for name, state in (("short", "Expired"), ("other", "Superseded")):
         team.assert_event(name, f"Hold{state}")
         assert team.wide_row(name)["HOLD"] == state
+    team.assert_event("kept", "Succeeded")
     assert team.reasons("kept") == ["Succeeded"]
 
 

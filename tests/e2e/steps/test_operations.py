@@ -83,12 +83,14 @@ def test_a_rollback_deletes_no_claims_that_the_plan_did_not_name(team: Team) -> 
     """The claim has no volume, so the pod does not start."""
     team.add(stateful_set("Retain"))
     scale = "kubectl scale statefulset/db --replicas=1"
-    team.propose("fix", **steps(scale, rollbackOnFailure=True, verify={"timeout": "8s"}))
+    team.propose("fix", **steps(scale, rollbackOnFailure=True))
     team.planned("fix")
     team.approve("fix")
     team.becomes("StatefulSet", "db", lambda live: live["spec"]["replicas"], "to be scaled")
     policy = {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}
     team.patch("StatefulSet", "db", {"spec": policy})
+    cancellation = {"spec": {"cancelled": True, "rollBack": True}}
+    team.patch("ApprovalRequest", "fix", cancellation, user="agent")
     assert "Rollback of step 1: It would now also delete" in team.ended("fix")["message"]
     assert team.get("StatefulSet", "db")["spec"]["replicas"] == 1
 

@@ -78,6 +78,7 @@ def test_a_failure_stops_the_rest(web: Team) -> None:
     assert (spec(web)["replicas"], env(web)) == (1, {"QUEUE": "orders"})
 
 
+@pytest.mark.core
 @pytest.mark.oldest
 def test_a_failure_rolls_back_without_a_second_approval(web: Team) -> None:
     before = spec(web)

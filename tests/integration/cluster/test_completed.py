@@ -13,6 +13,7 @@ from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.policy.decision import Cancel
 from countersign.schema.resources import API_VERSION, PLURAL
 from tests.support.cluster.caller import request_object
+from tests.support.eventually import PATIENCE
 from tests.support.harnesses.contract import OpenNamespace
 from tests.support.virtual_time import START, FakeClock
 
@@ -38,7 +39,7 @@ async def test_a_completed_request_is_not_taken_for_a_deleted_one(
         path = ObjectPath(API_VERSION, PLURAL, opened.namespace)
         found: dict[str, JsonObject | None] = {}
         async with (
-            asyncio.timeout(30),
+            asyncio.timeout(PATIENCE),
             opened.connection.stream(Call("GET", path.url, query=query)) as stream,
         ):
             events = (each async for each in stream if each["type"] != "BOOKMARK")

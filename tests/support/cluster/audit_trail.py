@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from urllib.parse import urlsplit
 
 from countersign.schema.resources import INDEX_NAME
+from tests.support.eventually import eventually
 
 SYSTEM = "countersign-system"
 OPERATOR = f"system:serviceaccount:{SYSTEM}:countersign-operator"
@@ -51,6 +52,13 @@ def assert_cost(asked: Sequence[Asked], most: int) -> None:
     # A shard is created once in the life of an installation.
     allowed = most + len(shard_was_new) + progress
     assert len(asked) <= allowed, "\n".join(f"{a.at} {a.verb} {a.uri} {a.code}" for a in asked)
+
+
+def once_logged(count: int, read: Callable[[], list[Asked]]) -> list[Asked]:
+    """Read the log until it has at least this many requests, because it lags behind their effect."""
+    return eventually(
+        lambda: len(asked := read()) >= count and asked, what=f"{count} requests to be logged"
+    )
 
 
 class AuditTrail:

@@ -7,6 +7,9 @@ from typing import Any
 from tests.support.cluster.team import JsonObject
 
 UNSCHEDULABLE = """kubectl patch deployment/web -p '{"spec":{"template":{"spec":{"nodeSelector":{"no":"node"}}}}}'"""
+FAILING_ROLLOUT = UNSCHEDULABLE.replace('{"template"', '{"progressDeadlineSeconds":2,"template"')
+"""Kubernetes itself reports this rollout as failed. A short `verify.timeout` would have the same
+effect, but could also fail the steps that must succeed."""
 
 
 def steps(*actions: str, **spec: Any) -> JsonObject:

@@ -6,7 +6,8 @@ import json
 import re
 import subprocess
 import uuid
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Literal
@@ -14,7 +15,7 @@ from typing import Any, Literal
 import yaml
 
 from countersign.operations.model.permissions import all_roles, manifest
-from devcluster import Cluster
+from devcluster import Cluster, OperatorProcess
 from tests.support.cluster.caller import FORMS, Caller, place, request_object
 from tests.support.cluster.roles import bind_team_roles
 from tests.support.cluster.users import RBAC, wait_for
@@ -348,6 +349,25 @@ class Team:
         maps = self._admin.every("ConfigMap", labels="countersign.dev/store=knowledge")
         texts = [each["data"][uid] for each in maps if uid in (each.get("data") or {})]
         return json.loads(texts[0]) if texts else {}
+
+
+@contextmanager
+def temporary_team(
+    cluster: Cluster, operator: OperatorProcess, account: Rights | None = "sample"
+) -> Iterator[Team]:
+    """A new team that the shared operator serves. It leaves later tests nothing that is active.
+
+    If the operator has exited, this test fails with its log, and later tests get a new one.
+    """
+    if not operator.alive():
+        log = operator.tail()
+        operator.restart()
+        raise AssertionError(f"the operator has exited during an earlier test:\n{log}")
+    team = Team.new(cluster, account)
+    try:
+        yield team
+    finally:
+        team.clean_up()
 
 
 def condition(status: JsonObject, kind: str) -> JsonObject:

@@ -3,7 +3,7 @@
 import { createServer } from "node:http";
 import { Provider } from "oidc-provider";
 
-const [port, client_id, client_secret, redirect_uri, user] = process.argv.slice(2);
+const [port, client_id, client_secret, redirect_uri, user] = process.argv.slice(1);
 const provider = new Provider(`http://localhost:${port}`, {
   clients: [{ client_id, client_secret, redirect_uris: [redirect_uri] }],
   claims: { openid: ["sub", "groups"] },

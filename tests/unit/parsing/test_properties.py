@@ -199,6 +199,8 @@ def test_no_text_raises(text):
         assert outcome.message.isprintable()
 
 
+NOISE = 0.2
+"""The seconds that a garbage collection or a first import can add to a measurement."""
 LONG = [(fragment * 1000)[:1000] for fragment in (
     "a", "a ", "a-", " ", "\n", "`", "`a", "``a`", "'", '"', "'a ", "\\", "$", "{", ".", " .", "/a", "n't",
     "in ", "# ", "重启", "的", "，", "—", "- ", "restart ", "web ", "kubectl ", "not ", ": ", "1. ", "[",
@@ -231,7 +233,13 @@ LONG = [(fragment * 1000)[:1000] for fragment in (
     ],
 )  # fmt: skip
 def test_long_texts_are_parsed_quickly(text):
+    """Four times the length takes 16 times as long in quadratic time, and 64 times in cubic time."""
+
+    def seconds(filling):
+        began = time.thread_time()
+        parse(text.replace("{}", filling))
+        return time.thread_time() - began
+
     for long in LONG:
-        began = time.process_time()
-        parse(text.replace("{}", long))
-        assert time.process_time() - began < 0.5, long[:9]  # In cubic time it would be seconds.
+        quarter, whole = seconds(long[:250]), seconds(long)
+        assert whole < 32 * quarter + NOISE, long[:9]

@@ -1,0 +1,49 @@
+"""A pytest plugin that names each failed test immediately, and shows how to repeat the failure."""
+
+from __future__ import annotations
+
+from collections.abc import Generator
+
+import pytest
+
+_FILES = pytest.StashKey[dict[str, None]]()
+"""The files whose tests this process has run, in order."""
+
+
+class _Announcer:
+    """``.ci/run`` looks for these lines. pytest's own list comes only at the end of a run."""
+
+    def __init__(self, config: pytest.Config) -> None:
+        self._config = config
+
+    @pytest.hookimpl(trylast=True)
+    def pytest_runtest_logreport(self, report: pytest.TestReport | pytest.CollectReport) -> None:
+        if report.failed:
+            terminal = self._config.get_terminal_writer()
+            stage = "" if report.when == "call" else f" (in {report.when})"
+            terminal.write(f"\nFailed test: {report.nodeid}{stage}\n", flush=True, red=True)
+
+    def pytest_collectreport(self, report: pytest.CollectReport) -> None:
+        self.pytest_runtest_logreport(report)
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    config.stash[_FILES] = {}
+    if not hasattr(config, "workerinput"):  # Workers send their reports to the main process.
+        config.pluginmanager.register(_Announcer(config))
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport(
+    item: pytest.Item,
+) -> Generator[None, pytest.TestReport, pytest.TestReport]:
+    """Timing decides which files a worker gets, and all of those share its control plane."""
+    report = yield
+    config, file = item.config, item.nodeid.partition("::")[0]
+    if hasattr(config, "workerinput") and not file.startswith("tests/unit/"):
+        config.stash[_FILES][file] = None
+        if report.failed:
+            selection = ["-m", repr(config.option.markexpr)] if config.option.markexpr else []
+            command = " ".join([".venv/bin/pytest", *selection, *config.stash[_FILES]])
+            report.sections.append(("To repeat what this worker has run", command))
+    return report
