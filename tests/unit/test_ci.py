@@ -1,0 +1,128 @@
+"""`.ci/run`, in a repository of its own where make is a stand-in."""
+
+from __future__ import annotations
+
+import itertools
+import json
+import os
+import re
+import shutil
+import signal
+import subprocess
+from pathlib import Path
+
+import pytest
+import yaml
+
+from tests.unit.test_make import PROJECT, WITH_A_TARGET
+
+EVERY_COMMIT = {
+    *("lint", "lint-workflows", "site", "release-files", "test", "test-rest", "test-stored"),
+    *("test-chaos", "test-browser", "test-chart", "test-alerts"),
+}
+SHORT = {"test-twin-short", "test-oldest-short"}
+IN_TURN = {"test-image", "test-node", "test-argocd", "test-releases"}
+_NEEDED = "pgbouncer jq chromium chromium-headless-shell podman mmdebstrap newuidmap iptables ip"
+
+
+class Ci:
+    def __init__(self, folder: Path) -> None:
+        self.folder = folder
+        (folder / ".ci").mkdir()
+        self.script = shutil.copy(PROJECT / ".ci" / "run", folder / ".ci")
+        for name in (*_NEEDED.split(), "make"):
+            self.program(name, "")
+        self.at_commit("00")
+
+    def program(self, name: str, script: str) -> None:
+        (self.folder / name).write_text(f"#!/bin/sh\n{script}\n", "utf-8")
+        (self.folder / name).chmod(0o755)
+
+    def at_commit(self, start_of_hash: str) -> None:
+        self.program("git", f"echo {start_of_hash:f<40}")
+
+    def run(self, *arguments: str) -> subprocess.CompletedProcess[str]:
+        command = [self.script, *arguments]
+        return subprocess.run(command, capture_output=True, text=True, check=False)
+
+
+def results(output: str) -> dict[str, str]:
+    """The result of each suite in the final table."""
+    return dict(re.findall(r"(?m)^(\S+) +(passed|FAILED|skipped) +\d+ +\d+$", output))
+
+
+@pytest.fixture
+def ci(tmp_path, monkeypatch):
+    monkeypatch.setenv("PATH", str(tmp_path), prepend=os.pathsep)
+    return Ci(tmp_path)
+
+
+def test_the_commit_gives_one_suite_the_turn_and_the_others_are_named_as_left_out(ci):
+    turns = set()
+    for commit in ("08", "09", "0a", "ff"):
+        ci.at_commit(commit)
+        run = ci.run()
+        assert run.returncode == 0
+        [turn] = results(run.stdout).keys() & IN_TURN
+        assert results(run.stdout) == dict.fromkeys({*EVERY_COMMIT, *SHORT, turn}, "passed")
+        left_out = run.stdout.partition("Left out:")[2]
+        for suite in (*IN_TURN - {turn}, "test-twin", "test-delivery", "test-kind"):
+            assert f"{suite}: " in left_out
+        turns.add(turn)
+    assert turns == IN_TURN
+
+
+def test_all_runs_every_suite_once_and_github_has_a_job_for_each(ci):
+    started = re.findall(r"(?m)^(\S+): started$", ci.run("--all").stdout)
+    targets = itertools.chain(*WITH_A_TARGET.values())
+    assert sorted(started) == sorted({*EVERY_COMMIT, *IN_TURN, *targets, "test-oldest"})
+    assert sorted(json.loads(ci.run("--list").stdout)) == sorted(started)
+    makefile = (PROJECT / "Makefile").read_text("utf-8")
+    assert [suite for suite in (*started, *SHORT) if f"\n{suite}:" not in makefile] == []
+    jobs = yaml.safe_load((PROJECT / ".github/workflows/ci.yaml").read_text("utf-8"))["jobs"]
+    assert ".ci/run --list" in jobs["list"]["steps"][-1]["run"]
+    assert "needs.list.outputs.suites" in jobs["suite"]["strategy"]["matrix"]["suite"]
+
+
+def test_it_runs_the_suites_that_are_named_or_none_if_one_is_unknown(ci):
+    assert list(results(ci.run("test-chart", "lint").stdout)) == ["test-chart", "lint"]
+    rejected = ci.run("lint", "release")
+    assert (rejected.returncode, rejected.stdout) == (2, "")
+    assert "test-chart" in rejected.stderr
+
+
+def test_it_continues_after_failures_and_ends_with_their_list(ci):
+    failing = ("lint", "test", "test-chaos")
+    tests = 'echo "Failed test: $1.py::test_a[x y]"'
+    ci.program(
+        "make", f'echo "output of $1"\ncase $1 in {"|".join(failing)}) {tests}; exit 2; esac'
+    )
+    run = ci.run()
+    assert run.returncode == 1
+    table = results(run.stdout)
+    assert table.keys() >= EVERY_COMMIT | SHORT
+    assert [suite for suite, result in table.items() if result != "passed"] == list(failing)
+    ending = run.stdout.partition("Left out:")[2]
+    assert re.findall(r"FAILED (.*)", ending) == [f"{name}.py::test_a[x y]" for name in failing]
+    assert re.findall(r"output of (.*)", run.stdout) == list(failing)
+    for suite in table:
+        assert f"output of {suite}\n" in (ci.folder / f".ci/logs/{suite}.log").read_text("utf-8")
+
+
+def test_a_failed_test_is_named_while_its_suite_runs_and_again_after_an_interruption(ci):
+    ci.program("make", 'echo "Failed test: a.py::test_a"\nexec sleep 600')
+    command = [ci.script, "test", "lint"]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True, process_group=0) as run:
+        assert "test: FAILED a.py::test_a\n" in run.stdout
+        os.killpg(run.pid, signal.SIGINT)
+        ending = run.stdout.read()
+    assert run.returncode == 1
+    assert re.search(r"(?m)^lint +not finished$", ending)
+    assert ending.endswith("test: FAILED a.py::test_a\n")
+
+
+def test_a_suite_that_this_machine_cannot_run_is_not_reported_as_passed(ci):
+    ci.program("make", 'echo "SKIPPED $1: confined nodes require root"')
+    run = ci.run("test-node")
+    assert (run.returncode, results(run.stdout)) == (0, {"test-node": "skipped"})
+    assert "require root" in run.stdout
