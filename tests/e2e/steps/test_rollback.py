@@ -13,6 +13,8 @@ from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import config_map, workload
 
+pytestmark = pytest.mark.core
+
 OLD = "old-value-of-the-pool"
 CONFIGURE = """kubectl patch configmap/settings -p '{"data": {"pool": "9"}}'"""
 RESTART = "kubectl rollout restart deployment/web"
@@ -61,7 +63,6 @@ def settings(team):
     return team.get("ConfigMap", "settings")["data"]
 
 
-@pytest.mark.core
 @pytest.mark.oldest
 def test_the_old_data_comes_back_from_a_copy_and_never_appears_in_the_request(team):
     original = config_map(pool=OLD)
@@ -123,7 +124,6 @@ def test_edits_that_a_requester_writes_hide_nothing_from_approvers(team):
     assert record[-1] in annotation["field"]
 
 
-@pytest.mark.core
 def test_only_the_undo_of_its_request_can_read_a_copy(team):
     team.create(config_map(pool=OLD), config_map("public", pool="9"))
     status = team.executed("fix", **steps(CONFIGURE, rollbackOnFailure=True))
@@ -196,7 +196,6 @@ def test_the_plan_names_what_a_missing_permission_prevents(cluster, operator):
     assert "undo" not in team.planned("new")["plan"]["steps"][0]
 
 
-@pytest.mark.core
 @pytest.mark.parametrize("is_changed_since", [False, True])
 def test_a_created_object_is_deleted_only_when_nothing_needs_it(team, is_changed_since):
     team.add(workload("Deployment"))
@@ -254,7 +253,6 @@ def test_the_stuck_pod_of_a_stateful_set_is_deleted_as_planned(team):
     )
 
 
-@pytest.mark.core
 @pytest.mark.oldest
 def test_the_api_server_accepts_roll_back_only_with_a_cancellation_and_a_rollback(team):
     team.add(workload("Deployment"))
@@ -273,7 +271,6 @@ def test_the_api_server_accepts_roll_back_only_with_a_cancellation_and_a_rollbac
     assert not team.ended("fix")["progress"].get("rollback")
 
 
-@pytest.mark.core
 @pytest.mark.oldest
 @pytest.mark.parametrize(("user", "stays"), [("agent", False), ("alice", True)])
 def test_the_requester_cannot_avoid_a_required_rollback_by_canceling(team, user, stays):

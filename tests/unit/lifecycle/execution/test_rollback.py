@@ -7,6 +7,7 @@ from datetime import timedelta
 
 import pytest
 
+from tests.support.fakes.api_server import unavailable
 from tests.support.fakes.pod_controller import PodController
 from tests.support.harnesses.reconciler import OperatorHarness, ReconcilerHarness
 from tests.support.objects.builders import after
@@ -63,6 +64,21 @@ async def test_the_old_version_starts_only_after_the_new_one_has_stopped():
     scaled_down, _, scaled_up = harness.request.progress.rollback
     assert scaled_up.started_at - scaled_down.started_at >= timedelta(seconds=29)
     assert harness.message.startswith("Deployment shop/web has recovered.")
+
+
+@in_virtual_time
+async def test_a_rollback_is_retried_although_the_steps_have_used_up_the_retries():
+    harness, pods = proposed(IMAGE, retry={"limit": 1, "delay": "5s"})
+    pods.fault_of = crashes_with_the_new_image(harness)
+    await harness.approve()
+    faults = harness.cluster.faults["patch"]
+    faults.append(unavailable())
+    await harness.until((await harness.reconcile()).requeue_at)
+    asyncio.get_running_loop().call_later(20, faults.append, unavailable())
+    await harness.until((await harness.reconcile()).requeue_at)
+    await harness.reconcile()
+    assert (harness.request.rollback_outcome, pods.container["image"]) == ("rolled back", "web:1")
+    assert [entry.retries for entry in harness.request.progress.rollback] == [1]
 
 
 @pytest.mark.parametrize(("fault", "seconds"), [("crashes", 120), ("unready", 450)])

@@ -63,6 +63,18 @@ def test_a_new_key_stays_and_so_does_what_a_kept_step_needs():
     assert needed_steps(plan, [0, 1, 2]) == [0, 1]
 
 
+def test_what_a_kept_object_needs_stays_too():
+    account = on("ServiceAccount", "web", {"imagePullSecrets": [{"name": "registry"}]})
+    web = on("Deployment", "web", pod(serviceAccountName="web"), undo=False)
+    plan = plan_of(on("Secret", "registry", {}), account, web)
+    assert needed_steps(plan, [0, 1, 2]) == [0, 1]
+
+
+def test_an_object_of_another_namespace_with_the_same_name_is_not_needed():
+    web = on("Deployment", "web", pod(serviceAccountName="web"), undo=False, namespace="other")
+    assert needed_steps(plan_of(on("ServiceAccount", "web", {}), web), [0, 1]) == []
+
+
 def test_data_cannot_be_restored_after_it_has_become_immutable():
     data = on("ConfigMap", "settings", {"data": {"pool": "9"}}, uid="1")
     plan = plan_of(data, on("ConfigMap", "settings", {"immutable": True}, uid="1", undo=False))

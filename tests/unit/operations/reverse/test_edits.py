@@ -89,6 +89,7 @@ def rule(verb, resource):
             [rule("list", "nodes"), rule("get", "pods"), rule("list", "jobs")],
             [rule("list", "nodes"), rule("get", "pods"), rule("get", "jobs")],
         ),
+        ({"conf": "old"}, {"conf": "new " * 100}, {"conf": "new " * 100}, {"conf": "old"}),
         # An autoscaler does not keep a release from its rollback.
         (
             {"replicas": 2, "v": 1},
@@ -116,6 +117,9 @@ def test_changes_to_other_fields_survive(before, after, live, expected):
         (["a"], ["a", "-p", "1"], ["a", "-p", "2"], "spec"),
         ({"replicas": 2}, {"replicas": 3}, {"replicas": 9}, "spec.replicas"),
         ({"size": "1000000000"}, {"size": "1073741824"}, {"size": "1999999999"}, "spec.size"),
+        ({"conf": "old"}, {"conf": "new " * 100}, {"conf": "theirs " * 100}, "spec.conf"),
+        ({"a": {"b": 1}}, {"a": {"b": 2}}, {"a": "text"}, "spec.a"),
+        (named(a="1"), named(a="2"), named(a="2") * 2, "spec[a]"),
     ],
 )
 def test_a_third_value_is_never_overwritten(before, after, live, field):

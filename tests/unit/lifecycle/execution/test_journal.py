@@ -1,0 +1,53 @@
+"""What the journal gives to a step, and when it leaves the request to another attempt."""
+
+from __future__ import annotations
+
+import pytest
+
+from countersign.api.progress import ExecutionProgress, StepProgress
+from countersign.lifecycle.execution.actions import StepRef
+from countersign.lifecycle.execution.journal import TakenOverError, journal_of
+from tests.support.harnesses.reconciler import SCALE, approved_harness
+from tests.support.objects.builders import after
+from tests.support.virtual_time import in_virtual_time
+
+STEPS = {"action": None, "steps": [{"action": SCALE}]}
+
+
+def changed(model, **fields):
+    return model.model_copy(update=fields)
+
+
+@pytest.mark.parametrize(("is_ended", "deadline"), [(None, after(3600)), (True, None)])
+@in_virtual_time
+async def test_a_step_holds_its_change_unless_the_hold_was_ended(is_ended, deadline):
+    harness = await approved_harness(**STEPS)
+    spec, status = harness.request.spec, harness.request.status
+    plan = changed(status.plan, safeguards=changed(status.plan.safeguards, hold_seconds=3600))
+    request = changed(
+        harness.request, spec=changed(spec, hold_ended=is_ended), status=changed(status, plan=plan)
+    )
+    journal = journal_of(request, harness.status_writer, harness.clock)
+    assert journal.context(StepRef(0)).hold_until == deadline
+
+
+@pytest.mark.parametrize(
+    "written_since",
+    [
+        {"approved_at": after(60)},
+        {
+            "progress": ExecutionProgress(
+                writer="other", steps=(StepProgress(step=0, state="Applied", started_at=after(1)),)
+            )
+        },
+    ],
+    ids=["approved again", "continued by another attempt"],
+)
+@in_virtual_time
+async def test_an_outdated_attempt_does_not_overwrite_the_record(written_since):
+    harness = await approved_harness(**STEPS)
+    journal = journal_of(harness.request, harness.status_writer, harness.clock)
+    harness.request = harness.request.with_status(changed(harness.request.status, **written_since))
+    with pytest.raises(TakenOverError):
+        await journal.checkpoint("Step 1.")
+    assert harness.request.status.message == "Approved by alice, bob."
