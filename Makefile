@@ -59,8 +59,8 @@ test-twin-short: ## The same with 10 seeds
 test-oldest-short test-oldest: export COUNTERSIGN_KUBERNETES := 1.31
 test-oldest: $(SYNCED) ## Run the main tests on the oldest supported Kubernetes (apt install chromium)
 	@$(RUN)/python -m devcluster build
-	@$(RUN)/pytest tests/e2e -m oldest -n 2 --dist loadfile
-	@$(RUN)/pytest tests/browser -m oldest
+	@$(RUN)/pytest tests/e2e -m oldest -n 2 --dist loadfile; status=$$?; \
+	  $(RUN)/pytest tests/browser -m oldest && exit $$status
 
 test-oldest-short: $(SYNCED) ## Run only those of them that are also core tests
 	@$(RUN)/python -m devcluster build

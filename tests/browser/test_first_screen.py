@@ -33,7 +33,7 @@ EXPECTED = {
     "undo": ("Undo pool: ", "", "Replaces 3 pods"),
     "pool": ("Set POOL_SIZE of mailer", "", "Done; 3 of 3"),
     "no-help": ("Scale search from 3 to 4 replicas", "It did not help", ""),
-    "rolled-back": ("Change nodeSelector.no of web (3 steps)", "Step 2 of 3 failed", ""),
+    "rolled-back": ("Change 2 fields of web (3 steps)", "Step 2 of 3 failed", ""),
     "typo": ("chekout", "", "Nothing was changed."),
 }
 """Parts of the title, of the red line, and of the line after it."""

@@ -16,7 +16,7 @@ def test_a_failure_is_named_before_the_end_with_the_files_of_its_worker(tmp_path
     output = subprocess.run(
         [sys.executable, "-m", "pytest", *options],
         cwd=tmp_path,
-        env=os.environ | env,
+        env=os.environ | env | {"COUNTERSIGN_KUBERNETES": "1.31"},
         capture_output=True,
         text=True,
         check=False,
@@ -26,4 +26,7 @@ def test_a_failure_is_named_before_the_end_with_the_files_of_its_worker(tmp_path
         "Failed test: test_b.py::test_bad",
         "Failed test: test_b.py::test_unset (in setup)",
     ]
-    assert "\n.venv/bin/pytest -m 'not other' test_a.py test_b.py\n" in after
+    assert (
+        "\nCOUNTERSIGN_KUBERNETES=1.31 .venv/bin/pytest -m 'not other' test_a.py test_b.py\n"
+        in after
+    )

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import os
+import shlex
 from collections.abc import Generator
 
 import pytest
@@ -20,7 +22,7 @@ class _Announcer:
     def pytest_runtest_logreport(self, report: pytest.TestReport | pytest.CollectReport) -> None:
         if report.failed:
             terminal = self._config.get_terminal_writer()
-            stage = "" if report.when == "call" else f" (in {report.when})"
+            stage = f" (in {report.when})" if report.when in ("setup", "teardown") else ""
             terminal.write(f"\nFailed test: {report.nodeid}{stage}\n", flush=True, red=True)
 
     def pytest_collectreport(self, report: pytest.CollectReport) -> None:
@@ -43,7 +45,10 @@ def pytest_runtest_makereport(
     if hasattr(config, "workerinput") and not file.startswith("tests/unit/"):
         config.stash[_FILES][file] = None
         if report.failed:
-            selection = ["-m", repr(config.option.markexpr)] if config.option.markexpr else []
-            command = " ".join([".venv/bin/pytest", *selection, *config.stash[_FILES]])
-            report.sections.append(("To repeat what this worker has run", command))
+            command = [".venv/bin/pytest", *config.stash[_FILES]]
+            if config.option.markexpr:
+                command[1:1] = ["-m", config.option.markexpr]
+            if version := os.environ.get("COUNTERSIGN_KUBERNETES"):
+                command.insert(0, f"COUNTERSIGN_KUBERNETES={version}")
+            report.sections.append(("To repeat what this worker has run", shlex.join(command)))
     return report

@@ -91,6 +91,14 @@ def test_it_runs_the_suites_that_are_named_or_none_if_one_is_unknown(ci):
     assert "test-chart" in rejected.stderr
 
 
+def test_without_a_commit_it_names_the_other_ways_to_run_it(ci):
+    ci.program("git", "exit 128")
+    run = ci.run()
+    assert (run.returncode, run.stdout) == (2, "")
+    assert "use --all" in run.stderr
+    assert ".ci/run --all" in ci.run("--help").stdout
+
+
 def test_it_continues_after_failures_and_ends_with_their_list(ci):
     failing = ("lint", "test", "test-chaos")
     tests = 'echo "Failed test: $1.py::test_a[x y]"'
@@ -119,6 +127,13 @@ def test_a_failed_test_is_named_while_its_suite_runs_and_again_after_an_interrup
     assert run.returncode == 1
     assert re.search(r"(?m)^lint +not finished$", ending)
     assert ending.endswith("test: FAILED a.py::test_a\n")
+
+
+def test_the_table_for_contributors_names_every_suite(ci):
+    page = (PROJECT / "CONTRIBUTING.md").read_text("utf-8")
+    rows = "".join(line for line in page.splitlines() if line.startswith("|"))
+    suites = [*json.loads(ci.run("--list").stdout), *SHORT]
+    assert [suite for suite in suites if not re.search(f"[` ]{suite}`", rows)] == []
 
 
 def test_a_suite_that_this_machine_cannot_run_is_not_reported_as_passed(ci):
