@@ -6,11 +6,19 @@ import asyncio
 
 import pytest
 
+from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase
+from countersign.lifecycle.execution.engine import interruption
 from countersign.timing.stopping import Stop
 from tests.support.fakes.api_server import unavailable
-from tests.support.harnesses.reconciler import SCALE, OperatorHarness, approved_steps
-from tests.support.objects.builders import after
+from tests.support.for_each import for_each
+from tests.support.harnesses.reconciler import (
+    SCALE,
+    OperatorHarness,
+    approved_harness,
+    approved_steps,
+)
+from tests.support.objects.builders import after, request
 from tests.support.virtual_time import in_virtual_time, settle
 
 pytestmark = pytest.mark.usefixtures("form")
@@ -92,3 +100,49 @@ async def test_the_outcome_of_a_canceled_command_is_unknown() -> None:
     assert harness.condition("Executed") == "False/OutcomeUnknown"
     assert f"it was {BY_ALICE}" in harness.message
     assert harness.clock.now() == after(10)
+
+
+@in_virtual_time
+async def test_a_step_that_is_canceled_while_it_waits_for_a_slot_does_not_start() -> None:
+    harness, stop = await approved_steps("Exec"), Stop()
+    async with harness.slots_taken():
+        attempt = asyncio.create_task(harness.reconciler.execute(harness.request, stop))
+        await asyncio.sleep(1)
+        stop.because(BY_ALICE)
+    await attempt
+    assert (harness.condition("Executed"), harness.executor.ran) == ("False/Stopped", [])
+
+
+@in_virtual_time
+async def test_a_command_that_is_canceled_after_a_restart_has_an_unknown_outcome() -> None:
+    harness = await approved_steps("Exec")
+    harness.executor.hangs = True
+    await harness.crash_after(5)
+    await cancel(harness)
+    await harness.reconcile()
+    assert (harness.condition("Executed"), harness.executor.ran) == ("False/OutcomeUnknown", ["a"])
+
+
+@in_virtual_time
+async def test_the_outcome_of_a_canceled_request_has_the_generation_of_the_cancellation() -> None:
+    harness, stop = await approved_harness(), Stop()
+    attempt = asyncio.create_task(harness.reconciler.execute(harness.request, stop))
+    await asyncio.sleep(10)
+    metadata = harness.request.metadata.model_copy(update={"generation": 41})
+    harness.request = harness.request.model_copy(update={"metadata": metadata})
+    stop.because(BY_ALICE)
+    await attempt
+    verified = harness.request.status.condition(ConditionType.VERIFIED)
+    assert verified.observed_generation == harness.request.metadata.generation
+
+
+@for_each(
+    ("is_canceled", "deleted_at", "rolls_back"),
+    [(True, None, True), (True, after(1), False), (False, after(1), False)],
+)
+def test_a_deleted_request_stops_without_a_rollback(is_canceled, deleted_at, rolls_back) -> None:
+    running = request()
+    spec = running.spec.model_copy(update={"cancelled": is_canceled, "roll_back": True})
+    metadata = running.metadata.model_copy(update={"deletion_timestamp": deleted_at})
+    stop = interruption(running.model_copy(update={"spec": spec, "metadata": metadata}))
+    assert (stop.is_set(), stop.rolls_back) == (True, rolls_back)

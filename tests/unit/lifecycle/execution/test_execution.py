@@ -219,6 +219,7 @@ async def test_a_permanent_error_is_not_retried(what: str) -> None:
     assert harness.events() == [("end", "Warning", "Failed")]
     assert harness.request.status.result is not None
     assert not harness.request.status.result.changed
+    assert harness.request.status.undo is None
     assert harness.request.status.attempts[0].transient is False
     entry = await harness.entry()
     assert entry is not None
@@ -312,6 +313,7 @@ async def test_a_plan_that_becomes_stale_between_attempts_fails() -> None:
     step = await harness.reconcile()
     assert (harness.phase, harness.condition("Executed")) == (Phase.FAILED, "False/Stale")
     assert step.requeue_at is None
+    assert ("decided", "Stale") in harness.meter.counted
     assert harness.replicas == 4
     assert await harness.entry() is not None
 

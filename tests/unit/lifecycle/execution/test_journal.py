@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+import asyncio
+
 import pytest
 
 from countersign.api.progress import ExecutionProgress, StepProgress
+from countersign.cluster.interface import OUTPUT_LIMIT
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.journal import TakenOverError, journal_of
+from tests.support.fakes.api_server import forbidden, unavailable
 from tests.support.harnesses.reconciler import SCALE, approved_harness
 from tests.support.objects.builders import after
 from tests.support.virtual_time import in_virtual_time
@@ -51,3 +55,26 @@ async def test_an_outdated_attempt_does_not_overwrite_the_record(written_since):
     with pytest.raises(TakenOverError):
         await journal.checkpoint("Step 1.")
     assert harness.request.status.message == "Approved by alice, bob."
+
+
+@in_virtual_time
+async def test_the_record_is_written_after_an_outage_but_not_after_a_permanent_error():
+    harness = await approved_harness(**STEPS)
+    writer = harness.status_writer
+    journal = journal_of(harness.request, writer, harness.clock)
+    writer.error = unavailable()
+    asyncio.get_running_loop().call_later(9, setattr, writer, "error", None)
+    await journal.checkpoint("Step 1.")
+    assert harness.message == "Step 1."
+    writer.error = forbidden()
+    with pytest.raises(TakenOverError):
+        await asyncio.wait_for(journal.checkpoint("Step 2."), 1)
+
+
+@in_virtual_time
+async def test_the_record_keeps_the_end_of_the_output_of_all_steps():
+    harness = await approved_harness(**STEPS)
+    journal = journal_of(harness.request, harness.status_writer, harness.clock)
+    for output in ("x" * OUTPUT_LIMIT, "", "last"):
+        journal.add_output(output)
+    assert journal.progress.output == "x" * (OUTPUT_LIMIT - 5) + "\nlast"

@@ -16,10 +16,11 @@ from countersign.api.check_progress import CheckProgress
 from countersign.i18n.language import ENGLISH, Language, Locale
 from countersign.mcp.answers import details
 from countersign.network.prometheus import Query, QueryError
+from countersign.timing.stopping import Stop
 from countersign.view.checks import checks_section
 from tests.support.for_each import for_each
 from tests.support.harnesses.reconciler import UNWATCHED, ReconcilerHarness
-from tests.support.objects.builders import policy, roll_out, under, workload
+from tests.support.objects.builders import after, policy, roll_out, under, workload
 from tests.support.virtual_time import START, LoopClock, in_virtual_time
 
 CHECK = {"name": "errors", "query": 'e{app="$(name)"}', "atMost": 0.01, "duration": "1m"}
@@ -48,8 +49,8 @@ class StoredMetrics:
 
 async def approved(metrics: StoredMetrics | None, **require: Any) -> ReconcilerHarness:
     harness = ReconcilerHarness(clock=LoopClock(), **UNWATCHED)
-    require = {"rollbackOnFailure": True, "observeFor": "0s", **require}
-    harness.policies.circumstances = under(policy(checks=[CHECK], **require))
+    require = {"rollbackOnFailure": True, "observeFor": "0s", "checks": [CHECK], **require}
+    harness.policies.circumstances = under(policy(**require))
     harness.prometheus = metrics
     harness.reconciler = harness.started()
     await harness.approve()
@@ -199,3 +200,42 @@ async def test_a_new_leader_does_not_extend_the_observation_period() -> None:
 async def test_the_plan_warns_if_there_is_no_prometheus(metrics):
     warnings = (await approved(metrics)).request.status.plan.warnings
     assert any("no Prometheus address" in text for text in warnings) == (metrics is None)
+
+
+@in_virtual_time
+async def test_a_request_that_is_canceled_during_its_checks_does_not_succeed() -> None:
+    harness, stop = await approved(StoredMetrics(lambda _: [0])), Stop()
+    asyncio.get_running_loop().call_later(80, stop.because, "canceled")
+    await harness.reconciler.execute(harness.request, stop)
+    assert (harness.phase, harness.condition("Verified")) == ("Failed", "False/Stopped")
+    assert (harness.replicas, harness.clock.now()) == (5, after(80))
+
+
+@in_virtual_time
+async def test_a_failed_check_rolls_back_without_waiting_for_a_longer_one() -> None:
+    longer = CHECK | {"name": "longer", "atMost": 5, "duration": "5m"}
+    harness = await approved(StoredMetrics(lambda _: [1]), checks=[longer, CHECK])
+    await harness.reconcile()
+    assert (harness.condition("Verified"), harness.replicas) == ("False/CheckFailed", 3)
+    assert harness.request.progress.rollback[0].started_at == after(60)
+
+
+@in_virtual_time
+async def test_a_rejected_query_is_not_repeated_and_later_measurements_still_count() -> None:
+    def values(time: float) -> list[float]:
+        if time == 60:
+            raise QueryError("Prometheus returned HTTP status 422", may_recover=False)
+        return [1]
+
+    harness = await approved(StoredMetrics(values))
+    await harness.reconcile()
+    assert (harness.condition("Verified"), harness.replicas) == ("False/CheckFailed", 3)
+
+
+@in_virtual_time
+async def test_a_new_leader_retries_a_query_although_the_time_of_the_check_has_passed() -> None:
+    harness = await approved(StoredMetrics(unreachable(until=3640)))
+    await harness.crash_after(10)
+    await asyncio.sleep(3600)
+    await harness.reconcile()
+    assert harness.phase == "Succeeded"

@@ -110,3 +110,20 @@ def test_earlier_steps_are_looked_at_again_after_the_last_one():
     assert action(PLAN, record("Succeeded Succeeded")) == Recheck(is_final=True)
     assert action(PLAN, record("Succeeded Succeeded"), enabled=False) == Finish()
     assert action(plan_of(STEP), record("Succeeded")) == Finish()
+
+
+@for_each(
+    ("progress", "verification", "action"),
+    [
+        (record("Succeeded Succeeded"), {"enabled": False}, Finish()),
+        (
+            record("Succeeded Succeeded", observed_since=START),
+            {"timeout": "10s"},
+            Observe(revert_watch=timedelta(seconds=10), safeguard=timedelta()),
+        ),
+    ],
+)
+def test_the_verification_settings_limit_the_watch_for_reverts(progress, verification, action):
+    verify = Verification(**verification)
+    chosen = next_action(MANAGED, progress, verify, revert_watch=WATCH.period, is_stopped=False)
+    assert chosen == action

@@ -212,3 +212,66 @@ async def test_a_single_action_stores_no_progress_and_writes_its_status_twice_if
         (Phase.SUCCEEDED, None),
     ]
     assert harness.cluster.calls == ["patch", "watch", *["get"] * 10]
+
+
+@pytest.mark.parametrize(
+    ("errors", "verified"), [(3, "True/Done"), (99, "False/OutcomeUnknown")], ids=["brief", "long"]
+)
+@in_virtual_time
+async def test_an_outage_at_the_end_of_the_watch_extends_it_by_at_most_a_minute(errors, verified):
+    harness = await approved("action")
+    outage = [unavailable()] * errors
+    asyncio.get_running_loop().call_later(20, harness.cluster.faults["get"].extend, outage)
+    await harness.reconcile()
+    assert harness.condition("Verified") == verified
+    assert after(25) < harness.clock.now() < after(90)
+
+
+@in_virtual_time
+async def test_a_target_that_cannot_be_read_during_the_observation_is_not_rolled_back():
+    harness = await approved("rollback")
+    asyncio.get_running_loop().call_later(60, harness.cluster.faults["get"].append, forbidden())
+    await harness.reconcile()
+    assert (harness.condition("Verified"), harness.replicas) == ("False/OutcomeUnknown", 5)
+
+
+@pytest.mark.parametrize(
+    ("errors", "verified"),
+    [
+        ([unavailable()] * 3, "True/Done"),
+        ([unavailable()] * 99, "False/OutcomeUnknown"),
+        ([forbidden()] * 2, "False/OutcomeUnknown"),
+    ],
+    ids=["brief outage", "long outage", "forbidden"],
+)
+@in_virtual_time
+async def test_an_earlier_step_must_be_readable_after_the_last_one(errors, verified):
+    harness = await approved("steps", BOTH, is_managed=False)
+    asyncio.get_running_loop().call_later(1.5, harness.cluster.faults["get"].extend, errors)
+    await harness.reconcile()
+    assert harness.condition("Verified") == verified
+    assert harness.clock.now() < after(75)
+
+
+@pytest.mark.parametrize(("action", "overwritten"), [(SCALE, True), (BOTH, None)])
+@in_virtual_time
+async def test_the_result_is_overwritten_only_if_all_its_changes_are(action, overwritten):
+    harness = await approved("action", action)
+    harness.later(10, scales(3, ARGO_CD))
+    await harness.reconcile()
+    assert (harness.phase, harness.request.status.result.overwritten) == (Phase.FAILED, overwritten)
+
+
+@in_virtual_time
+async def test_another_process_can_take_over_during_the_observation_but_not_during_a_change():
+    harness, stop = await approved("rollback"), Stop()
+    is_watching = []
+
+    def record():
+        is_watching.append(stop.only_watching.is_set())
+
+    harness.cluster.faults["patch"] += [record, record]
+    asyncio.get_running_loop().call_later(5, record)
+    harness.later(60, lambda live: live.update(status={}))
+    await harness.reconciler.execute(harness.request, stop)
+    assert (is_watching, harness.replicas) == ([False, True, False], 3)

@@ -16,9 +16,17 @@ from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import MAX_STEPS
 from countersign.operations.model.target import Target
 from tests.support.fakes.api_server import conflict, unavailable
-from tests.support.harnesses.reconciler import NAMES, PODS, Steps, approved_steps
+from tests.support.harnesses.operation import pod
+from tests.support.harnesses.reconciler import (
+    NAMES,
+    PODS,
+    SCALE,
+    ReconcilerHarness,
+    Steps,
+    approved_steps,
+)
 from tests.support.objects.builders import after, with_status
-from tests.support.virtual_time import in_virtual_time
+from tests.support.virtual_time import LoopClock, in_virtual_time
 
 # --- Several steps --------------------------------------------------------------------------------
 
@@ -237,3 +245,20 @@ async def test_a_command_runs_on_one_object_per_request() -> None:
     meant(harness, *pods, exec=ExecParameters(command=("date",)))
     await harness.reconcile()
     assert harness.condition("Planned") == "False/Unsupported"
+
+
+@in_virtual_time
+async def test_a_command_of_unknown_outcome_does_not_trigger_the_rollback() -> None:
+    actions = (SCALE, "kubectl exec web-abc-1 -- migrate")
+    harness = ReconcilerHarness(
+        clock=LoopClock(),
+        action=None,
+        steps=[{"action": action} for action in actions],
+        rollback_on_failure=True,
+        verify={"enabled": False},
+    )
+    harness.cluster.put(pod())
+    harness.cluster.endings.append(ApiError("connection reset"))
+    await harness.approve()
+    await harness.reconcile()
+    assert (harness.condition("Executed"), harness.replicas) == ("False/OutcomeUnknown", 5)

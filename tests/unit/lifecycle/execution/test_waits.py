@@ -261,3 +261,34 @@ async def test_canceling_ends_a_wait_immediately(lines, message):
     await settle(200)
     assert (runbook.phase, runbook.replicas) == (Phase.FAILED, 3)
     assert runbook.message.startswith(message)
+
+
+@in_virtual_time
+async def test_canceling_a_wait_does_not_trigger_the_rollback():
+    runbook = await started(LABEL, "sleep 600", SCALE, rollback_on_failure=True)
+    spec = runbook.request.spec.model_copy(update={"cancelled": True})
+    runbook.request = runbook.request.model_copy(update={"spec": spec})
+    await settle(200)
+    failure = runbook.request.progress.failure
+    assert (failure.reason, failure.roll_back, runbook.label) == ("Stopped", False, "a")
+
+
+@in_virtual_time
+async def test_a_second_wait_starts_when_the_first_has_ended():
+    runbook = await started(LABEL, "sleep 20", "sleep 30", SCALE)
+    await runbook.pass_time(49)
+    assert runbook.replicas == 3
+    await runbook.pass_time(2)
+    assert runbook.replicas == 5
+
+
+@in_virtual_time
+async def test_an_outage_extends_a_wait_by_at_most_a_minute(monkeypatch):
+    runbook = await started(LABEL, WAIT)
+
+    async def fail(*_):
+        raise unavailable()
+
+    monkeypatch.setattr("countersign.evidence.waits.matching", fail)
+    await runbook.pass_time(125)
+    assert (runbook.phase, runbook.condition("Verified")) == (Phase.FAILED, "False/OutcomeUnknown")
