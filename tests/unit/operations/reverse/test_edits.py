@@ -15,6 +15,7 @@ from countersign.operations.reverse.edits import edits_between
 from countersign.operations.reverse.restoring import ChangedSinceError, is_edit, restored
 from tests.support.for_each import for_each
 
+PLANNED, WRITTEN = "2026-03-01T12:00:00Z", "2026-03-01T12:05:00Z"
 SIMPLE = st.sampled_from([None, True, 0, 1, "", "a", "b"])
 VALUES = st.recursive(
     SIMPLE,
@@ -90,6 +91,9 @@ def rule(verb, resource):
             [rule("list", "nodes"), rule("get", "pods"), rule("get", "jobs")],
         ),
         ({"conf": "old"}, {"conf": "new " * 100}, {"conf": "new " * 100}, {"conf": "old"}),
+        # A write can have other ports and times than its dry run.
+        ({}, {"nodePort": 1}, {"nodePort": 2}, {}),
+        ({}, {"annotations": {"at": PLANNED}}, {"annotations": {"at": WRITTEN}}, {}),
         # An autoscaler does not keep a release from its rollback.
         (
             {"replicas": 2, "v": 1},
@@ -120,6 +124,10 @@ def test_changes_to_other_fields_survive(before, after, live, expected):
         ({"conf": "old"}, {"conf": "new " * 100}, {"conf": "theirs " * 100}, "spec.conf"),
         ({"a": {"b": 1}}, {"a": {"b": 2}}, {"a": "text"}, "spec.a"),
         (named(a="1"), named(a="2"), named(a="2") * 2, "spec[a]"),
+        ({"nodePort": 1}, {"nodePort": 2}, {"nodePort": 3}, "spec.nodePort"),
+        ({}, {"at": PLANNED}, {"at": WRITTEN}, "spec.at"),
+        (["a"], ["b"], ["c", "b", "b"], "spec"),
+        (["a"], ["b"], "b", "spec"),
     ],
 )
 def test_a_third_value_is_never_overwritten(before, after, live, field):

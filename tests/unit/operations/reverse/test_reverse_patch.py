@@ -103,3 +103,17 @@ def test_an_edit_cannot_confirm_a_guess_of_a_secret(path):
     secret = Target(kind="Secret", name="db", namespace="shop")
     with pytest.raises(RejectedError, match="cannot test the data"):
         json_patch_of(secret, {"data": {"a": "b"}}, [{"op": "restore", "path": path, "was": "b"}])
+
+
+def test_a_long_text_is_restored_unless_another_writer_has_edited_it():
+    def version(text):
+        return {"spec": {"containers": [{"name": "main", "workingDir": text}]}}
+
+    written, web = "/new" * 100, Target(kind="Deployment", name="web")
+    edits = json.loads(reverse(version("/old"), version(written)).parameters.patch)
+    assert "wasDigest" in edits[0]
+    [change] = json_patch_of(web, version(written), edits)
+    assert change["value"] == version("/old")["spec"]["containers"]
+    for theirs in (f"{written}/theirs", None):
+        with pytest.raises(RejectedError, match="workingDir"):
+            json_patch_of(web, version(theirs), edits)
