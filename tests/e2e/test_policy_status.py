@@ -106,6 +106,20 @@ WARNINGS: dict[str, tuple[JsonObject, str]] = {
         {"match": EVERYWHERE | {"riskLevels": ["critical"]}, "deny": {"message": "No."}},
         "",
     ),
+    **{
+        f"denies by {field}": (
+            {"match": EVERYWHERE | {field: value}, "deny": {"message": "No."}},
+            "",
+        )
+        for field, value in {
+            "operations": ["Scale"],
+            "requesters": {"users": ["a"]},
+            "targetKinds": ["Deployment"],
+            "targetNames": ["web"],
+            "namespaceSelector": {"matchExpressions": [{"key": "tier", "operator": "Exists"}]},
+        }.items()
+    },
+    "suspends one namespace": ({"suspend": True}, ""),
     "suspends everything": ({"match": EVERYWHERE, "suspend": True}, "stops every request"),
     "is a kill switch that is off": ({"match": EVERYWHERE, "suspend": False}, ""),
     "wants more people than it names": ({"from": [users("a", 2, "alice")]}, LOCKED_OUT),

@@ -38,6 +38,29 @@ class TestProposing:
     ) -> None:
         accepted(create(cluster, namespace, "agent", {"action": ACTION, "requestedBy": "agent"}))
 
+    def test_a_copy_of_a_request_with_a_status_gets_a_submitter(
+        self, cluster: Cluster, shared_namespace: str
+    ) -> None:
+        copy = request_object("fix", action=ACTION) | {"status": {"phase": "Succeeded"}}
+        answer = Caller(cluster, "agent").create(copy, shared_namespace, dryRun="All")
+        assert answer.accepted()["spec"]["submittedBy"] == "agent"
+
+    def test_only_an_undo_in_your_own_name_gets_your_groups(
+        self, cluster: Cluster, shared_namespace: str
+    ) -> None:
+        def groups(user: str, **spec: object) -> list[str] | None:
+            answer = create(
+                cluster, shared_namespace, user, {"action": ACTION, **spec}, dryRun="All"
+            )
+            return answer.accepted()["spec"].get("requesterGroups")
+
+        own = groups("alice", undoes="other") or []
+        assert "sre" in own
+        assert "system:authenticated" not in own
+        assert groups("alice", undoes="other", requesterGroups=[]) == []
+        assert groups("alice") is None
+        assert groups("admin", undoes="other", requestedBy="alice") is None
+
     def test_no_one_can_propose_in_the_name_of_another(
         self, cluster: Cluster, namespace: str
     ) -> None:

@@ -111,6 +111,14 @@ class TestFillingIn:
         proposed.labelled("carol")
         assert "plan" not in proposed.signatures()["carol"]
 
+    def test_an_approval_without_a_digest_gets_a_warning_once_there_is_a_plan(
+        self, proposed: Request
+    ) -> None:
+        assert warnings(proposed.sign("carol")) == ""
+        label = {"metadata": {"labels": {"team": "a"}}}
+        assert "Your approval has no plan digest" in warnings(proposed.plan().patch("carol", label))
+        assert warnings(proposed.patch("alice", label)) == ""
+
     def test_what_others_signed_is_left_alone(self, planned: Request) -> None:
         accepted(planned.sign("gitops", signer="dave", recordedBy="gitops"))
         accepted(planned.sign("alice"))

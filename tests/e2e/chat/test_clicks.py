@@ -11,6 +11,7 @@ from countersign.notifications.bots.ticket import Ticket
 from tests.support.cluster.caller import OWN, Answer, Caller, request_object
 from tests.support.cluster.chat import ALICE, BOB, LINKS, RELAY, RESTART, SET_ENV, WEB_PAGE, Chat
 from tests.support.cluster.own_operators import kill
+from tests.support.cluster.users import RBAC, binding
 from tests.support.eventually import eventually
 from tests.support.services.chat_services import (
     buttons,
@@ -41,6 +42,33 @@ def test_users_can_link_only_themselves(chat: Chat) -> None:
     assert chat.team.by("admin").ask("PATCH", alices, {"spec": {"user": "eve"}}, merge).is_refusal
     moved = chat.as_relay.ask("PATCH", f"{alices}/status", {"status": {"account": "U2"}}, merge)
     moved.refused("cannot be changed", 422)
+
+
+@pytest.mark.core
+def test_a_link_can_be_deleted_by_its_user_and_with_the_revoke_verb(chat: Chat) -> None:
+    for user in ("alice", "admin"):
+        chat.team.by(user).ask(
+            "DELETE", f"{LINKS}/{chat.link_of('alice')}", dryRun="All"
+        ).accepted()
+
+
+@pytest.mark.core
+def test_writing_the_status_of_a_link_requires_the_operate_verb(chat: Chat) -> None:
+    name, admin = "patches-links", chat.team.by("admin")
+    rule = {"apiGroups": ["countersign.dev"], "resources": ["chatlinks/status"], "verbs": ["patch"]}
+    base = {"apiVersion": f"{RBAC}/v1", "metadata": {"name": name}}
+    bound = binding(name, "mallory") | {"kind": "ClusterRoleBinding"}
+    bound["roleRef"]["kind"] = "ClusterRole"
+    chat.team.create({**base, "kind": "ClusterRole", "rules": [rule]}, bound)
+    try:
+        user = admin.acting_as("mallory")
+        eventually(lambda: user.may("patch", "chatlinks", sub="status"), what="the role to apply")
+        change = {"status": {"accountName": "mallory"}}
+        answer = user.merge("ChatLink", "", chat.link_of("alice"), change, sub="status")
+        answer.refused("Only the relay sets the chat account")
+    finally:
+        for kind in ("ClusterRoleBinding", "ClusterRole"):
+            admin.delete(kind, "", name).accepted()
 
 
 @pytest.mark.core

@@ -18,6 +18,7 @@ from devcluster import Cluster
 from tests.support.cluster.audit_trail import AuditTrail, once_logged
 from tests.support.cluster.caller import Answer, Caller
 from tests.support.cluster.team import Team
+from tests.support.cluster.users import grant
 from tests.support.eventually import eventually
 from tests.support.objects.builders import LABELS, incident, playbook
 
@@ -165,6 +166,23 @@ class TestIncidents:
         refused(status_writer.patch("agent", what, owned), "requires the delete verb on incidents")
         accepted(status_writer.patch("admin", what, owned))
 
+    def test_changing_the_owners_requires_the_delete_verb_and_not_the_judge_verb(
+        self, status_writer: StatusWriter
+    ) -> None:
+        what, sentence = status_writer.reported(), "requires the delete verb on incidents"
+        for user, verbs in (("judy", "patch,judge"), ("fred", "patch,delete")):
+            grant(status_writer.cluster, status_writer.namespace, user, "incidents", verbs)
+        owned = {"metadata": {"ownerReferences": [OWNER]}}
+        refused(status_writer.patch("judy", what, owned), sentence)
+        # An owner that exists keeps the garbage collector away.
+        uid = status_writer.by("admin").get("Namespace", "", "default")["metadata"]["uid"]
+        owner = OWNER | {"kind": "Namespace", "name": "default", "uid": uid}
+        accepted(status_writer.patch("fred", what, {"metadata": {"ownerReferences": [owner]}}))
+        accepted(status_writer.patch("judy", what, {"metadata": {"labels": {"team": "shop"}}}))
+        refused(
+            status_writer.patch("judy", what, {"metadata": {"ownerReferences": None}}), sentence
+        )
+
     def test_what_is_resolved_or_closed_stays_so(self, status_writer: StatusWriter) -> None:
         for name, phase in (("inc-1", "Resolved"), ("inc-2", "Closed")):
             what = status_writer.reported(name)
@@ -267,6 +285,23 @@ class TestPlaybooks:
         what = status_writer.approved()
         refused(status_writer.patch("agent", what, owned), "requires the delete verb on playbooks")
         accepted(status_writer.patch("admin", what, owned))
+
+    def test_changing_the_owners_requires_the_delete_verb_and_not_the_approve_verb(
+        self, status_writer: StatusWriter
+    ) -> None:
+        what, sentence = status_writer.approved(), "requires the delete verb on playbooks"
+        for user, verbs in (("judy", "patch,approve"), ("fred", "patch,delete")):
+            grant(status_writer.cluster, status_writer.namespace, user, "playbooks", verbs)
+        owned = {"metadata": {"ownerReferences": [OWNER]}}
+        refused(status_writer.patch("judy", what, owned), sentence)
+        # An owner that exists keeps the garbage collector away.
+        uid = status_writer.by("admin").get("Namespace", "", "default")["metadata"]["uid"]
+        owner = OWNER | {"kind": "Namespace", "name": "default", "uid": uid}
+        accepted(status_writer.patch("fred", what, {"metadata": {"ownerReferences": [owner]}}))
+        accepted(status_writer.patch("judy", what, {"metadata": {"labels": {"team": "shop"}}}))
+        refused(
+            status_writer.patch("judy", what, {"metadata": {"ownerReferences": None}}), sentence
+        )
 
     def test_one_that_is_made_again_under_its_name_begins_without_trust(
         self, status_writer: StatusWriter
