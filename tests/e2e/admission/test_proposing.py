@@ -149,6 +149,13 @@ class TestCanceling:
         accepted(planned.merge("alice", {"cancelled": True}))
         assert planned.get()["spec"]["cancelledBy"] == "alice"
 
+    def test_a_rollback_requires_a_cancellation_and_a_plan_that_has_one(
+        self, planned: Request
+    ) -> None:
+        assert "only together with" in forbidden(planned.merge("agent", {"rollBack": True}))
+        answer = planned.merge("agent", {"cancelled": True, "rollBack": True})
+        assert "has no rollback" in forbidden(answer)
+
     def test_a_cancellation_cannot_be_undone(self, planned: Request) -> None:
         accepted(planned.merge("agent", {"cancelled": True}))
         said = invalid(planned.merge("agent", {"cancelled": False}))

@@ -19,6 +19,7 @@ from tests.support.cluster.admission import (
     invalid,
     rejection,
 )
+from tests.support.cluster.users import grant
 
 pytestmark = pytest.mark.core
 
@@ -63,6 +64,19 @@ class TestSigning:
     def test_alice_can_decline_to_name_any_group(self, planned: Request) -> None:
         accepted(planned.sign("alice", groups=[]))
         assert planned.signatures()["alice"]["groups"] == []
+
+    def test_breaking_the_glass_requires_a_reason_and_the_verb_for_the_risk_level(
+        self, planned: Request
+    ) -> None:
+        place = (planned.cluster, planned.namespace)
+        grant(*place, "alice", "approvalrequests", "break-glass", "low")
+        grant(*place, "bob", "approvalrequests", "break-glass", "medium")
+        answer = planned.sign("bob", breakGlass=True, comment="Site is down.")
+        assert "requires the break-glass verb" in forbidden(answer)
+        accepted(planned.sign("bob", breakGlass=False))
+        for reason in ({}, {"comment": " "}):
+            assert "requires a comment" in invalid(planned.sign("alice", breakGlass=True, **reason))
+        accepted(planned.sign("alice", breakGlass=True, comment="Site is down."))
 
     def test_alice_can_deny(self, planned: Request) -> None:
         accepted(planned.sign("alice", decision="Deny", comment="not during the sale"))

@@ -14,6 +14,7 @@ from tests.support.objects.workloads import config_map, pod
 pytestmark = pytest.mark.oldest
 
 
+@pytest.mark.core
 def test_pods_elect_a_leader(shop: Team, inside: Account) -> None:
     path = f"/apis/coordination.k8s.io/v1/namespaces/{shop.namespace}/leases"
     lease = {"metadata": {"name": "leader"}}
@@ -47,6 +48,7 @@ def full(shop: Team) -> Team:
     return shop
 
 
+@pytest.mark.core
 def test_only_pods_report_a_status(full: Team, inside: Account, outside: Account) -> None:
     for number, account in enumerate((inside, outside), 1):
         change = {"status": {"loadBalancer": {"ingress": [{"ip": f"192.0.2.{number}"}]}}}
@@ -59,6 +61,7 @@ def test_only_pods_report_a_status(full: Team, inside: Account, outside: Account
 _NO_OWNER = {"apiVersion": "v1", "kind": "ConfigMap", "name": "none", "uid": "0"}
 
 
+@pytest.mark.core
 @for_each(
     ("kind", "name", "metadata"),
     [
@@ -79,6 +82,7 @@ def test_metadata_cannot_be_changed_through_the_status(
         answer.refused(REJECTED)
 
 
+@pytest.mark.core
 @for_each(
     ("kind", "annotation"),
     [
@@ -95,6 +99,7 @@ def test_some_controllers_report_in_annotations(
     assert annotation in stored["metadata"]["annotations"]
 
 
+@pytest.mark.core
 def test_a_network_plugin_annotates_pods_without_being_one(
     full: Team, inside: Account, outside: Account
 ) -> None:
@@ -132,6 +137,7 @@ def held(name: str) -> JsonObject:
     return body
 
 
+@pytest.mark.core
 def test_a_pod_removes_its_finalizer_from_an_object_that_is_being_deleted(
     shop: Team, inside: Account
 ) -> None:

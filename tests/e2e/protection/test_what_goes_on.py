@@ -39,6 +39,7 @@ def test_an_approved_request_changes_it_and_the_audit_log_names_the_request(
     assert extras == [{"countersign.dev/request": [f"{shop.namespace}/restart"]}]
 
 
+@pytest.mark.core
 def test_autoscalers_and_rollouts_keep_working(shop: Team) -> None:
     protect(shop, "audit")
     body = autoscaler("web", 4, 9)
@@ -49,6 +50,7 @@ def test_autoscalers_and_rollouts_keep_working(shop: Team) -> None:
     assert shop.settled()["status"]["readyReplicas"] == 4
 
 
+@pytest.mark.core
 def test_nodes_can_be_drained(shop: Team) -> None:
     [running, *_] = shop.every("Pod", "app=web")
     name = running["metadata"]["name"]
@@ -57,6 +59,7 @@ def test_nodes_can_be_drained(shop: Team) -> None:
     shop.by("admin").ask("POST", path, eviction).accepted()
 
 
+@pytest.mark.core
 def test_countersign_can_still_be_set_up_and_stopped(shop: Team) -> None:
     people = People(shop)
     allowed = people.run("admin", "setup", "--allow", "restart,scale")
