@@ -74,7 +74,8 @@ test-unit: $(SYNCED) ## Run only the unit tests (property tests use a twentieth 
 unit-%: $(SYNCED)
 	@$(RUN)/pytest -q --hypothesis-profile brief $(wildcard tests/unit/[$*]*/ tests/unit/test_[$*]*.py)
 
-test-compat: test-stored test-releases ## Test compatibility with earlier releases: both of the following
+test-compat: ## Test compatibility with earlier releases: both of the following
+	@$(MAKE) --no-print-directory --keep-going test-stored test-releases
 
 test-stored: $(SYNCED) ## Test that the stored data and the interfaces of all releases still work
 	@$(RUN)/python -m devcluster build
@@ -154,11 +155,10 @@ release: release-files ## Publish the release files and the signed image, with S
 	gh release create $(TAG) --notes-file=dist/notes.md dist/*.whl dist/*gz dist/countersign.yaml
 
 lint: $(SYNCED) ## Run ruff, mypy and import-linter, and check generated files
-	@$(RUN)/ruff check .
-	@$(RUN)/ruff format --check .
-	@$(RUN)/mypy
-	@$(RUN)/lint-imports
-	@$(RUN)/python -m hack.generate --check
+	@status=0; \
+	  for check in "ruff check ." "ruff format --check ." mypy lint-imports "python -m hack.generate --check"; do \
+	    $(RUN)/$$check || status=1; \
+	  done; exit $$status
 
 lint-workflows: $(SYNCED) ## Run actionlint (built on first use)
 	@$(RUN)/go run github.com/rhysd/actionlint/cmd/actionlint@v$(ACTIONLINT_VERSION)

@@ -40,9 +40,12 @@ def build(
     if folder := cached(bundle, root):
         return folder
 
+    say = (Reporter() if quiet else LineReporter()).say
+
     def add_etcd_and_kwok(folder: Path) -> None:
         """conda-forge has no kwok, and an old etcd. Those of the default control plane fit."""
         if missing := [name for name in bundle.programs if not (folder / name).exists()]:
+            say(f"Taking {' and '.join(missing)} from the bundle of {CONTROL_PLANE.title}")
             default = build(quiet=quiet, root=root, find=find)
             for name in missing:
                 shutil.copy(default / name, folder)

@@ -37,7 +37,9 @@ def conda_programs(
         wanted = (f"{package}={version}" for package, version in packages.versions.items())
         _run(work, "micromamba", "create", *place, *source, *wanted)
         for program in packages.programs:
-            shutil.copy(work / "env" / "bin" / program, target)
+            if not (file := work / "env" / "bin" / program).is_file():
+                raise MissingToolError(f"the packages do not contain {program}")
+            shutil.copy(file, target)
         # Otherwise the user's list of environments would keep this one.
         _run(work, "micromamba", "env", "remove", *place)
         complete(target)

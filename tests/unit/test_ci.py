@@ -14,6 +14,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from tests.support.eventually import eventually
 from tests.unit.test_make import PROJECT, WITH_A_TARGET
 
 EVERY_COMMIT = {
@@ -117,14 +118,18 @@ def test_it_continues_after_failures_and_ends_with_their_list(ci):
         assert f"output of {suite}\n" in (ci.folder / f".ci/logs/{suite}.log").read_text("utf-8")
 
 
-def test_a_failed_test_is_named_while_its_suite_runs_and_again_after_an_interruption(ci):
+@pytest.mark.parametrize(
+    ("send", "number"), [(os.killpg, signal.SIGINT), (os.kill, signal.SIGTERM)]
+)
+def test_a_failed_test_is_named_while_its_suite_runs_and_a_signal_stops_the_suite(ci, send, number):
     ci.program("make", 'echo "Failed test: a.py::test_a"\nexec sleep 600')
     command = [ci.script, "test", "lint"]
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True, process_group=0) as run:
         assert "test: FAILED a.py::test_a\n" in run.stdout
-        os.killpg(run.pid, signal.SIGINT)
-        ending = run.stdout.read()
-    assert run.returncode == 1
+        eventually((ci.folder / ".ci/logs/test.log").read_text, what="the log to have the line")
+        send(run.pid, number)
+        ending = run.stdout.read()  # It ends when no process of the suite is left.
+    assert run.returncode != 0
     assert re.search(r"(?m)^lint +not finished$", ending)
     assert ending.endswith("test: FAILED a.py::test_a\n")
 

@@ -26,7 +26,8 @@ prefix = next(word for word in sys.argv if word.startswith("--prefix=")).partiti
 programs = pathlib.Path(prefix, "bin")
 programs.mkdir(parents=True, exist_ok=True)
 for name in ("helm", "etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"):
-    (programs / name).write_text("from conda-forge")
+    if name != os.environ.get("FAKE_MICROMAMBA"):
+        (programs / name).write_text("from conda-forge")
 """
 
 
@@ -56,6 +57,11 @@ def test_helm_is_downloaded_once_and_not_built(
     micromamba.unlink()
     assert obtain(HELM_BUNDLE) == cached(HELM_BUNDLE, tmp_path) == folder
     assert not (fake_go_folder / "built").exists()
+
+
+def test_a_program_that_its_package_lacks_is_built(obtain, tmp_path, monkeypatch):
+    monkeypatch.setenv("FAKE_MICROMAMBA", "kube-scheduler")
+    assert obtain(OLDEST) == binaries_folder(tmp_path, OLDEST)
 
 
 def test_the_oldest_kubernetes_gets_etcd_and_kwok_of_the_default_one(obtain, fake_go_folder):
