@@ -16,9 +16,12 @@ from devcluster.programs.builder import build, from_conda_forge
 from devcluster.programs.downloads import downloads_are_on
 from devcluster.programs.pins import DEMO_PACKAGES, Bundle
 
-_BETA_POLICIES = (
+_FLAGS = (
     "--feature-gates=MutatingAdmissionPolicy=true",
     "--runtime-config=admissionregistration.k8s.io/v1beta1=true",
+    # With this feature, a watch without a resource version waits for a progress notification that
+    # this etcd cannot send, and fails with "Too large resource version".
+    "--feature-gates=WatchList=false",
 )
 
 
@@ -37,7 +40,7 @@ def build_as_last_resort(bundle: Bundle) -> Path:
 
 def start_older(binaries: Binaries) -> Cluster:
     """Start the older control plane, with the manifests that it accepts."""
-    cluster = start(Options(Source.AUTO, install=False, apiserver_flags=_BETA_POLICIES), binaries)
+    cluster = start(Options(Source.AUTO, install=False, apiserver_flags=_FLAGS), binaries)
     try:
         cluster.kubectl("apply", "--filename", USERS_MANIFEST)
         cluster.install(Path(__file__).parent)
