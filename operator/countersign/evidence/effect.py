@@ -7,13 +7,13 @@ from dataclasses import dataclass
 from typing import Literal
 
 from countersign.cluster.interface import FIELD_MANAGER, JsonObject
-from countersign.cluster.objects import listed, number, part
-from countersign.evidence.drift import Drift, drift
+from countersign.cluster.objects import number, part
+from countersign.evidence.drift import Drift, How, drift
 from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.holds.marks import state_on
-from countersign.operations.impact.overwriting import manages
-from countersign.operations.model.change import Change
+from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.plan import PlanStep
+from countersign.operations.objects.fields import managers
 from countersign.operations.objects.managed_fields import is_autoscaled
 from countersign.operations.objects.secrets import HIDDEN
 
@@ -81,7 +81,7 @@ def effect_of(
         is_short_lived = (step.target.api_version, step.target.kind) in _SHORT_LIVED
         return Effect("ended" if is_short_lived else "gone")
     drifts = list(drift(step, live, written))
-    if any(found.how == "replaced" for found in drifts):
+    if any(difference.how == "replaced" for difference in drifts):
         return Effect("replaced")
     hold = state_on(live, request_uid)
     # A controller owns held fields although they have the new values.
@@ -89,15 +89,16 @@ def effect_of(
         drifts += _taken_over(step, live)
     changes = {change.field: change for change in step.in_full}
     is_expected = hold in ("Superseded", "Ended")
+    drifted = {difference.field: difference.how for difference in drifts}
     effects = [
-        _of_field(changes[found.field], found, live, is_managed=is_managed, is_expected=is_expected)
-        for found in drifts
-        if found.field != REPLICAS
+        _of_field(changes[field], how, live, is_managed=is_managed, is_expected=is_expected)
+        for field, how in drifted.items()
+        if field != REPLICAS
     ]
     if effects or not drifts:  # A later release can also happen to restore some of the old values.
         return max(effects, key=lambda effect: effect.state == "changed", default=IN_EFFECT)
     effect = _of_field(
-        changes[REPLICAS], drifts[0], live, is_managed=False, is_expected=is_expected
+        changes[REPLICAS], drifted[REPLICAS], live, is_managed=False, is_expected=is_expected
     )
     return _of_replicas(step, changes[REPLICAS], live, effect)
 
@@ -105,22 +106,25 @@ def effect_of(
 def _taken_over(step: PlanStep, live: JsonObject) -> Iterator[Drift]:
     """The hidden values that another field manager has written since."""
     for change in step.in_full:
-        managers = _managers(live, change.field) if change.after == HIDDEN else []
-        if managers and FIELD_MANAGER not in managers:
+        names = managers(live, keys_of(change.field)) if change.after == HIDDEN else []
+        if names and FIELD_MANAGER not in names:
             yield Drift(change.field, "changed")
 
 
 def _of_field(
-    change: Change, found: Drift, live: JsonObject, *, is_managed: bool, is_expected: bool
+    change: Change, how: How, live: JsonObject, *, is_managed: bool, is_expected: bool
 ) -> Effect:
-    """If the plan hides the old value, a write by a managing controller counts as a revert."""
-    managers = _managers(live, change.field)
-    manager = managers[-1] if managers else ""
+    """Decide whether a field that has drifted was reverted, and by which manager.
+
+    If the plan hides the old value, a write by a managing controller counts as a revert.
+    """
+    names = managers(live, keys_of(change.field))
+    manager = names[-1] if names else ""
     is_hidden = any((value or "").startswith(HIDDEN) for value in (change.before, change.after))
-    is_taken = is_hidden and is_managed and bool(managers) and FIELD_MANAGER not in managers
-    if found.how != "reverted" and not is_taken:
+    is_taken = is_hidden and is_managed and bool(names) and FIELD_MANAGER not in names
+    if how != "reverted" and not is_taken:
         return Effect("changed", change, manager)
-    is_chosen = is_expected or FIELD_MANAGER in managers
+    is_chosen = is_expected or FIELD_MANAGER in names
     return Effect("restored" if is_chosen else "reverted", change, manager)
 
 
@@ -140,10 +144,3 @@ def _of_replicas(step: PlanStep, change: Change, live: JsonObject, otherwise: Ef
         state: State = "autoscaled" if otherwise.state == "changed" else "autoscaled-back"
         return Effect(state, change, otherwise.manager, now)
     return otherwise
-
-
-def _managers(live: JsonObject, field: str) -> list[str]:
-    """The field managers that own the present value of a field, the latest one last."""
-    entries = listed(part(live, "metadata"), "managedFields")
-    owning = (entry for entry in entries if manages(part(entry, "fieldsV1"), field))
-    return [str(entry.get("manager")) for entry in sorted(owning, key=lambda e: str(e.get("time")))]

@@ -143,6 +143,9 @@ class DrainNode(PatchOperation):
         changes = self._all_changes(draft.live or {}, pods)
         return replace(draft, changes=changes, summary=f"{draft.summary}: {_counted(pods)}")
 
+    def check_replanned(self, planned: PlannedChange, changes: tuple[Change, ...]) -> None:
+        """Accept other pods than at planning, because the pods of a node come and go."""
+
     async def execute(self, api: Api, planned: PlannedChange, context: StepContext) -> Outcome:
         """Cordon the node, unless that was done before, and try once to evict each pod."""
         path = await path_of(api, planned.target)

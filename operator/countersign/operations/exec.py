@@ -83,6 +83,7 @@ class Exec(Operation):
     command = Command("exec", without_kind=True, runs_program=True, selector=False)
     role = Role("exec", "Run commands in containers. A command has all permissions of its pod.")
     verbs = ()
+    writes_fields = is_deletion = False
     other_permissions = (
         "get pods/exec",
         "create pods/exec",

@@ -20,7 +20,7 @@ from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.bases.stamp import STAMP, is_stamped, path_of
 from countersign.operations.holds.marks import HOLD, HOLD_ENDED
 from countersign.operations.model import phrases
-from countersign.operations.model.change import Change
+from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Draft, Operation, register
 from countersign.operations.model.outcome import Outcome, StepContext
@@ -29,6 +29,7 @@ from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.roles import ROLLOUTS
 from countersign.operations.objects.differences import LAST_APPLIED, differences
+from countersign.operations.objects.fields import is_time
 from countersign.operations.objects.revisions import NUMBER, Revision, revisions, template_of
 
 _KEPT = frozenset(
@@ -193,6 +194,10 @@ class RollbackRollout(PatchOperation):
         if not revision:
             return self.headline
         return Phrase("Roll back {name} to revision {revision}").of(revision=revision)
+
+    def is_generated(self, change: Change) -> bool:
+        """A later restart replaces the timestamp in an annotation of the restored template."""
+        return is_time(change.after) and "annotations" in keys_of(change.field)
 
     def in_words(self, change: Change) -> bool:
         return change.field == "spec.template"

@@ -74,6 +74,7 @@ class RunJob(Operation):
     )
     role = Role("jobs", "Create a Job from a CronJob.")
     verbs = ()
+    writes_fields = is_deletion = False
     other_permissions = (
         *("create jobs.batch", "get jobs.batch", "patch jobs.batch", "get pods/log"),
         # To set the CronJob as owner, where OwnerReferencesPermissionEnforcement is enabled.

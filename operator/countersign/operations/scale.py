@@ -25,7 +25,7 @@ from countersign.operations.bases.pod_template import reject_owned_replica_set
 from countersign.operations.bases.stamp import check_not_reverted, object_path, path_of, reference
 from countersign.operations.model import affected_pods, phrases
 from countersign.operations.model.affected_pods import AffectedPods
-from countersign.operations.model.change import Change
+from countersign.operations.model.change import REPLICAS, SCALED_REPLICAS, Change, replica_change
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Draft, Operation, register
 from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
@@ -36,7 +36,7 @@ from countersign.operations.model.roles import RESTART_AND_SCALE
 from countersign.operations.objects.rollout_status import rollout_progress
 
 MAX_REPLICAS = 10_000
-_REPLICAS, _GENERATION = "replicas", "metadata.generation"
+_GENERATION = "metadata.generation"
 
 
 class ScaleParameters(Parameters):
@@ -90,9 +90,9 @@ class Scale(PatchOperation):
         return risk, "the number of replicas changes" if risk is Risk.MEDIUM else reason
 
     def affected_pods(self, changes: Sequence[Change], live: JsonObject) -> AffectedPods:
-        if self._is_custom():
+        if self.writes_subresource:
             return affected_pods.of_unknown_kind(self.one)
-        wanted = self.parameters.replicas
+        wanted = self._wanted(changes)
         return AffectedPods(disruption=affected_pods.scaled(self.one.kind, live, wanted))
 
     def check(self, live: JsonObject) -> None:
@@ -106,7 +106,7 @@ class Scale(PatchOperation):
         before, after = _replicas(live), self.parameters.replicas
         if before == after:
             return ()
-        return (Change(field="spec.replicas", before=str(before), after=str(after)),)
+        return (Change(field=REPLICAS, before=str(before), after=str(after)),)
 
     def patch(self, live: JsonObject, approved_at: datetime) -> JsonObject:
         return {"spec": {"replicas": self.parameters.replicas}}
@@ -125,28 +125,34 @@ class Scale(PatchOperation):
 
     def progress(self, planned: PlannedChange, live: JsonObject) -> Progress:
         """Wait until the replicas are available, or another client has scaled the object."""
-        wanted, now = self.parameters.replicas, _replicas(live)
-        if now != wanted:
+        now = _replicas(live)
+        if now != self._wanted(planned.changes):
             return Progress("done", f"it has since been scaled to {now} by another client")
         return rollout_progress(self.one.kind, live)
 
     async def plan(self, api: Api) -> Draft:
-        if self._is_custom():
+        if self.writes_subresource:
             return await self._plan_custom(api)
         return await super().plan(api)
 
     async def execute(self, api: Api, planned: PlannedChange, context: StepContext) -> Outcome:
-        if self._is_custom():
+        if self.writes_subresource:
             return await _scale_custom(api, self.parameters.replicas, planned, context)
         return await super().execute(api, planned, context)
 
     async def trace(self, api: Api, planned: PlannedChange, context: StepContext) -> Trace:
-        if self._is_custom():
+        if self.writes_subresource:
             return await _trace_custom(api, planned)
         return await super().trace(api, planned, context)
 
-    def _is_custom(self) -> bool:
+    @property
+    def writes_subresource(self) -> bool:
         return self.one.group_kind not in self.kinds
+
+    def _wanted(self, changes: Sequence[Change]) -> int:
+        """The planned replicas. Admission can make them differ from the requested ones."""
+        replicas = replica_change(changes)
+        return self.parameters.replicas if replicas is None else replicas.after
 
     async def _plan_custom(self, api: Api) -> Draft:
         """Read the object and its scale, and make a dry run unless nothing would change."""
@@ -171,19 +177,19 @@ class Scale(PatchOperation):
         )
 
     def title(self, planned: PlannedChange) -> Phrase:
-        before, after = _planned_replicas(planned), self.parameters.replicas
-        if before is None:
-            return self.headline.of(after=after)
+        replicas = replica_change(planned.changes)
+        if replicas is None:
+            return self.headline.of(after=self.parameters.replicas)
         scales = Phrase("Scale {name} from {before} to {after} replicas")
-        return scales.of(before=before, after=after)
+        return scales.of(before=replicas.before, after=replicas.after)
 
     def effect(self, steps: Sequence[PlannedChange], pods: int) -> tuple[Phrase, ...]:
-        known = [each for each in map(_planned_replicas, steps) if each is not None]
-        added = [self.parameters.replicas - each for each in known]
+        scaled = filter(None, (replica_change(step.changes) for step in steps))
+        added = [replicas.after - (replicas.before or 0) for replicas in scaled]
         adds = Phrase("Adds {count} pod.", "Adds {count} pods.")
         return (
-            *phrases.unless_zero(phrases.REMOVES, -sum(each for each in added if each < 0)),
-            *phrases.unless_zero(adds, sum(each for each in added if each > 0)),
+            *phrases.unless_zero(phrases.REMOVES, -sum(count for count in added if count < 0)),
+            *phrases.unless_zero(adds, sum(count for count in added if count > 0)),
         )
 
 
@@ -251,7 +257,7 @@ def _changes(now: int, wanted: int, live: JsonObject) -> tuple[Change, ...]:
         return ()
     generation = number(live["metadata"], "generation")
     return (
-        Change(field=_REPLICAS, before=str(now), after=str(wanted)),
+        Change(field=SCALED_REPLICAS, before=str(now), after=str(wanted)),
         Change(field=_GENERATION, before=str(generation), after=str(generation + 1)),
     )
 
@@ -260,10 +266,4 @@ def _is_done(planned: PlannedChange, now: int, live: JsonObject) -> bool:
     """Whether number and generation are those that the plan leads to."""
     after = {change.field: change.after for change in planned.changes}
     generation = str(number(live["metadata"], "generation"))
-    return after == {_REPLICAS: str(now), _GENERATION: generation}
-
-
-def _planned_replicas(planned: PlannedChange) -> int | None:
-    """The replicas before the step; None if it does not change them."""
-    found = (each.before for each in planned.changes if each.field.endswith("replicas"))
-    return next((int(each) for each in found if each is not None), None)
+    return after == {SCALED_REPLICAS: str(now), _GENERATION: generation}

@@ -294,3 +294,44 @@ def test_the_plan_warns_if_scaling_down_and_up_ends_with_other_replicas(team):
         team.propose(f"to-{count}", **steps(scale(0), QUEUE, scale(count), dryRun=True))
         said = team.ended(f"to-{count}")["plan"].get("warnings", [])
         assert sum("has 4 replicas now, and the steps leave it with" in w for w in said) == warnings
+
+
+def test_an_image_that_admission_pins_is_planned_and_rolled_back(team):
+    digest, image = f"@sha256:{'a' * 64}", "object.spec.template.spec.containers[0].image"
+    path = "/spec/template/spec/containers/0/image"
+    pin = f'[JSONPatch{{op: "replace", path: "{path}", value: {image} + "{digest}"}}]'
+    rule = {"apiGroups": ["apps"], "apiVersions": ["v1"], "resources": ["deployments"]}
+    policy = {
+        "matchConstraints": {
+            "namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": team.namespace}},
+            "resourceRules": [rule | {"operations": ["CREATE", "UPDATE"]}],
+        },
+        "matchConditions": [{"name": "unpinned", "expression": f'!{image}.contains("@")'}],
+        "reinvocationPolicy": "Never",
+        "mutations": [{"patchType": "JSONPatch", "jsonPatch": {"expression": pin}}],
+    }
+    named = {"apiVersion": "admissionregistration.k8s.io/v1", "metadata": {"name": team.namespace}}
+    items = [
+        named | {"kind": "MutatingAdmissionPolicy", "spec": policy},
+        named | {"kind": "MutatingAdmissionPolicyBinding", "spec": {"policyName": team.namespace}},
+    ]
+    manifest = json.dumps({"apiVersion": "v1", "kind": "List", "items": items})
+
+    def image_of(live):
+        return live["spec"]["template"]["spec"]["containers"][0]["image"]
+
+    def is_pinning():
+        answer = team.by("admin").create(workload("Deployment"), team.namespace, dryRun="All")
+        return image_of(answer.accepted()).endswith(digest)
+
+    team.kubectl("apply", "-f", "-", input=manifest)
+    try:
+        eventually(is_pinning, what="the policy to be in force")
+        team.add(workload("Deployment"))
+        before = image_of(team.get("Deployment", "web"))
+        status = observed(team, **steps("kubectl set image deployment/web '*=web:2'"))
+        assert planned_steps(status)[0]["changes"][0]["after"] == f"web:2{digest}"
+        assert "Rolled back: step 1." in rolled_back(team)["message"]
+        assert image_of(team.get("Deployment", "web")) == before
+    finally:
+        team.kubectl("delete", "-f", "-", input=manifest)

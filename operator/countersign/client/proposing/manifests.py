@@ -19,11 +19,11 @@ from countersign.operations.model.parameters import MANIFEST_LIMIT
 from countersign.operations.model.plan import MAX_STEPS
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.documents import DocumentError, documents
+from countersign.operations.objects.fields import SET_BY_SERVER
 from countersign.operations.objects.secrets import secret_field
 from countersign.schema.models import is_plainly_several_lines
 from countersign.text.files import FILE_LIMIT
 
-_SET_BY_SERVER = ("uid", "resourceVersion", "managedFields")
 _CONTROL = re.compile(r"[\x7f-\x9f]")
 
 
@@ -72,7 +72,7 @@ def _checked(manifest: Any, file: ManifestFile) -> Any:
     if manifest.get("kind") == "Kustomization" and "kustomize.config" in compact(manifest):
         raise kustomization_error(file.name)
     metadata = part(manifest, "metadata")
-    for key in _SET_BY_SERVER:
+    for key in SET_BY_SERVER:
         metadata.pop(key, None)
     for key in (STAMP, LAST_APPLIED):
         part(metadata, "annotations").pop(key, None)

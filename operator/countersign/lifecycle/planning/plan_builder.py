@@ -26,10 +26,8 @@ from countersign.lifecycle.planning.earlier_steps import (
 from countersign.lifecycle.planning.prerequisites import Anticipating
 from countersign.lifecycle.planning.rollback_plan import RollbackPlanner, StepRollback
 from countersign.operations.bases.delete_operation import DeleteOperation
-from countersign.operations.bases.dry_run_operation import DryRunOperation, with_signed_times
 from countersign.operations.bases.simulation import Simulation
 from countersign.operations.bases.stamp import path_of
-from countersign.operations.drain_node import DrainNode
 from countersign.operations.model.affected_pods import POD_CONTROLLERS
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Draft, Operation
@@ -197,10 +195,7 @@ class PlanBuilder:
         """Raise ``StaleError`` if a step would not do what its plan states."""
         for step, (operation, draft) in zip(steps, self.drafts, strict=True):
             step.planned.check_same_object(draft.live)
-            if isinstance(operation, DryRunOperation):
-                step.planned.check_same_changes(with_signed_times(step.in_full, draft.changes))
-            elif not isinstance(operation, DrainNode):  # Pods of a node come and go.
-                step.planned.check_same_changes(draft.changes)
+            operation.check_replanned(step.planned, draft.changes)
 
 
 def _from_the_start(earlier: Sequence[Draft], draft: Draft) -> tuple[Change, ...]:

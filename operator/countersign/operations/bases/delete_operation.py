@@ -40,6 +40,8 @@ class DeleteOperation(Operation):
     """Deletes one object, which cannot be undone."""
 
     verbs: ClassVar[tuple[str, ...]] = ("delete",)
+    writes_fields = False
+    is_deletion = True
 
     def check(self, live: JsonObject) -> None:
         """Raise ``RejectedError`` if this object must not be deleted."""

@@ -2,19 +2,13 @@
 
 from __future__ import annotations
 
-import re
-
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.change import Change, keys_of
-from countersign.operations.objects.differences import (
-    LAST_APPLIED,
-    SET_BY_SERVER,
-    differences,
-)
+from countersign.operations.objects.differences import LAST_APPLIED, differences
+from countersign.operations.objects.fields import SET_BY_SERVER, is_allocated, is_generated
 
-_ALLOCATES = re.compile(r"spec\.(?:clusterIPs?|healthCheckNodePort|ports\[[^\]]+\]\.nodePort)")
 _ALLOCATED = "what the API server allocates"
 
 
@@ -32,20 +26,17 @@ def without_record(changes: tuple[Change, ...]) -> tuple[Change, ...]:
     return tuple(change for change in changes if LAST_APPLIED not in keys_of(change.field))
 
 
-def without_placeholders(changes: tuple[Change, ...], written: str) -> tuple[Change, ...]:
-    """The changes of a Service, without ports and addresses that are not in ``written``.
+def without_placeholders(changes: tuple[Change, ...], requested: str) -> tuple[Change, ...]:
+    """Describe the ports and addresses in words that the API server will allocate for a Service.
 
-    A dry run allocates none, so it returns placeholders.
+    A dry run allocates none, so it returns placeholders. ``requested`` is as in ``is_generated``.
     """
-
-    def shown(change: Change) -> Change:
-        after = change.after or ""
-        if not _ALLOCATES.fullmatch(change.field) or after.strip('[]"') in written:
-            return change
-        signed = (change.field, change.before, change.after)
-        return change.model_copy(update={"after": _ALLOCATED, "signed": signed})
-
-    return tuple(map(shown, changes))
+    return tuple(
+        change.with_after(_ALLOCATED)
+        if is_allocated(keys_of(change.field)) and is_generated(change, requested)
+        else change
+        for change in changes
+    )
 
 
 def _comparable(live: JsonObject) -> JsonObject:

@@ -51,7 +51,8 @@ from countersign.operations.model.plan import MAX_STEPS
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
 from countersign.operations.model.target import Target
-from countersign.operations.objects.differences import NO_UNDO, is_time
+from countersign.operations.objects.differences import NO_UNDO
+from countersign.operations.objects.fields import is_generated, is_time
 from countersign.operations.objects.rollout_status import change_progress, replaced_pods
 from countersign.operations.reverse.reverse_patch import reverse_of
 from countersign.schema.models import is_our_group
@@ -65,6 +66,8 @@ class DryRunOperation(Operation):
     """A write of a given body. ``live`` is None if the object does not exist."""
 
     verbs: ClassVar[tuple[str, ...]] = ("patch",)
+    writes_fields = True
+    is_deletion = False
     creates: ClassVar[bool] = False
     """Whether it creates the object if it does not exist."""
 
@@ -101,7 +104,7 @@ class DryRunOperation(Operation):
         changes = changes_between(self.one.kind, live or {}, after)
         if self.one.kind != "Service":
             return changes
-        return without_placeholders(changes, self.parameters.model_dump_json())
+        return without_placeholders(changes, self._requested)
 
     def undo(self, live: JsonObject | None, after: JsonObject) -> Operation | None:
         """The operation that restores ``live``; only called if something changes."""
@@ -163,7 +166,7 @@ class DryRunOperation(Operation):
                     changes = self.changes(_at_planned_version(live, planned, context), after)
                     # A controller may have made the change of a later step.
                     if changes or not context.position:
-                        planned.check_same_changes(with_signed_times(planned.changes, changes))
+                        self.check_replanned(planned, changes)
                     if not changes:
                         return Outcome(changed=False, live=live, watched=path)
                 if context.save_old_values is not None and live is not None:
@@ -182,6 +185,25 @@ class DryRunOperation(Operation):
 
     def progress(self, planned: PlannedChange, live: JsonObject) -> Progress:
         return change_progress(planned, live)
+
+    def is_generated(self, change: Change) -> bool:
+        return is_generated(change, self._requested)
+
+    def check_replanned(self, planned: PlannedChange, changes: tuple[Change, ...]) -> None:
+        """Compare the changes, except for timestamps that admission adds in each dry run."""
+
+        def is_stamp(change: Change) -> bool:
+            return is_time(change.after) and self.is_generated(change)
+
+        approved = {(c.field, c.before): c for c in planned.changes if is_stamp(c)}
+        planned.check_same_changes(
+            tuple(approved.get((c.field, c.before), c) if is_stamp(c) else c for c in changes)
+        )
+
+    @property
+    def _requested(self) -> str:
+        """The text of the parameters, with all values that the requester has written."""
+        return self.parameters.model_dump_json()
 
     def _draft(self, path: ObjectPath, live: JsonObject | None, after: JsonObject) -> Draft:
         changes = self.changes(live, after)
@@ -263,17 +285,6 @@ def _at_planned_version(
         return live
     version = {"resourceVersion": planned.target.resource_version}
     return {**live, "metadata": live["metadata"] | version}
-
-
-def with_signed_times(signed: Sequence[Change], now: Sequence[Change]) -> tuple[Change, ...]:
-    """The current changes, but with the timestamps of the approved plan.
-
-    Admission webhooks can write a timestamp into an object, which differs in each dry run.
-    """
-    known = {(each.field, each.before): each for each in signed if is_time(each.after)}
-    return tuple(
-        known.get((each.field, each.before), each) if is_time(each.after) else each for each in now
-    )
 
 
 def _keeps_changing(target: Target) -> ApiError:

@@ -20,18 +20,12 @@ from countersign.operations.model.plan import MAX_STEPS
 from countersign.operations.model.target import KIND_PATTERN, Target
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.documents import DocumentError, documents
+from countersign.operations.objects.fields import SET_BY_SERVER
 from countersign.schema.models import is_our_group, is_our_key
 from countersign.schema.resources import GROUP
 from countersign.text.untrusted import clip
 
-_SET_BY_SERVER = (
-    "creationTimestamp",
-    "deletionGracePeriodSeconds",
-    "deletionTimestamp",
-    "generation",
-    "managedFields",
-    "selfLink",
-)
+_IGNORED = (*SET_BY_SERVER, "deletionGracePeriodSeconds", "deletionTimestamp", "selfLink")
 _LONGEST = 64
 
 
@@ -156,7 +150,7 @@ def _reject_secret(manifest: JsonObject, what: str) -> None:
 
 
 def _cleaned_metadata(metadata: JsonObject, what: str) -> JsonObject:
-    kept = {key: value for key, value in metadata.items() if key not in _SET_BY_SERVER}
+    kept = {key: value for key, value in metadata.items() if key not in _IGNORED}
     for field in ("labels", "annotations"):
         if kept.get(field) is None:
             kept.pop(field, None)

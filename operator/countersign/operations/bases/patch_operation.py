@@ -20,7 +20,7 @@ from typing import ClassVar
 
 from countersign.cluster.interface import Api, JsonObject, PatchType
 from countersign.cluster.objects import part
-from countersign.errors import ApiError
+from countersign.errors import ApiError, StaleError
 from countersign.operations.bases.hold_marks import write
 from countersign.operations.bases.stamp import (
     STAMP,
@@ -33,15 +33,16 @@ from countersign.operations.bases.stamp import (
 )
 from countersign.operations.model import affected_pods, risk
 from countersign.operations.model.affected_pods import AffectedPods
-from countersign.operations.model.change import Change
+from countersign.operations.model.change import APPROVAL_TIME, Change
 from countersign.operations.model.operation import OPERATIONS, Draft, Operation
 from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.objects.rollout_status import change_progress, replaced_pods
+from countersign.operations.objects.secrets import HIDDEN
 from countersign.operations.reverse.reverse_patch import reverse_of
-from countersign.text.untrusted import clip_before
+from countersign.text.untrusted import clip, clip_before
 
 TRIES = 5
 DRY_RUN = StepContext("rehearsal", datetime(2000, 1, 1, tzinfo=UTC))
@@ -55,6 +56,8 @@ class PatchOperation(Operation):
     """
 
     verbs = ("patch",)
+    writes_fields = True
+    is_deletion = False
     form: ClassVar[PatchType] = PatchType.STRATEGIC
     needs_live: ClassVar[bool] = True
     """Whether ``patch`` depends on the object. If not, the execution saves a request."""
@@ -115,11 +118,47 @@ class PatchOperation(Operation):
                 if not error.conflict:
                     raise
             else:
-                pods = replaced_pods(self.one.kind, draft.changes, live, after)
-                if draft.undo is None and self.leaves_a_change:
-                    draft = replace(draft, undo=reverse_of(self, live, after))
-                return replace(draft, after=after, summary=clip_before(draft.summary, pods))
+                return self._after_dry_run(draft, live, after)
         raise ApiError(f"{self.one.described} keeps changing", code=409, reason="Conflict")
+
+    def _after_dry_run(self, draft: Draft, live: JsonObject, after: JsonObject) -> Draft:
+        """Complete a draft with the result of the dry run."""
+        changes = self._as_admitted(draft.changes, after)
+        warnings = tuple(
+            f"Admission rewrites {clip(admitted.field, 200)} of {self.one.described}, so the plan "
+            "shows the resulting value."
+            for requested, admitted in zip(draft.changes, changes, strict=True)
+            if admitted.after != requested.after
+        )[:1]
+        if draft.undo is None and self.leaves_a_change:
+            draft = replace(draft, undo=reverse_of(self, live, after))
+        summary = clip_before(draft.summary, replaced_pods(self.one.kind, changes, live, after))
+        return replace(draft, changes=changes, after=after, summary=summary, warnings=warnings)
+
+    def _as_admitted(self, requested: tuple[Change, ...], after: JsonObject) -> tuple[Change, ...]:
+        """Return the changes with the values of a dry run, which a webhook may have rewritten.
+
+        The digest covers the requested values, which clients and older operators can compute
+        without a dry run.
+        """
+        admitted = self.unmet(requested, after) or {}
+        return tuple(
+            change
+            if admitted.get(change.field, HIDDEN) == HIDDEN
+            else change.with_after(admitted[change.field])
+            for change in requested
+        )
+
+    async def _check_admission(self, api: Api, planned: PlannedChange, live: JsonObject) -> None:
+        """Raise ``StaleError`` if admission no longer rewrites the values as the plan shows."""
+        requested = self.changes(live)
+        if self.unmet(requested, live) is None or planned.shows(requested):
+            return
+        path = await path_of(api, planned.target)
+        body = self._body(live, reference(path, self.one.kind, live), DRY_RUN)
+        after = await api.patch(path, body, form=self.form, dry_run=True)
+        if not planned.shows(self._as_admitted(requested, after)):
+            raise StaleError(f"Admission now rewrites {planned.described} in another way.")
 
     async def execute(self, api: Api, planned: PlannedChange, context: StepContext) -> Outcome:
         """Make the patch, unless an earlier attempt has done so."""
@@ -141,6 +180,8 @@ class PatchOperation(Operation):
                 return Outcome(changed=False, live=live, watched=path)
             body = self._body(live or {}, target, context)
             try:
+                if live is not None:
+                    await self._check_admission(api, planned, live)
                 after = await write(api, path, body, live, context, form=self.form)
             except ApiError as error:
                 if not error.conflict:
@@ -162,6 +203,13 @@ class PatchOperation(Operation):
         with planned.stale_if_rejected():
             self.check(live)
         planned.check_same_changes(self.changes(live))
+
+    def unmet(self, planned: Sequence[Change], live: JsonObject) -> dict[str, str | None] | None:
+        """Ask ``changes`` what is still to do, unless the plan describes a change in words."""
+        if not planned or any(self.in_words(c) or c.after == APPROVAL_TIME for c in planned):
+            return None
+        changes = self.changes(live)
+        return {c.field: c.before for c in changes if c.before != c.after or c.after == HIDDEN}
 
     def _is_already_so(self, planned: PlannedChange, live: JsonObject) -> bool:
         """A controller may have made the change of a later step, in response to an earlier one."""

@@ -28,10 +28,10 @@ from countersign.operations.objects.accumulation import (
     merge_patched,
     strategic_patched,
 )
+from countersign.operations.objects.fields import SET_BY_SERVER
 from countersign.operations.objects.revisions import NUMBER, TEMPLATE_GENERATION
 
 _COUNTS = ("replicas", "readyReplicas", "availableReplicas", "updatedReplicas")
-_SET_AT_CREATION = ("uid", "resourceVersion", "creationTimestamp", "generation", "managedFields")
 _ADDRESS = ("clusterIP", "clusterIPs")
 _CREATED = {"uid": FUTURE_UID, "resourceVersion": "1"}
 """No object has this version, so the execution reads the object before it writes."""
@@ -168,14 +168,14 @@ class Simulation:
             raise unplannable("an earlier step creates the object")
         await self._check_can_patch(path, form)
         wanted = _patched(before, body, form)
-        metadata = {k: v for k, v in wanted["metadata"].items() if k not in _SET_AT_CREATION}
+        metadata = {k: v for k, v in wanted["metadata"].items() if k not in SET_BY_SERVER}
         spec = part(wanted, "spec") if wanted.get("kind") == "Service" else {}
         # The address from a dry run is a placeholder, which the API server does not accept.
         address = {k: spec[k] for k in _ADDRESS if k in spec and spec.get("clusterIP") != "None"}
         new = merge_patched(wanted, {"spec": dict.fromkeys(address)}) if address else wanted
         result = await self._create(replace(path, name=""), {**new, "metadata": metadata})
         result = merge_patched(result, {"spec": address}) if address else result
-        kept = {k: v for k, v in before["metadata"].items() if k in _SET_AT_CREATION}
+        kept = {k: v for k, v in before["metadata"].items() if k in SET_BY_SERVER}
         return _as_successor(before, {**result, "metadata": result["metadata"] | kept})
 
     async def _check_can_patch(self, path: ObjectPath, form: PatchType) -> None:

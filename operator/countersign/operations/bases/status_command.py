@@ -33,6 +33,7 @@ class StatusCommand(Operation):
     """A command in the status of the target. Subclasses define it with methods without I/O."""
 
     verbs = ("patch",)
+    writes_fields = is_deletion = False
 
     @abstractmethod
     def changes(self, live: JsonObject) -> tuple[Change, ...]:

@@ -5,16 +5,15 @@ The value that a request replaces is taken for the one in Git. ``managedFields``
 
 from __future__ import annotations
 
-import json
 from dataclasses import dataclass, field, replace
 
 from countersign.cluster.interface import FIELD_MANAGER, JsonObject
-from countersign.cluster.objects import listed, part
 from countersign.operations.holds.changes import FieldChange, field_changes
 from countersign.operations.holds.marks import CONTROLLERS, HOLD_ENDED, HeldField, Marks
 from countersign.operations.holds.partners import images_of, partners_of
 from countersign.operations.holds.values import ABSENT, Keys, path_of, text_at
-from countersign.operations.model.change import compact
+from countersign.operations.objects.fields import managers, owners
+from countersign.operations.objects.managed_fields import entries_of
 
 
 @dataclass(frozen=True)
@@ -39,32 +38,26 @@ def select(
     *,
     restores_revision: bool = False,
 ) -> Selection:
-    """``marks`` are those before a step of the request changes ``live`` into ``after``."""
+    """Return the marks of an object after a step of a request changes ``live`` into ``after``.
+
+    ``marks`` are those before the step.
+    """
     # A controller loses its entry when a request takes its only field.
     if not (controllers_of(live) or marks.fields):
         return Selection(marks)
     others = marks.without(request)
     own = {line.path: line for line in marks.fields if line.request == request}
-    # A sync removes a line unless Git still has this value. The operator removes those of a
-    # superseded hold at any time, also between a plan and its execution.
-    ending = marks.superseded(live) - {request}
-    known = {line.path: line.in_git for line in marks.fields if line.request not in ending}
     # A step or a rollback can hand a field back to the hold that this request took it from.
     handed_back = {line.path: line.approved for line in others.fields if line.path in own}
+    known = _known_git_values(marks, live, request)
     gaps, doubts = {}, []
     for change in field_changes(live, after):
-        all_keys = (*change.contents, change.keys)
-        owners = {path_of(keys): _owners(live, keys) for keys in all_keys}
-        unknown = [names for path, names in owners.items() if not _is_from_git(path, names, known)]
-        if not any(owners.values()) and known.keys().isdisjoint(owners):
-            continue  # It is a default, or it is added.
-        if reason := _why_not(change, set().union(*unknown)):
-            if not (change.is_added and unknown):
-                gaps[change.keys] = reason
-            continue
-        if any(unknown) or _lacks_members(change, live, known):
+        verdict = _judge(change, live, known)
+        if verdict.gap:
+            gaps[change.keys] = verdict.gap
+        if verdict.is_doubtful:
             doubts.append(change.keys)
-        for path in owners:
+        for path in verdict.held_paths:
             in_git = known.get(path) or text_at(live, path) or ""
             own.setdefault(path, HeldField(path, in_git, "", until, request))
     fields = _needed(own, handed_back, after)
@@ -75,9 +68,44 @@ def select(
     return Selection(Marks((*others.fields, *fields), all_partners), gaps, tuple(doubts))
 
 
+def _known_git_values(marks: Marks, live: JsonObject, request: str) -> dict[str, str]:
+    """Return the values that existing holds have recorded as those in Git, by path.
+
+    A sync removes a line unless Git still has its value. Superseded holds do not count, because
+    the operator removes their lines at any time, also between a plan and its execution.
+    """
+    ending = marks.superseded(live) - {request}
+    return {line.path: line.in_git for line in marks.fields if line.request not in ending}
+
+
+@dataclass(frozen=True)
+class _Verdict:
+    """The paths that a hold keeps for one change, or the reason why it cannot keep them."""
+
+    held_paths: tuple[str, ...] = ()
+    gap: str = ""
+    is_doubtful: bool = False
+
+
+def _judge(change: FieldChange, live: JsonObject, known: dict[str, str]) -> _Verdict:
+    """Decide whether a change is held, from the managers of the values that it replaces."""
+    by_path = {path_of(keys): set(managers(live, keys)) for keys in (*change.contents, change.keys)}
+    if not any(by_path.values()) and known.keys().isdisjoint(by_path):
+        return _Verdict()  # It is a default, or it is added.
+    not_from_git = [
+        names
+        for path, names in by_path.items()
+        if path not in known and names.isdisjoint(CONTROLLERS)
+    ]
+    if reason := _why_not(change, set().union(*not_from_git)):
+        return _Verdict(gap="" if change.is_added and not_from_git else reason)
+    is_doubtful = any(not_from_git) or _lacks_members(change, live, known)
+    return _Verdict(tuple(by_path), is_doubtful=is_doubtful)
+
+
 def controllers_of(live: JsonObject) -> list[JsonObject]:
     """The entries of ``managedFields`` against which a change can be held."""
-    return [entry for entry in _entries(live) if entry.get("manager") in CONTROLLERS]
+    return [entry for entry in entries_of(live) if entry.get("manager") in CONTROLLERS]
 
 
 def awaits_sync(live: JsonObject) -> bool:
@@ -86,19 +114,15 @@ def awaits_sync(live: JsonObject) -> bool:
     The controller then still owns the fields, although they have the values that were held.
     """
     keys = ("metadata", "annotations", HOLD_ENDED)
-    ended = (str(entry.get("time")) for entry in _entries(live) if _owns(entry["fieldsV1"], keys))
+    ended = (str(entry.get("time")) for entry in owners(live, keys))
     synced = (str(entry.get("time")) for entry in controllers_of(live))
     return max(ended, default="") >= max(synced, default="9")
 
 
-def _why_not(change: FieldChange, owners: set[str]) -> str:
-    if foreign := sorted(owners - {FIELD_MANAGER}):
+def _why_not(change: FieldChange, set_by: set[str]) -> str:
+    if foreign := sorted(set_by - {FIELD_MANAGER}):
         return change.obstacle or f"{foreign[0]} has set it, so its value in Git is unknown"
     return change.obstacle
-
-
-def _is_from_git(path: str, owners: set[str], known: dict[str, str]) -> bool:
-    return path in known or not owners.isdisjoint(CONTROLLERS)
 
 
 def _lacks_members(change: FieldChange, live: JsonObject, known: dict[str, str]) -> bool:
@@ -118,26 +142,3 @@ def _needed(
         and not text.startswith("{")
         and text not in (line.in_git, earlier.get(path))
     ]
-
-
-def _entries(live: JsonObject) -> list[JsonObject]:
-    return [e for e in listed(part(live, "metadata"), "managedFields") if "fieldsV1" in e]
-
-
-def _owners(live: JsonObject, keys: Keys) -> set[str]:
-    return {str(e.get("manager")) for e in _entries(live) if _owns(e["fieldsV1"], keys)}
-
-
-def _owns(fields: JsonObject, keys: Keys) -> bool:
-    """Whether ``fieldsV1`` contains a field. Lists can have other keys than the name."""
-    if not keys:
-        return True
-    if (inner := fields.get(f"f:{keys[0]}")) is not None:
-        return not inner or _owns(inner, keys[1:])
-    if (element := fields.get(f"k:{compact({'name': keys[0]})}")) is not None:
-        return _owns(element, keys[1:])  # This saves a search in long lists of variables.
-    return any(
-        json.loads(key[2:]).get("name", keys[0]) == keys[0] and _owns(element, keys[1:])
-        for key, element in fields.items()
-        if key.startswith("k:")
-    )

@@ -7,6 +7,7 @@ from collections import Counter
 from typing import Any
 
 from countersign.cluster.interface import JsonObject
+from countersign.operations.objects.fields import value_at
 
 Keys = tuple[str, ...]
 MAX_DEPTH = 10
@@ -43,13 +44,8 @@ def members(value: Any) -> dict[str, Any] | None:
 
 
 def text_at(body: JsonObject, path: str) -> str | None:
-    value: Any = body
-    for key in keys_of(path):
-        if isinstance(value, list):
-            value = next((element for element in value if _name(element) == key), None)
-        else:
-            value = value.get(key) if isinstance(value, dict) else None
-    return text_of(value)
+    """Return the value at a path as the policy writes it. The policy knows no indexes."""
+    return text_of(value_at(body, keys_of(path), None, only_by_name=True))
 
 
 def text_of(value: Any) -> str | None:

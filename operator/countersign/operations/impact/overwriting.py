@@ -5,20 +5,18 @@ The API server records in ``metadata.managedFields`` who has written which field
 
 from __future__ import annotations
 
-import json
-import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from countersign.cluster import pods
 from countersign.cluster.interface import FIELD_MANAGER, Api, JsonObject, ObjectPath
-from countersign.cluster.objects import listed, number, part, strings
+from countersign.cluster.objects import number, part, strings
 from countersign.errors import ApiError
-from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.model.affected_pods import loses_label
-from countersign.operations.model.change import Change
-from countersign.operations.model.first_format import FIELD_LIMIT
+from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.operation import Draft, Operation
+from countersign.operations.objects.fields import managers
+from countersign.operations.objects.managed_fields import entries_of
 
 GITOPS_MANAGERS = {
     "argocd-controller": ("Argo CD", "may"),
@@ -37,7 +35,6 @@ _REPLACED = ("Pod", "Job")
 _AUTOSCALERS = ("autoscaling/v2", "horizontalpodautoscalers")
 _REPLICAS = ("spec.replicas", "replicas")
 """The number of replicas in a plan. Of a custom kind it is that of its ``scale`` subresource."""
-_KEYS = re.compile(r'\[("(?:[^"\\]|\\.)*"|[^\]]*)\]|([^.\[\]]+)')
 
 
 @dataclass(frozen=True)
@@ -64,7 +61,7 @@ async def cautions(api: Api, drafts: Sequence[tuple[Operation, Draft]]) -> list[
         for change in draft.changes:
             if change.field in _REPLICAS:
                 found += await _autoscalers(api, operation, change.after or "")
-        found += _managers(operation, draft.changes, draft.live, draft.target.described)
+        found += _gitops(operation, draft.changes, draft.live, draft.target.described)
         found += _helm(operation, draft.changes, draft.live)
         found += _owner(operation, draft.changes, draft.live)
     return found
@@ -106,25 +103,24 @@ def _autoscaler(autoscaler: JsonObject, wanted: str) -> str:
     )
 
 
-def _managers(
+def _gitops(
     operation: Operation, changes: Sequence[Change], live: JsonObject, draft_target: str
 ) -> Iterator[Caution]:
-    """GitOps programs that have written one of the changed fields."""
-    for entry in listed(part(live, "metadata"), "managedFields"):
-        program, will = GITOPS_MANAGERS.get(str(entry.get("manager")), ("", ""))
+    """Warn of each GitOps program that manages the deleted object or one of the changed fields."""
+    for manager in dict.fromkeys(str(entry.get("manager")) for entry in entries_of(live)):
+        program, will = GITOPS_MANAGERS.get(manager, ("", ""))
         if not program:
             continue
-        fields = part(entry, "fieldsV1")
-        changed = [each.field for each in changes if manages(fields, each.field)]
-        if isinstance(operation, DeleteOperation):
+        owned = (c.field for c in changes if manager in managers(live, keys_of(c.field)))
+        if operation.is_deletion:
             yield Caution(
                 f"{program} manages {operation.one.described} and {will} create it again"
                 f"{_source(live)}. Delete it in Git instead.",
                 program,
             )
-        elif changed:
+        elif field := next(owned, None):
             yield Caution(
-                f"{program} manages {changed[0]} of {operation.one.described} and {will} change it "
+                f"{program} manages {field} of {operation.one.described} and {will} change it "
                 f"back{_source(live)}. Change it in Git instead.",
                 program,
                 draft_target,
@@ -146,19 +142,17 @@ def _source(live: JsonObject) -> str:
 
 def _helm(operation: Operation, changes: Sequence[Change], live: JsonObject) -> Iterator[Caution]:
     """What the next upgrade of a Helm release does. Until then, Helm changes nothing."""
-    entries = listed(part(live, "metadata"), "managedFields")
-    helm = [each for each in entries if each.get("manager") == "helm"]
+    helm = [entry for entry in entries_of(live) if entry.get("manager") == "helm"]
     if not helm:
         return
     where = operation.one.described
-    if isinstance(operation, DeleteOperation):
+    if operation.is_deletion:
         yield Caution(f"Helm manages {where}, and the next helm upgrade may create it again.")
         return
-    ours = [each for each in entries if each.get("manager") == FIELD_MANAGER]
-    for field in (each.field for each in changes):
+    for field in (change.field for change in changes):
         # An earlier request may have taken the field from Helm. Annotations are usually our own.
-        owners = helm if "annotations" in field else helm + ours
-        if any(manages(part(each, "fieldsV1"), field) for each in owners):
+        of_release = {"helm"} if "annotations" in field else {"helm", FIELD_MANAGER}
+        if not of_release.isdisjoint(managers(live, keys_of(field))):
             yield Caution(f"{_next_upgrade(helm, where, field)} Update the release as well.")
             return
 
@@ -186,28 +180,3 @@ def _owner(operation: Operation, changes: Sequence[Change], live: JsonObject) ->
     yield Caution(
         f"{where} belongs to {name}, whose controller may undo this. Change {name} instead.", name
     )
-
-
-def manages(fields: JsonObject, path: str) -> bool:
-    """Whether ``fieldsV1`` contains a field, for example ``metadata.labels[tier]``.
-
-    ``path`` is that of a ``Change``, which is short. If it was shortened, the answer is no.
-    """
-    for entry, name in _KEYS.findall(path[:FIELD_LIMIT]):
-        try:
-            key = json.loads(entry) if entry.startswith('"') else entry or name
-        except ValueError:
-            return False
-        found = fields.get(f"f:{key}")
-        if found is None and entry:  # An element of a list, by the value of its key.
-            found = next((each for k, each in fields.items() if _is_element(k, key)), None)
-        if not isinstance(found, dict):
-            return False
-        if not found:
-            return True  # The whole value has one manager.
-        fields = found
-    return True
-
-
-def _is_element(key: str, value: str) -> bool:
-    return key.startswith("k:") and value in json.loads(key.removeprefix("k:")).values()

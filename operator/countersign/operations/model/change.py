@@ -5,8 +5,8 @@ from __future__ import annotations
 import hashlib
 import json
 import re
-from collections.abc import Iterable
-from typing import Any
+from collections.abc import Iterable, Sequence
+from typing import Any, NamedTuple
 
 from pydantic import Field
 from pydantic.config import JsonDict
@@ -19,6 +19,9 @@ MAX_PLAN_BYTES = 512 * 1024
 _TEXT: JsonDict = {"maxLength": MAX_PLAN_BYTES}
 """For the schema alone: ``before`` can be any value of an object, and is left out if too long."""
 APPROVAL_TIME = "the time of the approval"
+REPLICAS = "spec.replicas"
+SCALED_REPLICAS = "replicas"
+"""The field of the replicas that a custom kind has in its ``scale`` subresource."""
 _KEY = re.compile(r'\[("(?:[^"\\]|\\.)*"|[^\]]*)\]|\.?([A-Za-z0-9_-]+)')
 _STRING = re.compile(r'"(?:[^"\\]|\\.)*"')
 
@@ -42,6 +45,56 @@ class Change(Model):
     signed: SkipJsonSchema[tuple[Any, ...] | None] = Field(default=None, exclude=True, repr=False)
     """The data that the digest covers if the texts above are sentences, so that rewording them does
     not change the digest. Not stored."""
+
+    def with_after(self, after: str | None) -> Change:
+        """Return the change with another new value for display, and with the same digest."""
+        signed = self.signed or (self.field, self.before, self.after)
+        return self.model_copy(update={"after": after, "signed": signed})
+
+
+class Replicas(NamedTuple):
+    """The number of replicas before and after a step. ``before`` is None for a new object."""
+
+    before: int | None
+    after: int
+
+
+def replica_change(changes: Sequence[Change]) -> Replicas | None:
+    """Return how changes scale their object; None if they do not set a number of replicas."""
+    for change in changes:
+        before, after = change.before or "", change.after or "1"  # One is Kubernetes' default.
+        if change.field in (REPLICAS, SCALED_REPLICAS) and after.isdecimal():
+            return Replicas(int(before) if before.isdecimal() else None, int(after))
+    return None
+
+
+def touches(changes: Sequence[Change], *fields: str) -> bool:
+    """Whether one of the fields changes, or a field that contains it or is part of it."""
+    return any(
+        _is_within(change.field, field) or _is_within(field, change.field)
+        for change in changes
+        for field in fields
+    )
+
+
+def _is_within(inner: str, outer: str) -> bool:
+    return inner == outer or inner.startswith((f"{outer}.", f"{outer}["))
+
+
+def changes_template(changes: Sequence[Change]) -> bool:
+    """Whether the pod template of a workload changes."""
+    return touches(changes, "spec.template")
+
+
+def starts_rollout(changes: Sequence[Change]) -> bool:
+    """Whether a workload gets a new pod template, or its paused rollout is resumed."""
+    resumes = any(change.field == "spec.paused" and change.before == "true" for change in changes)
+    return resumes or changes_template(changes)
+
+
+def texts(changes: Iterable[Change]) -> list[tuple[str, str | None, str | None]]:
+    """Return what a plan stores of each change: its field, and the old and the new value."""
+    return [(change.field, change.before, change.after) for change in changes]
 
 
 def keys_of(field: str) -> tuple[str, ...]:

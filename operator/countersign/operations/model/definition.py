@@ -45,6 +45,10 @@ class Definition(LeanModel):
 
     False if the content differs each time: a good image proves nothing about the next one. A number
     of replicas does."""
+    writes_fields: ClassVar[bool]
+    """Whether its changes are values that it writes into its target, and that can be read back."""
+    is_deletion: ClassVar[bool]
+    """Whether it deletes or evicts its target."""
     repeatable: ClassVar[bool] = True
     """Whether it may be executed again after an interruption. If not, its start is recorded first,
     and an interrupted execution ends as ``OutcomeUnknown``."""

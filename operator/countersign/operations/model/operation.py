@@ -86,6 +86,11 @@ class Operation(Definition, ABC):
         """The operation in a few words: ``Scale Deployment/web``."""
         return f"{self.type} {', '.join(each.short for each in self.all_targets)}".rstrip()
 
+    @property
+    def writes_subresource(self) -> bool:
+        """Whether it writes a subresource, so that the target itself does not show the change."""
+        return False
+
     def on(self, target: Target) -> Self:
         """Return the same operation for this target."""
         return self.model_copy(update={"target": target, "targets": ()})
@@ -181,6 +186,10 @@ class Operation(Definition, ABC):
         """Whether repeating it has a different effect, as with ``kubectl rollout undo``."""
         return False
 
+    def check_replanned(self, planned: PlannedChange, changes: tuple[Change, ...]) -> None:
+        """Raise ``StaleError`` unless the changes of a new dry run are the approved ones."""
+        planned.check_same_changes(changes)
+
     def check_as_planned(self, planned: PlannedChange, live: JsonObject) -> None:
         """Raise ``StaleError`` if the object shows that the plan is not valid any more.
 
@@ -211,6 +220,17 @@ class Operation(Definition, ABC):
     def gone(self, planned: PlannedChange) -> Progress:
         """The progress after the watched object was deleted."""
         return Progress("degraded", "the target was deleted in the meantime", overwritten=True)
+
+    def unmet(self, planned: Sequence[Change], live: JsonObject) -> dict[str, str | None] | None:
+        """Return the fields that do not have the requested values, with their present ones.
+
+        Returns None if only a comparison with the plan can show that. Raises ``RejectedError``.
+        """
+        return None
+
+    def is_generated(self, change: Change) -> bool:
+        """Whether a planned value may differ in the object although no one has overwritten it."""
+        return False
 
     # --- JSON -------------------------------------------------------------------------------------
 

@@ -8,7 +8,7 @@ from typing import Any
 from pydantic import Field, SerializerFunctionWrapHandler, field_validator, model_serializer
 
 from countersign.cluster.pods import Workload
-from countersign.operations.model.change import Change, digest_of, digest_of_changes
+from countersign.operations.model.change import Change, digest_of, digest_of_changes, texts
 from countersign.operations.model.first_format import MAX_CHANGES, first_format
 from countersign.operations.model.operation import OPERATIONS, Draft, Operation
 from countersign.operations.model.planned_change import PlannedChange
@@ -148,7 +148,7 @@ class PlanStep(Model):
             summary=clip(draft.summary),
             format=FORMAT,
             changes=shortened,
-            all_changes=draft.changes if _texts(draft.changes) != _texts(shortened) else (),
+            all_changes=draft.changes if texts(draft.changes) != texts(shortened) else (),
             changes_digest=digest_of_changes(draft.changes),
             undo=draft.undo,
             server_warnings=draft.server_warnings,
@@ -182,10 +182,6 @@ def restart_of(workload: str) -> Operation:
     """The restart of a workload such as ``Deployment shop/web``."""
     namespace, kind, name = Workload.parse(workload)
     return OPERATIONS["RestartRollout"](target=Target(kind=kind, name=name, namespace=namespace))
-
-
-def _texts(changes: tuple[Change, ...]) -> list[tuple[str, str | None, str | None]]:
-    return [(each.field, each.before, each.after) for each in changes]
 
 
 class AffectedWorkload(Model):

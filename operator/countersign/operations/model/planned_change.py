@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from countersign.cluster.interface import JsonObject
 from countersign.errors import RejectedError, StaleError
-from countersign.operations.model.change import Change, digest_of_changes
+from countersign.operations.model.change import Change, digest_of_changes, texts
 from countersign.operations.model.first_format import first_format
 from countersign.operations.model.target import ObjectReference
 from countersign.text.untrusted import clip
@@ -39,6 +39,13 @@ class PlannedChange:
         if self.changes_digest is not None:
             return digest_of_changes(changes) == self.changes_digest
         return first_format(changes, self.operation_type) == self.changes
+
+    def shows(self, changes: tuple[Change, ...]) -> bool:
+        """Whether the plan shows these fields and values, in full or shortened."""
+        return texts(self.changes) in (
+            texts(changes),
+            texts(first_format(changes, self.operation_type)),
+        )
 
     def check_same_object(self, live: JsonObject | None) -> None:
         """Raise ``StaleError`` if another object has the target's name now."""

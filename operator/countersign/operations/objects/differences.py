@@ -19,11 +19,6 @@ from countersign.operations.objects.secrets import HIDDEN, contains_secret
 
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 """The annotation with which kubectl apply stores a copy of the whole object."""
-SET_BY_SERVER = ("managedFields", "resourceVersion", "generation", "uid", "creationTimestamp")
-"""The metadata fields that the API server sets."""
-_TIME = re.compile(
-    r'"?(?:[0-9]{4}-[0-9]{2}-[0-9]{2}[T ][0-9:.]{5,18}[-+Z0-9:]*|1[0-9]{9}(?:[0-9]{3}){0,3})"?'
-)
 _PLAIN_KEY = re.compile(r"[A-Za-z0-9_-]+", re.ASCII)
 _QUIET_KEY = re.compile(r"[A-Za-z0-9._/:-]+", re.ASCII)
 _LONGEST_JSON = 1024
@@ -143,11 +138,6 @@ def is_same(before: Any, after: Any) -> bool:
     if isinstance(before, list) and isinstance(after, list):
         return len(before) == len(after) and all(map(is_same, before, after))
     return isinstance(before, bool) == isinstance(after, bool) and bool(before == after)
-
-
-def is_time(value: str | None) -> bool:
-    """Whether a text is a time, as RFC 3339 or Unix write it."""
-    return value is not None and _TIME.fullmatch(value) is not None
 
 
 def differences(before: Any, after: Any, kind: str = "", version: str = "") -> tuple[Change, ...]:

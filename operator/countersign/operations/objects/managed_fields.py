@@ -22,14 +22,14 @@ _DEFAULT_KEYS = {"protocol": "TCP"}
 
 def all_fields(live: JsonObject) -> JsonObject:
     """The fields that have a manager."""
-    return _union(_entries(live))
+    return _union(entries_of(live))
 
 
 def applied_fields(live: JsonObject) -> JsonObject:
     """The fields that kubectl or Countersign has set with server-side apply."""
     return _union(
         each
-        for each in _entries(live)
+        for each in entries_of(live)
         if each.get("operation") == "Apply" and each.get("manager") in ("kubectl", MANAGER)
     )
 
@@ -39,10 +39,10 @@ def taken_fields(live: JsonObject, after: JsonObject) -> Iterator[tuple[str, str
 
     kubectl and Countersign do not count: they act for users, like the write itself.
     """
-    for manager in sorted({str(each.get("manager")) for each in _entries(live)} - {MANAGER}):
+    for manager in sorted({str(each.get("manager")) for each in entries_of(live)} - {MANAGER}):
         if manager.partition("-")[0] != "kubectl":
             before, kept = (
-                _union(each for each in _entries(version) if str(each.get("manager")) == manager)
+                _union(each for each in entries_of(version) if str(each.get("manager")) == manager)
                 for version in (live, after)
             )
             yield from ((manager, path) for path in _missing(before, kept, ""))
@@ -54,7 +54,7 @@ def is_autoscaled(live: JsonObject) -> bool:
     Autoscalers write the scale subresource, and so does ``kubectl scale``.
     """
     owning = (
-        entry for entry in _entries(live) if "f:replicas" in part(entry, "fieldsV1", "f:spec")
+        entry for entry in entries_of(live) if "f:replicas" in part(entry, "fieldsV1", "f:spec")
     )
     latest = sorted(owning, key=lambda entry: str(entry.get("time")))[-1:]
     return any(
@@ -94,7 +94,17 @@ def element_fields(fields: JsonObject) -> dict[str, JsonObject]:
     }
 
 
-def _entries(live: JsonObject) -> list[JsonObject]:
+def element_entry(fields: JsonObject, element: Any) -> JsonObject | None:
+    """Return the fields of one element of a list; None if ``fields`` does not contain it."""
+    keys = list_keys(fields)
+    if keys is None or not isinstance(element, dict) or not (key := element_key(element, keys)):
+        return None
+    # The second lookup is slow, and only needed if the API server has escaped a character.
+    entry: JsonObject | None = fields.get(f"k:{key}")
+    return element_fields(fields).get(key) if entry is None else entry
+
+
+def entries_of(live: JsonObject) -> list[JsonObject]:
     return list(listed(part(live, "metadata"), "managedFields"))
 
 

@@ -10,7 +10,8 @@ from typing import Any
 
 from countersign.cluster.interface import JsonObject
 from countersign.operations.model.change import compact, digest_of
-from countersign.operations.objects.differences import ABSENT, field_path, is_same, is_time
+from countersign.operations.objects.differences import ABSENT, field_path, is_same
+from countersign.operations.objects.fields import is_allocated, is_time
 from countersign.operations.reverse.edits import (
     APPLIED_MANIFEST,
     OPS,
@@ -21,8 +22,6 @@ from countersign.operations.reverse.edits import (
     selected,
 )
 
-_ALLOCATED = ("clusterIP", "clusterIPs", "healthCheckNodePort", "nodePort")
-"""The dry run of a Service returns placeholders for these."""
 _REPLICAS = ["spec", "replicas"]
 _ESCAPED_BY_GO = re.compile("[<>&\u2028\u2029]")
 _MAX_DEPTH = 64
@@ -75,16 +74,6 @@ def restored(live: JsonObject, edits: Sequence[Edit]) -> JsonObject:
             if not (is_record or (edit["path"] == _REPLICAS and len(edits) > 1)):
                 raise
     return result
-
-
-def value_at(live: JsonObject, path: Path) -> Any:
-    """The value at a path of keys; None if there is none."""
-    value: Any = live
-    for depth, key in enumerate(path):
-        if path[:depth] == APPLIED_MANIFEST:
-            value = manifest_in(value)
-        value = value.get(key) if isinstance(value, dict) else None
-    return value
 
 
 def _edited(node: Any, edit: Edit, depth: int) -> Any:
@@ -165,13 +154,13 @@ def _is_shared(live: Any, value: Any, was: Any) -> bool:
 
 def _is_as_written(live: Any, was: Any, path: Path, *, is_new: bool) -> bool:
     """Whether the values are equal, except for those that differ between a dry run and a write."""
-    if is_new and path[-1] in _ALLOCATED:
+    if is_new and is_allocated(path):
         return True
     if isinstance(live, dict) and isinstance(was, dict):
         return live.keys() == was.keys() and all(
             _is_as_written(live[key], was[key], [*path, key], is_new=is_new) for key in was
         )
-    is_stamp = "annotations" in path and all(isinstance(v, str) and is_time(v) for v in (live, was))
+    is_stamp = "annotations" in path and is_time(live) and is_time(was)
     return is_stamp or is_same(live, was)
 
 

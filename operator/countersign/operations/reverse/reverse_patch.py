@@ -12,11 +12,11 @@ from countersign.operations.model.operation import Operation
 from countersign.operations.model.parameters import PATCH_LIMIT
 from countersign.operations.objects.differences import (
     LAST_APPLIED,
-    SET_BY_SERVER,
     compare,
     differences,
     is_data,
 )
+from countersign.operations.objects.fields import SET_BY_SERVER
 from countersign.operations.objects.revisions import NUMBER, TEMPLATE_GENERATION
 from countersign.operations.objects.secrets import HIDDEN, contains_secret
 from countersign.operations.reverse.edits import (

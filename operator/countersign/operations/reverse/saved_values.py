@@ -19,8 +19,8 @@ from countersign.cluster.objects import listed
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.operations.model.change import compact
 from countersign.operations.model.parameters import NAME_PATTERN
-from countersign.operations.reverse.edits import Edit
-from countersign.operations.reverse.restoring import value_at
+from countersign.operations.objects.fields import value_at
+from countersign.operations.reverse.edits import APPLIED_MANIFEST, Edit, Path, manifest_in
 from countersign.schema.models import LeanModel
 from countersign.schema.resources import API_VERSION, KIND
 
@@ -109,7 +109,7 @@ class SavedValues:
 
     def _copy(self, live: JsonObject, name: str, uid: str) -> JsonObject:
         paths: list[Any] = [edit["path"] for edit in self.edits if "saved" in edit]
-        values = [{"path": path, "value": value_at(live, path)} for path in paths]
+        values = [{"path": path, "value": _value(live, path)} for path in paths]
         owner = {"apiVersion": API_VERSION, "kind": KIND, "name": name, "uid": uid}
         return {
             "apiVersion": "v1",
@@ -126,3 +126,11 @@ class SavedValues:
     @property
     def _described(self) -> str:
         return f"ConfigMap {self.namespace}/{self.reference.name}"
+
+
+def _value(live: JsonObject, path: Path) -> Any:
+    """Return the value at the path of an edit, which can lead into kubectl's recorded manifest."""
+    record, inner = path[: len(APPLIED_MANIFEST)], path[len(APPLIED_MANIFEST) :]
+    if record == APPLIED_MANIFEST and inner:
+        return value_at(manifest_in(value_at(live, record)), inner, None)
+    return value_at(live, path, None)

@@ -2,39 +2,15 @@
 
 from __future__ import annotations
 
+import json
 from typing import Any
 
 from countersign.cluster.kinds import Resource
-from countersign.operations.impact.overwriting import manages
 from tests.support.fakes.api_server import unavailable
 from tests.support.for_each import for_each
 from tests.support.harnesses.operation import cron_job
 from tests.support.harnesses.reconciler import SCALE, ReconcilerHarness
 from tests.support.objects.builders import workload
-
-CONTAINER = {'k:{"name":"web"}': {"f:image": {}, "f:resources": {"f:limits": {"f:cpu": {}}}}}
-FIELDS = {
-    "f:metadata": {"f:labels": {"f:example.com/tier": {}}},
-    "f:spec": {"f:replicas": {}, "f:template": {"f:spec": {"f:containers": CONTAINER}}},
-    "f:data": {},
-}
-MANAGED = {
-    "spec.replicas": True,
-    "spec.paused": False,
-    "metadata.labels[example.com/tier]": True,
-    "metadata.labels[tier]": False,
-    'metadata.labels["example.com/tier"]': True,
-    "spec.template.spec.containers[web].image": True,
-    "spec.template.spec.containers[web].resources.limits.cpu": True,
-    "spec.template.spec.containers[other].image": False,
-    "data.key": True,
-    'spec["an odd key, and shortened … (sha256:0123456789abcdef)': False,
-}
-
-
-@for_each("path", MANAGED)
-def test_managed_fields_show_who_has_written_a_field(path: str) -> None:
-    assert manages(FIELDS, path) == MANAGED[path]
 
 
 async def warnings(
@@ -200,3 +176,20 @@ async def test_the_plan_names_controllers_and_an_older_plan_has_only_its_warning
     older = plan.model_copy(update={"managed_by": None})
     assert older.may_be_overwritten
     assert not older.model_copy(update={"warnings": ()}).may_be_overwritten
+
+
+@for_each("name", [{}, {"name": "http"}])
+async def test_a_port_that_flux_manages_has_the_same_warning_as_any_field(name) -> None:
+    port = {"port": 80, "protocol": "TCP", "targetPort": 8080, **name}
+    element = {'k:{"port":80,"protocol":"TCP"}': {".": {}, "f:port": {}, "f:targetPort": {}}}
+    managed = {"manager": "kustomize-controller", "fieldsV1": {"f:spec": {"f:ports": element}}}
+    metadata = {"name": "web", "namespace": "shop", "managedFields": [managed]}
+    service = {
+        "apiVersion": "v1",
+        "kind": "Service",
+        "metadata": metadata,
+        "spec": {"ports": [port]},
+    }
+    patch = json.dumps({"spec": {"ports": [port | {"targetPort": 9090}]}})
+    [warning] = await warnings(service, action=f"kubectl patch svc/web --type=merge -p '{patch}'")
+    assert warning.startswith(f"Flux manages spec.ports[{name.get('name', 0)}].targetPort of")
