@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+import ast
 import re
 from collections import Counter
 from pathlib import Path
+
+from countersign.operations.model.operation import OPERATIONS, Operation
+from tests.support.for_each import for_each
 
 SOURCE = Path(__file__).parents[2] / "operator/countersign"
 FILES = [file for file in SOURCE.rglob("*") if file.suffix in (".py", ".html")]
@@ -30,3 +34,80 @@ def test_only_the_model_the_planner_and_the_journal_know_where_steps_are_recorde
 def test_no_folder_has_many_more_than_twenty_modules() -> None:
     counts = Counter(file.parent for file in FILES if file.name != "__init__.py")
     assert [folder for folder, count in counts.items() if count > 22] == []
+
+
+MAY_NAME_OPERATIONS = {
+    # Which operations can be approved in chat is a security rule, so it is one list to review.
+    "policy/requirements/chat.py",
+}
+
+
+def operation_classes():
+    classes = {base for operation in OPERATIONS.values() for base in operation.__mro__}
+    return {cls.__name__ for cls in classes if issubclass(cls, Operation)} - {"Operation"}
+
+
+def type_tests(source):
+    """The lines that test the class or the name of an operation, or that list names."""
+    classes, names, tree = operation_classes(), set(OPERATIONS), ast.parse(source)
+    own = {node.name for node in ast.walk(tree) if isinstance(node, ast.ClassDef)}
+    own |= {
+        name.name
+        for node in ast.walk(tree)
+        if isinstance(node, ast.ImportFrom) and ".operations" not in (node.module or "")
+        for name in node.names
+    }
+
+    def has_class(*nodes):
+        words = {part.id for node in nodes for part in ast.walk(node) if isinstance(part, ast.Name)}
+        return bool(words & classes - own)
+
+    def has_name(*nodes):
+        return any(isinstance(node, ast.Constant) and node.value in names for node in nodes)
+
+    for node in ast.walk(tree):
+        match node:
+            case ast.Call(func=ast.Name("isinstance"), args=[_, tested]) | ast.MatchClass(tested):
+                is_test = has_class(tested)
+            case ast.MatchValue(value=value):
+                is_test = has_name(value)
+            case ast.Compare(left=left, comparators=others):
+                # An entry of managedFields also has an operation named Apply.
+                is_entry = ast.unparse(left).endswith(".get('operation')")
+                is_test = (has_name(left, *others) and not is_entry) or has_class(left, *others)
+            case ast.Tuple(elts=items) | ast.List(elts=items) | ast.Set(elts=items):
+                is_test = len(items) > 1 and has_name(*items)
+            case ast.Dict(keys=keys):
+                is_test = has_name(*keys)
+            case _:
+                is_test = False
+        if is_test:
+            yield node.lineno
+
+
+@for_each(
+    "line",
+    [
+        "isinstance(step.operation, DeleteOperation | None)",
+        "type(step.operation) is Scale",
+        "step.operation.type == 'Scale'",
+        "step.operation.type in ('Scale', 'Patch')",
+        "TABLE = {'Scale': 1}",
+        "match step.operation:\n    case Scale(): pass",
+    ],
+)
+def test_a_type_test_is_recognized(line) -> None:
+    assert list(type_tests(line))
+
+
+def test_code_outside_operations_asks_for_properties_and_not_for_types() -> None:
+    files = {str(file.relative_to(SOURCE)): file for file in FILES if file.suffix == ".py"}
+    tests = {
+        (name, line)
+        for name, file in files.items()
+        if not name.startswith("operations/")
+        for line in type_tests(file.read_text("utf-8"))
+    }
+    unexpected = sorted(test for test in tests if test[0] not in MAY_NAME_OPERATIONS)
+    assert unexpected == [], "add a property to Definition or Operation, and ask for that"
+    assert {name for name, _ in tests} == MAY_NAME_OPERATIONS

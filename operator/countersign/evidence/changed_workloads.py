@@ -10,9 +10,7 @@ from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.cluster.pods import Workload
 from countersign.evidence.drift import drift
-from countersign.evidence.effect import REPLICAS
-from countersign.evidence.net_change import net_steps, writes
-from countersign.operations.bases.delete_operation import PodOperation
+from countersign.evidence.net_change import net_steps
 from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.model.affected_pods import USED_BY_PODS
 from countersign.operations.model.change import digest_of_changes
@@ -39,19 +37,23 @@ class ChangedWorkload:
 
     @property
     def changes_template(self) -> bool:
-        return any(c.field.startswith("spec.template") for s in self.writes for c in s.in_full)
+        return any(step.changes_template for step in self.writes)
 
     @property
     def is_stopped(self) -> bool:
         """Whether the steps scale it to zero."""
-        return any((c.field, c.after) == (REPLICAS, "0") for s in self.writes for c in s.in_full)
+        return any(step.scales_to_zero for step in self.writes)
 
     def runs_change(self, live: JsonObject | None, pod: JsonObject) -> bool:
-        """Whether a pod has the planned values, or the revision: admission can alter values."""
+        """Whether a pod was created from the changed template.
+
+        Admission can alter the values of a pod, so it is enough if the controller reports that all
+        pods are updated.
+        """
         if live is None or not self.changes_template or has_only_updated_pods(live):
             return True
         with_pod = {**live, "spec": {**part(live, "spec"), "template": pod}}
-        fields = (found.field for step in self.writes for found in drift(step, with_pod))
+        fields = (other.field for step in self.writes for other in drift(step, with_pod))
         return not any(field.startswith("spec.template") for field in fields)
 
     def has_changed(self, pod: JsonObject, began: datetime) -> bool:
@@ -80,7 +82,7 @@ def changed_workloads(plan: Plan, applied: Collection[int]) -> list[ChangedWorkl
         if index in applied:
             indexes.setdefault(workload, []).append(index)
     for index, step in net.items():
-        deleted = workload_of(step) if "delete" in step.operation.verbs else None
+        deleted = workload_of(step) if step.is_deletion else None
         if deleted in indexes and step.changes and max(indexes[deleted]) < index:
             del indexes[deleted]
     affected = plan.blast_radius.affected if plan.blast_radius else ()
@@ -105,11 +107,9 @@ def workload_of(step: PlanStep) -> Workload | None:
 
 
 def scales_down(step: PlanStep) -> bool:
-    counts = ((c.before or "", c.after or "1") for c in step.in_full if c.field == REPLICAS)
-    return workload_of(step) is not None and any(
-        before.isdecimal() and after.isdecimal() and int(after) < int(before)
-        for before, after in counts
-    )
+    """Whether a step lowers the replicas of a workload."""
+    replicas = step.replicas if workload_of(step) is not None else None
+    return replicas is not None and replicas.after < (replicas.before or 0)
 
 
 def observes_consumers(plan: Plan) -> bool:
@@ -129,10 +129,10 @@ def _workloads(plan: Plan) -> Iterator[tuple[int, Workload]]:
     affected = [w for w in (Workload.parse(a.name) for a in listed) if w.kind in WORKLOADS]
     for index, step in enumerate(plan.steps):
         changes_spec = any(not change.field.startswith("metadata.") for change in step.changes)
-        target = workload_of(step)
-        if target and changes_spec and writes(step) and step.operation.type != "PauseRollout":
+        target, operation = workload_of(step), step.operation
+        if target and changes_spec and operation.writes_fields and not operation.is_suspension:
             yield index, target
-        elif isinstance(step.operation, PodOperation):
+        elif operation.removes_pod:
             yield from ((index, w) for w in affected if step.workload in (None, w.described))
         elif plan.safeguards.rollback and changes_spec and _is_configuration(step):
             yield from ((index, w) for w in affected if w.namespace == step.target.namespace)

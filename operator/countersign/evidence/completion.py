@@ -9,8 +9,7 @@ from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import number, part
 from countersign.evidence.changed_workloads import is_created_since, workload_of
-from countersign.evidence.effect import REPLICAS
-from countersign.operations.bases.dry_run_operation import touches
+from countersign.operations.model.change import touches
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.objects.rollout_status import (
@@ -79,7 +78,7 @@ def interruption_of(plan: Plan, step: PlanStep, live: JsonObject) -> Progress | 
         step.target.kind,
         part(live, "spec"),
     )
-    if kind != "DaemonSet" and REPLICAS not in fields and not wanted_pods(kind, live):
+    if kind != "DaemonSet" and step.replicas is None and not wanted_pods(kind, live):
         return Progress("superseded", "it was scaled to 0 before its rollout was verified")
     keeps_pods = any(field.startswith(("spec.paused", "spec.strategy")) for field in fields)
     if kind != "Deployment" or not spec.get("paused") or keeps_pods:
@@ -96,7 +95,7 @@ def _replaces_pods(plan: Plan, step: PlanStep) -> bool:
     radius, target = plan.blast_radius, step.target
     if radius is None or not target.api_version.startswith("apps/"):
         return False
-    if not any(c.field.startswith(("spec.template", "spec.paused")) for c in step.in_full):
+    if not step.starts_rollout:
         return False
     if step.pods is not None:
         return step.pods > 0

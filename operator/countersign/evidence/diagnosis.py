@@ -13,7 +13,7 @@ import structlog
 
 from countersign.cluster import pods
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.objects import escape_field_value, listed, part
+from countersign.cluster.objects import listed, part
 from countersign.cluster.pods import Workload
 from countersign.errors import ApiError, RejectedError
 from countersign.evidence.reading import pods_of
@@ -25,7 +25,7 @@ from countersign.evidence.symptoms import (
     shorten,
     symptom,
 )
-from countersign.operations.drain_node import DrainNode
+from countersign.operations.model.affected_pods import PodSearch
 from countersign.operations.model.plan import PlanStep
 
 log = structlog.get_logger()
@@ -61,10 +61,11 @@ async def diagnose(
 
 async def _reasons(api: Api, step: PlanStep, live: JsonObject) -> list[str]:
     kind = str(live.get("kind") or step.target.kind)
-    if step.operation.type == "DeleteResource":
+    if step.is_deletion and not step.operation.removes_pod:
         return await _diagnose_deletion(api, step)
-    if isinstance(step.operation, DrainNode):
-        return await _diagnose_drain(api, step.operation)
+    if step.operation.empties_node:
+        search = step.operation.affected_pods(step.in_full, live).search
+        return await _diagnose_drain(api, search) if search else []
     if kind == "Pod":
         return await _diagnose_pod(api, live)
     return await _diagnose_workload(api, kind, live) if kind in _WITH_PODS else []
@@ -123,14 +124,12 @@ async def readable_pods(api: Api, kind: str, live: JsonObject) -> list[JsonObjec
         return []
 
 
-async def _diagnose_drain(api: Api, drain: DrainNode) -> list[str]:
-    """The pods that are still on the node."""
-    fields = f"spec.nodeName={escape_field_value(drain.one.name or '')}"
-    labels = drain.parameters.pod_selector or ""
-    found = await _read(api, ObjectPath("v1", "pods", None), labels=labels, fields=fields)
+async def _diagnose_drain(api: Api, search: PodSearch) -> list[str]:
+    """Name the pods that are still on the node."""
+    path = ObjectPath("v1", "pods", None)
     left = [
         pod
-        for pod in found
+        for pod in await _read(api, path, labels=search.labels, fields=search.fields)
         if (pods.controller_of(pod) or {}).get("kind") != "DaemonSet" and not pods.is_static(pod)
     ]
     reasons = [

@@ -9,15 +9,13 @@ from typing import Literal
 from countersign.cluster.interface import FIELD_MANAGER, JsonObject
 from countersign.cluster.objects import number, part
 from countersign.evidence.drift import Drift, How, drift
-from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.holds.marks import state_on
-from countersign.operations.model.change import Change, keys_of
+from countersign.operations.model.change import REPLICAS, Change, keys_of
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.fields import managers
 from countersign.operations.objects.managed_fields import is_autoscaled
 from countersign.operations.objects.secrets import HIDDEN
 
-REPLICAS = "spec.replicas"
 _SHORT_LIVED = (("v1", "Pod"), ("batch/v1", "Job"))
 
 State = Literal[
@@ -73,7 +71,7 @@ def effect_of(
     ``written`` is the API server's response to the write, if you have it. ``is_managed`` means that
     the plan has warned of a controller.
     """
-    if isinstance(step.operation, DeleteOperation):
+    if step.is_deletion:
         if live is None or live["metadata"].get("uid") == step.target.uid:
             return IN_EFFECT
         return Effect("reverted" if is_managed else "recreated")
@@ -129,12 +127,9 @@ def _of_field(
 
 
 def _of_replicas(step: PlanStep, change: Change, live: JsonObject, otherwise: Effect) -> Effect:
-    """The replicas are the only field without its planned value."""
+    """Judge a step whose only drifted field is the number of replicas."""
     now, by_autoscaler = number(part(live, "spec"), "replicas", 1), is_autoscaled(live)
-    before, after = (
-        int(value) if value and value.isdecimal() else None
-        for value in (change.before, change.after)
-    )
+    before, after = step.replicas or (None, None)
     is_further = before is not None and after is not None and (now - after) * (after - before) > 0
     if now and len(step.in_full) > 1 and (by_autoscaler or is_further):
         return IN_EFFECT  # The other fields are what the step is about.

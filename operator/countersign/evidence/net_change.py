@@ -2,17 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 
-from countersign.operations.bases.delete_operation import DeleteOperation
-from countersign.operations.bases.dry_run_operation import DryRunOperation
-from countersign.operations.bases.patch_operation import PatchOperation
-from countersign.operations.delete_resource import DeleteResource
 from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.first_format import MORE_CHANGES
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.plan import Plan, PlanStep
-from countersign.operations.scale import Scale
 
 
 def net_steps(plan: Plan, applied: Collection[int]) -> dict[int, PlanStep]:
@@ -30,30 +25,38 @@ def watched_steps(plan: Plan, applied: Collection[int]) -> dict[int, PlanStep]:
     return {index: step for index, step in net_steps(plan, applied).items() if _is_watched(step)}
 
 
-def writes(step: PlanStep) -> bool:
-    return isinstance(step.operation, PatchOperation | DryRunOperation)
-
-
 def _net(step: PlanStep, earlier: Sequence[PlanStep], later: Sequence[PlanStep]) -> PlanStep:
+    """Return a step with its share of the net change of its target."""
     overriding = [other for other in later if other.changes and _reaches(other, step)]
     preceding = [other for other in earlier if other.target.key == step.target.key]
     if not overriding and not preceding:
         return step
     replaced = [change for other in overriding for change in other.in_full]
-    if any(isinstance(other.operation, DeleteOperation) for other in (step, *overriding)):
+    if any(other.is_deletion for other in (step, *overriding)):
         kept = () if overriding else step.in_full
     elif any(change.field == MORE_CHANGES for change in replaced):
-        kept = ()
+        kept = ()  # The plan does not list all fields that the later steps change.
     else:
-        first = {keys_of(c.field): c.before for s in reversed(preceding) for c in s.in_full}
-        paths = {keys_of(change.field) for change in replaced}
-        parents = {parent for path in paths for parent in _prefixes(path)}
-        kept = tuple(
-            _from(first.get(path, change.before), change)
-            for change, path in ((change, keys_of(change.field)) for change in step.in_full)
-            if path not in parents and paths.isdisjoint(_prefixes(path))
-        )
+        kept = _from_first_values(_not_replaced(step.in_full, replaced), preceding)
     return step.model_copy(update={"changes": kept, "all_changes": ()})
+
+
+def _not_replaced(changes: Sequence[Change], later: Sequence[Change]) -> Iterator[Change]:
+    """Yield the changes whose fields neither contain a later change nor are part of one."""
+    paths = {keys_of(change.field) for change in later}
+    parents = {parent for path in paths for parent in _prefixes(path)}
+    for change in changes:
+        path = keys_of(change.field)
+        if path not in parents and paths.isdisjoint(_prefixes(path)):
+            yield change
+
+
+def _from_first_values(
+    changes: Iterable[Change], earlier: Sequence[PlanStep]
+) -> tuple[Change, ...]:
+    """Return the changes with the old values from before the first step that changed the field."""
+    first = {keys_of(c.field): c.before for step in reversed(earlier) for c in step.in_full}
+    return tuple(_from(first.get(keys_of(c.field), c.before), c) for c in changes)
 
 
 def _prefixes(path: tuple[str, ...]) -> list[tuple[str, ...]]:
@@ -67,16 +70,15 @@ def _from(before: str | None, change: Change) -> Change:
 def _reaches(later: PlanStep, step: PlanStep) -> bool:
     """Whether a later step changes the target of a step, or deletes it with its namespace."""
     if later.target.kind == "Namespace" and later.target.name == step.target.namespace:
-        return isinstance(later.operation, DeleteOperation)
-    is_change = writes(later) or isinstance(later.operation, DeleteOperation)
+        return later.is_deletion
+    is_change = later.operation.writes_fields or later.is_deletion
     return is_change and later.target.key == step.target.key
 
 
 def _is_watched(step: PlanStep) -> bool:
+    """Whether the target of a step shows for how long its change lasts."""
     operation = step.operation
-    # A custom kind is scaled through its subresource, and can keep its replicas in any field.
-    is_custom_scale = (
-        isinstance(operation, Scale) and operation.one.group_kind not in operation.kinds
-    )
-    has_fields = writes(step) and not isinstance(operation, Polled) and not is_custom_scale
-    return bool(step.changes) and (has_fields or isinstance(operation, DeleteResource))
+    if operation.is_deletion:
+        return bool(step.changes) and operation.leaves_a_change
+    has_fields = operation.writes_fields and not operation.writes_subresource
+    return bool(step.changes) and has_fields and not isinstance(operation, Polled)

@@ -18,7 +18,7 @@ from countersign.evidence.changed_workloads import (
 )
 from countersign.evidence.health import CRASH_LOOP_RESTARTS, FAULTS, Period, crashes, health_of
 from countersign.evidence.new_pods import WorkloadPods
-from countersign.operations.bases.dry_run_operation import touches
+from countersign.operations.model.change import touches
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan
 from countersign.operations.objects.conventions import NOT_SEEN

@@ -8,8 +8,6 @@ from datetime import datetime
 from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.evidence.changed_workloads import is_created_since, scales_down, workload_of
-from countersign.operations.bases.delete_operation import DeleteOperation
-from countersign.operations.drain_node import DrainNode
 from countersign.operations.model.affected_pods import POD_CONTROLLERS
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import Target
@@ -28,8 +26,7 @@ def is_replacement(steps: StartedSteps, target: Target, live: JsonObject) -> boo
     workload = pods.workload_of(live) if target.kind == "Pod" else None
     for step, started in reversed(steps):
         if step.described == target.described:
-            is_deletion = isinstance(step.operation, DeleteOperation)
-            return is_deletion and step.target.uid != live["metadata"]["uid"]
+            return step.is_deletion and step.target.uid != live["metadata"]["uid"]
         if workload is not None and _removes_pods_of(step, workload):
             if is_created_since(live, started) and not scales_down(step):
                 return True
@@ -41,7 +38,7 @@ def is_replacement(steps: StartedSteps, target: Target, live: JsonObject) -> boo
 def _removes_pods_of(step: PlanStep, workload: pods.Workload) -> bool:
     if step.workload:
         return step.workload == workload.described
-    if not (step.pods or isinstance(step.operation, DrainNode)):
+    if not (step.pods or step.operation.empties_node):
         return False
     if (target := workload_of(step)) is not None:
         return target == workload

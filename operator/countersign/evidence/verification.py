@@ -21,14 +21,12 @@ from countersign.evidence.position import Position
 from countersign.evidence.removed_pods import RemovedPods
 from countersign.evidence.symptoms import cannot_start
 from countersign.evidence.verdicts import progress_of, with_advice
-from countersign.operations.bases.delete_operation import DeleteOperation
-from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.outcome import Outcome, Progress, StepContext
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.objects.conventions import UNVERIFIED
+from countersign.operations.reverse.outlook import undo_outlook
 from countersign.operations.rollback_rollout import rollback_of
-from countersign.operations.run_job import RunJob
 from countersign.parsing.render import render
 from countersign.text.untrusted import clip, clip_before
 from countersign.timing.stopping import Stop, StoppedError, unless_stopped
@@ -83,7 +81,7 @@ class Verifier:
     def _judged(self, outcome: Outcome, live: JsonObject) -> Progress:
         """How far the change has taken effect."""
         self._live, step = live, self.position.net or self.step
-        if isinstance(step.operation, DeleteOperation):
+        if step.is_deletion:
             return completion_of(self.step, live, None)
         effect = effect_of(
             step,
@@ -113,7 +111,7 @@ class Verifier:
     def _change(self) -> ChangedWorkload | None:
         """The target, if it is a workload whose rollout is watched."""
         workload = workload_of(self.step)
-        if workload is None or isinstance(self.step.operation, DeleteOperation):
+        if workload is None or self.step.is_deletion:
             return None
         changes = changed_workloads(self.plan, self.position.applied)
         own = (change for change in changes if change.workload == workload)
@@ -172,11 +170,11 @@ class Verifier:
         # The undo itself is not quoted: more users can read this message than the request.
         undo = f"kubectl countersign undo {self.request.name} -n {self.request.namespace}"
         # With several steps, the outcome of the request names the undo.
-        back = undo if self.step.undo and len(self.plan.steps) == 1 else ""
+        back = undo if len(self.plan.steps) == 1 and undo_outlook(self.plan).undone else ""
         if isinstance(self.step.operation, Polled):
             leaves, back = self.step.operation.leaves, back and f" ({back} undoes it)"
             return f"{leaves}{back}" if leaves else ""
-        if self.step.operation.type == "RollbackRollout":
+        if self.step.operation.restores_revision:
             # Its undo would restore the broken revision.
             return "Kubernetes continues to apply the change"
         if not self.step.undo and (rollback := rollback_of(self.step)):
@@ -207,7 +205,7 @@ class Verifier:
         if isinstance(self.step.operation, Polled):
             return await self._poll(self.step.operation, outcome, seconds)
         if outcome.watched is None or outcome.live is None:
-            if isinstance(self.step.operation, PatchOperation):  # The scale of a custom kind.
+            if self.step.operation.writes_subresource:
                 return UNVERIFIED
             return Progress("done", "there is nothing to wait for")
         try:
@@ -248,9 +246,9 @@ class Verifier:
                     pause = min(_MAX_POLL_SECONDS, pause * 1.5)
         except TimeoutError:
             late = self._timed_out(seconds, self.seen)
-        if isinstance(operation, RunJob):
-            return await operation.with_output(self.api, self.step.planned, self.context, late)
-        return late
+        return await self.step.operation.with_output(
+            self.api, self.step.planned, self.context, late
+        )
 
     async def _watch_until_result(
         self, outcome: Outcome, path: ObjectPath, live: JsonObject
@@ -276,7 +274,7 @@ class Verifier:
 
     async def _crash_loop(self, outcome: Outcome, live: JsonObject) -> Progress | None:
         """The failure if what the step has started keeps crashing; otherwise None."""
-        if self.step.target.kind == "Pod" and not isinstance(self.step.operation, DeleteOperation):
+        if self.step.target.kind == "Pod" and not self.step.is_deletion:
             # A change of the image restarts the container once by itself.
             keeps_crashing = crashes(live, outcome.live) > CRASH_LOOP_RESTARTS
             return Progress("degraded", "the pod keeps crashing") if keeps_crashing else None

@@ -18,13 +18,11 @@ from countersign.api.tasks import (
     TaskStatus,
 )
 
-_ROUTINE = ("CordonNode", "DrainNode", "PauseRollout", "SuspendFlux")
-
 
 def is_routine(request: ApprovalRequest) -> bool:
     """Whether the change is meant to be temporary, so that an undo does not mean that it failed."""
     plan = request.status.plan
-    return plan is not None and all(step.operation.type in _ROUTINE for step in plan.steps)
+    return plan is not None and all(step.operation.is_suspension for step in plan.steps)
 
 
 def add_answer(draft: StatusDraft, helped: Helped) -> dict[str, TaskStatus]:

@@ -91,6 +91,10 @@ class Apply(DryRunOperation):
             else None
         )
 
+    @property
+    def manifest(self) -> str:
+        return self.parameters.manifest
+
     def split(self, namespace: str) -> tuple[Operation, ...]:
         """Return one Apply for each object of the manifest."""
         found = read_manifest(self.parameters.manifest)

@@ -44,6 +44,8 @@ class CordonNode(_Unschedulable):
     """Like ``kubectl cordon``. Pods that run on the node stay; DrainNode evicts them."""
 
     headline = Phrase("Cordon {name}")
+    is_suspension = True
+    is_supporting = True
     command = Command(
         "cordon",
         also=("adm cordon",),

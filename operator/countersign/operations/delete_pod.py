@@ -38,7 +38,6 @@ class DeletePod(PodOperation):
 
     parameters: DeletePodParameters = Field(default_factory=DeletePodParameters, alias="deletePod")
     headline = Phrase("Delete pod {name}")
-    leaves_a_change = False
     command = Command(
         "delete",
         shorthands={"now": ("grace-period", "1")},

@@ -27,7 +27,7 @@ from countersign.operations.model.affected_pods import (
     PodSearch,
     runs,
 )
-from countersign.operations.model.change import Change, digest_of
+from countersign.operations.model.change import DELETED_OBJECT, Change, digest_of
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import register
 from countersign.operations.model.parameters import Flag, GracePeriod, Parameters
@@ -35,7 +35,6 @@ from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
 from countersign.operations.model.roles import OBJECTS
-from countersign.operations.objects.differences import NO_UNDO
 from countersign.schema.models import is_our_group
 from countersign.text.untrusted import clip
 
@@ -159,7 +158,7 @@ class DeleteResource(DeleteOperation):
 
     def _changes(self, live: JsonObject, state: tuple[str, ...]) -> tuple[Change, ...]:
         kind = self.one.kind
-        deleted = Change(field="object", before=" ".join(state), signed=state)
+        deleted = Change(field=DELETED_OBJECT, before=" ".join(state), signed=state)
         changes = (deleted, *_also_deleted(kind, live))
         if self.parameters.cascade != "orphan":
             return changes
@@ -179,7 +178,7 @@ class DeleteResource(DeleteOperation):
             with_it = f" ({ready} of {of} replicas are ready)"
         forced = ", immediately" if parameters.force else ""
         orphaned = ", orphaning its dependents" if parameters.cascade == "orphan" else ""
-        return f"Delete {self.one.described}{with_it}{forced}{orphaned}{NO_UNDO}"
+        return f"Delete {self.one.described}{with_it}{forced}{orphaned}"
 
     def options(self) -> JsonObject:
         parameters = self.parameters
@@ -218,7 +217,8 @@ def _version(live: JsonObject) -> tuple[str, str]:
 def signs_version(changes: Sequence[Change]) -> bool:
     """Whether these changes are a deletion that any write to the object makes stale."""
     return any(
-        each.field == "object" and (each.signed or ())[:1] == ("version",) for each in changes
+        change.field == DELETED_OBJECT and (change.signed or ())[:1] == ("version",)
+        for change in changes
     )
 
 

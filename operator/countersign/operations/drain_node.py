@@ -77,6 +77,8 @@ class DrainNode(PatchOperation):
 
     parameters: DrainNodeParameters = Field(default_factory=DrainNodeParameters, alias="drainNode")
     headline = Phrase("Drain {name}")
+    is_suspension = True
+    empties_node = True
     kinds = ("Node",)
     command = Command(
         "drain",

@@ -30,7 +30,6 @@ class EvictPod(PodOperation):
 
     parameters: EvictPodParameters = Field(default_factory=EvictPodParameters, alias="evictPod")
     headline = Phrase("Evict pod {name}")
-    leaves_a_change = False
     command = Command(
         "evict",  # kubectl has no such command, but users and agents write it.
         selector=False,

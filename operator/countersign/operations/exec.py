@@ -92,6 +92,10 @@ class Exec(Operation):
     earns_trust = False  # The command differs each time.
     repeatable = False
 
+    @property
+    def argv(self) -> Sequence[str]:
+        return self.parameters.command
+
     def risk(self, live: JsonObject | None) -> Reason:
         return Risk.HIGH, "a command runs with all permissions of the pod"
 

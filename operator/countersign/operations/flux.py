@@ -138,6 +138,7 @@ class SuspendFlux(SwitchOperation, _FluxOperation):
     """Like ``flux suspend``: changes in Git are no longer applied."""
 
     headline = Phrase("Suspend {name}")
+    is_suspension = True
     command = _command("suspend")
     earns_trust = True
     switch = "suspend"
@@ -163,6 +164,7 @@ class ResumeFlux(SwitchOperation, _FluxOperation):
     """Like ``flux resume``: everything that has changed in Git meanwhile is applied."""
 
     headline = Phrase("Resume {name}")
+    starts_sync = True
     command = _command("resume")
     earns_trust = False  # The content of Git differs each time.
     switch = "suspend"
@@ -208,6 +210,7 @@ class ReconcileFlux(_FluxOperation):
         default_factory=ReconcileFluxParameters, alias="reconcileFlux"
     )
     headline = Phrase("Reconcile {name}")
+    starts_sync = True
     leaves_a_change = False
     command = _command("reconcile")
     earns_trust = False  # The content of Git differs each time.
@@ -257,10 +260,7 @@ class ReconcileFlux(_FluxOperation):
     async def with_sources(
         self, read: Callable[[Operation], Awaitable[JsonObject]]
     ) -> list[Operation]:
-        """The steps of a plan: one for each source, the most distant first, and then this one.
-
-        ``read`` returns the target of an operation. Raises ``RejectedError``.
-        """
+        """Return one step for each source, the most distant first, and then this one."""
         if not self.parameters.with_source:
             return [self]
         live = await read(self)

@@ -21,7 +21,7 @@ from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Operation, register
-from countersign.operations.model.parameters import PATCH_LIMIT, Flag, Parameters
+from countersign.operations.model.parameters import PATCH_LIMIT, CopyReference, Flag, Parameters
 from countersign.operations.model.roles import OBJECTS
 from countersign.operations.objects.differences import differences, is_data
 from countersign.operations.objects.documents import DocumentError, document
@@ -30,7 +30,7 @@ from countersign.operations.objects.secrets import HIDDEN
 from countersign.operations.reverse.edits import Edit
 from countersign.operations.reverse.json_patch import json_patch_of
 from countersign.operations.reverse.restoring import is_edit
-from countersign.operations.reverse.saved_values import CopyReference, SavedValues
+from countersign.operations.reverse.saved_values import SavedValues
 from countersign.schema.models import SEVERAL_LINES
 
 _FORMS = {"strategic": PatchType.STRATEGIC, "merge": PatchType.MERGE, "json": PatchType.JSON}
@@ -75,14 +75,12 @@ class Patch(DryRunOperation):
 
     @property
     def edits(self) -> list[Edit]:
-        """What it restores, if it is the reverse of a change; otherwise empty."""
         steps = _read(self) if self.parameters.type == "json" else None
         return steps if isinstance(steps, list) and all(map(is_edit, steps)) else []
 
     @property
-    def saved_values(self) -> SavedValues | None:
-        copy = self.parameters.values_from
-        return None if copy is None else SavedValues(copy, self.one.namespace, self.edits)
+    def values_from(self) -> CopyReference | None:
+        return self.parameters.values_from
 
     def with_copy(self, uid: str) -> Operation:
         if (copy := self.parameters.values_from) is None:
@@ -128,7 +126,7 @@ class Patch(DryRunOperation):
     ) -> JsonObject | list[JsonObject]:
         if not (edits := self.edits):
             return self.body(live, stamp)
-        if (saved := self.saved_values) is not None:
+        if (saved := SavedValues.of(self)) is not None:
             edits = await saved.filled_in(api)
         steps = json_patch_of(self.one, live or {}, edits)
         return _with_stamp(steps, self.one.kind, part(live, "metadata"), stamp)

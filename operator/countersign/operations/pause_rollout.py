@@ -28,6 +28,8 @@ class PauseRollout(_Paused):
     """Like ``kubectl rollout pause``."""
 
     headline = Phrase("Pause the rollout of {name}")
+    is_suspension = True
+    is_supporting = True
     command = Command(
         "rollout pause",
         sentences={
@@ -58,6 +60,7 @@ class ResumeRollout(_Paused):
     """Like ``kubectl rollout resume``."""
 
     headline = Phrase("Resume the rollout of {name}")
+    is_supporting = True
     command = Command(
         "rollout resume",
         sentences={

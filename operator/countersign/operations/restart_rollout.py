@@ -23,6 +23,8 @@ class RestartRollout(PatchOperation):
     """Sets an annotation of the pod template to the time of the approval."""
 
     headline = Phrase("Restart {name}")
+    is_restart = True
+    is_supporting = True
     leaves_a_change = False
     kinds = ("Deployment", "StatefulSet", "DaemonSet")
     command = Command(

@@ -208,8 +208,7 @@ class RollbackRollout(PatchOperation):
 
 def rollback_of(step: PlanStep) -> Operation | None:
     """The rollback to the revision before a step; None if it does not change a pod template."""
-    changes_template = any(each.field.startswith("spec.template") for each in step.in_full)
-    if not changes_template or step.operation.one.group_kind not in RollbackRollout.kinds:
+    if not step.changes_template or step.operation.one.group_kind not in RollbackRollout.kinds:
         return None
     return RollbackRollout(target=step.operation.target)
 

@@ -61,6 +61,7 @@ class Scale(PatchOperation):
     parameters: ScaleParameters = Field(alias="scale")
 
     headline = Phrase("Scale {name} to {after} replicas")
+    is_supporting = True
     example = {"replicas": 3}
     kinds = ("Deployment", "StatefulSet", "ReplicaSet")
     custom_kinds = True

@@ -15,7 +15,6 @@ from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import RequestStep
-from countersign.operations.apply import Apply
 from countersign.operations.model.command import Command
 from countersign.operations.model.lookup import WITH_PODS
 from countersign.operations.model.operation import Operation
@@ -43,10 +42,8 @@ def _step_text(step: RequestStep, namespace: str) -> str:
 
 def manifest_text(request: ApprovalRequest) -> str:
     """The manifest of an Apply as it was written, which ``action_text`` leaves out."""
-    operations = (each.operation for each in request.spec.all_steps)
-    return "\n---\n".join(
-        each.parameters.manifest for each in operations if isinstance(each, Apply)
-    )
+    manifests = (step.operation.manifest for step in request.spec.all_steps if step.operation)
+    return "\n---\n".join(filter(None, manifests))
 
 
 def render(operation: Operation) -> str:

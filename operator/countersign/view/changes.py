@@ -10,9 +10,6 @@ from typing import Literal
 
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
-from countersign.operations.apply import Apply
-from countersign.operations.bases.dry_run_operation import DryRunOperation
-from countersign.operations.delete_resource import DeleteResource
 from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.differences import is_data, unquoted
@@ -48,7 +45,7 @@ def step_view(step: PlanStep, language: Language, old_values: Mapping[str, str])
         plain = _without_quotes(step, change)
         known = plain.model_copy(update={"before": old_values.get(change.field, plain.before)})
         rows.append(_row(known, label, language, in_words=operation.in_words(change)))
-    if isinstance(operation, DeleteResource) and (content := old_values.get(DELETED_CONTENT)):
+    if step.is_deletion and (content := old_values.get(DELETED_CONTENT)):
         rows.append(_deleted_row(content, language))
     return StepView(
         target=step.described,
@@ -63,16 +60,15 @@ def step_view(step: PlanStep, language: Language, old_values: Mapping[str, str])
 
 def _new_object(step: PlanStep) -> str:
     """The manifest of an object that the step creates; empty if the plan hides a part of it."""
-    operation = step.operation
-    if not isinstance(operation, Apply) or step.target.uid is not None or not step.changes:
+    if step.target.uid is not None or not step.changes:
         return ""
     hides = any(change.after == HIDDEN for change in step.in_full)
-    return "" if hides else operation.parameters.manifest
+    return "" if hides else step.operation.manifest
 
 
 def _without_quotes(step: PlanStep, change: Change) -> Change:
     """Remove the quotes that distinguish a string from other JSON values, if it is clearly text."""
-    if not isinstance(step.operation, DryRunOperation):  # Others do not quote their values.
+    if not step.operation.is_free_form:  # Others do not quote their values.
         return change
     before, after = unquoted(change.before), unquoted(change.after)
     is_file = is_data(step.target.kind, "".join(keys_of(change.field)[:1]))

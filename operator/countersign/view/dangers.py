@@ -9,8 +9,6 @@ from collections.abc import Iterator, Sequence
 
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
-from countersign.operations.bases.delete_operation import DeleteOperation
-from countersign.operations.exec import Exec
 from countersign.operations.model.phrases import unless_zero
 from countersign.operations.model.plan import MAX_NAMES, MeasuredRadius, Plan, PlanStep
 from countersign.operations.objects.secrets import contains_secret
@@ -51,8 +49,8 @@ def _dangers(plan: Plan, language: Language) -> Iterator[Phrase]:
 def _commands(step: PlanStep) -> Iterator[Phrase]:
     """The commands that a step runs or sets, unless its title has them."""
     operation, name = step.operation, step.target.name
-    if isinstance(operation, Exec) and operation.title(step.planned) == operation.headline:
-        yield _command(operation.parameters.command, name)
+    if operation.argv and operation.title(step.planned) == operation.headline:
+        yield _command(operation.argv, name)
     if step.target.uid is None and step.target.kind not in _TASKS:
         return
     containers: dict[str, dict[str, str]] = {}
@@ -110,7 +108,7 @@ def _untitled(plan: Plan, language: Language) -> Iterator[Phrase]:
     """Commands and deletions that the title has no room for."""
     titled = titled_steps(plan)
     for number, step in enumerate(plan.steps, 1):
-        is_risky = not step.operation.is_predictable or isinstance(step.operation, DeleteOperation)
+        is_risky = not step.operation.is_predictable or step.is_deletion
         is_named = step in titled or step.deletes or any(_commands(step))
         if plan.is_ordered and step.changes and is_risky and not is_named:
             text = step_title(step, language)

@@ -9,7 +9,6 @@ from datetime import timedelta
 from countersign.api.duration import format_duration
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
-from countersign.operations.bases.delete_operation import PodOperation
 from countersign.operations.model.affected_pods import POD_CONTROLLERS
 from countersign.operations.model.phrases import REPLACES, unless_zero
 from countersign.operations.model.plan import Plan, PlanStep
@@ -49,8 +48,8 @@ def _consequences(plan: Plan) -> Iterator[Phrase]:
 def _starts_pods(step: PlanStep) -> bool:
     """Whether it creates a pod, or a workload that is not stopped."""
     is_new = step.target.uid is None and step.target.kind in _WITH_PODS
-    values = ((change.field, change.after) for change in step.in_full)
-    return is_new and {("spec.replicas", "0"), ("spec.suspend", "true")}.isdisjoint(values)
+    is_suspended = any((c.field, c.after) == ("spec.suspend", "true") for c in step.in_full)
+    return is_new and not (step.scales_to_zero or is_suspended)
 
 
 def _ordered_effects(steps: list[PlanStep], total: int) -> tuple[Phrase, ...]:
@@ -63,7 +62,7 @@ def _ordered_effects(steps: list[PlanStep], total: int) -> tuple[Phrase, ...]:
     counts: dict[str, Counter[str]] = {}
     by_target: Counter[str] = Counter()
     for step in steps:
-        pods = 1 if isinstance(step.operation, PodOperation) else step.pods or 0
+        pods = 1 if step.operation.removes_pod else step.pods or 0
         by_target |= Counter({step.described: pods})
         for phrase in step.operation.effect([step.planned], pods):
             count = phrase.values.get("count")

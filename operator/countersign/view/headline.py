@@ -101,7 +101,7 @@ def _unchecked(request: ApprovalRequest) -> Iterator[Phrase]:
     plan = request.status.plan
     if plan is None or not request.successful or request.status.helped is not None:
         return
-    has_drained = any(step.planned.operation.type == "DrainNode" for step in request.changed_steps)
+    has_drained = any(step.planned.operation.empties_node for step in request.changed_steps)
     if has_drained and not plan.safeguards.observe_seconds:
         yield Phrase("Check that the evicted pods run on other nodes.")
     if request.awaits_check:
@@ -111,10 +111,8 @@ def _unchecked(request: ApprovalRequest) -> Iterator[Phrase]:
 def _without_pods(request: ApprovalRequest) -> list[str]:
     """The workloads that a step has scaled to zero, and that no later step has scaled up."""
     last = {
-        step.planned.described: (change.after, step.applied)
+        step.planned.described: step
         for step in request.steps
-        if step.applied is not False
-        for change in step.planned.in_full
-        if change.field == "spec.replicas"
+        if step.applied is not False and step.planned.replicas is not None
     }
-    return [name for name, state in last.items() if state == ("0", True)]
+    return [name for name, step in last.items() if step.applied and step.planned.scales_to_zero]

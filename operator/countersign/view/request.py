@@ -9,6 +9,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.plan import MeasuredRadius, Plan
+from countersign.operations.reverse.outlook import undo_outlook
 from countersign.text.commands import RELEASE
 from countersign.view import approvals
 from countersign.view.checks import check_reports
@@ -126,21 +127,17 @@ def _impact(radius: MeasuredRadius, language: Language) -> Iterator[ImpactRow]:
 
 
 def _undo(request: ApprovalRequest, plan: Plan) -> tuple[bool | None, Phrase | None]:
-    steps = [each for each in plan.steps if each.changes]
+    """Return whether all changes can be undone, and a sentence; None if none needs an undo."""
+    applied = [index for index, step in enumerate(plan.steps) if step.changes]
     if request.phase.terminal and request.progress is not None:
-        steps = [step.planned for step in request.changed_steps if step.state != "Undone"]
-    if not any(each.operation.leaves_a_change for each in steps):
+        applied = [step.index for step in request.changed_steps if step.state != "Undone"]
+    if not any(plan.steps[index].operation.leaves_a_change for index in applied):
         return None, None
-    if not any(each.undo for each in steps):
+    outlook = undo_outlook(plan, applied)
+    if outlook.extent == "all":
+        return True, Phrase("Can be undone.")
+    if outlook.extent == "none":
         return False, Phrase("Countersign cannot undo it.")
-    repeated = (each.restart_after and each.operation.type == "RestartRollout" for each in steps)
-    if not all(
-        again or (s.undo and not s.deletes) for s, again in zip(steps, repeated, strict=True)
-    ):
+    if outlook.lasting:
         return False, Phrase("Countersign can undo only part of it.")
-    if any(each.target.uid is None and each.target.kind in ("Job", "Pod") for each in steps):
-        return False, Phrase("An undo deletes the Job or pod, but does not reverse what it did.")
-    limits = (each.operation.undo_limit(each.planned) for each in steps)
-    if limit := next(filter(None, limits), None):
-        return False, limit
-    return True, Phrase("Can be undone.")
+    return False, next(iter(outlook.limits.values()))

@@ -13,8 +13,7 @@ from countersign.evidence.recovery import recovery_sentences
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.plan import Plan, PlanStep
-from countersign.operations.restart_rollout import RestartRollout
-from countersign.operations.reverse.dependencies import blocking_steps, needed_steps
+from countersign.operations.reverse.outlook import undo_outlook
 from countersign.view.model import Section
 
 _OUTCOMES: dict[RollbackOutcome, Phrase] = {
@@ -25,6 +24,11 @@ _OUTCOMES: dict[RollbackOutcome, Phrase] = {
 _ROLLED_BACK = Phrase("Is rolled back on failure.")
 _NOT_ROLLED_BACK = Phrase("Not run: a canceled request or an unknown outcome is not rolled back.")
 _OTHER_PODS = Phrase("Not run: the fault is in pods that the request did not change.")
+_LASTING = {
+    "no-reverse": Phrase("Cannot be rolled back."),
+    "blocked": Phrase("Cannot be rolled back once step {later} has run."),
+    "needed": Phrase("Stays if a step that needs it stays."),
+}
 _NOT_RUN = {
     "Superseded": Phrase("Not run: an autoscaler or a later change has superseded the request."),
     "Degraded": _OTHER_PODS,
@@ -131,23 +135,14 @@ def _observed(plan: Plan, language: Language) -> dict[str, str] | None:
 
 
 def _limits(plan: Plan, indexes: set[int]) -> Iterator[tuple[int, Phrase]]:
-    """What a rollback does not restore of these steps."""
-    needed = needed_steps(plan, [index for index in indexes if plan.steps[index].changes])
-    for index, step in enumerate(plan.steps):
-        if index not in indexes or not step.changes:
-            continue
-        if step.restart_after and isinstance(step.operation, RestartRollout):
-            continue
-        if not step.rollback:
-            yield index, Phrase("Cannot be rolled back.")
-        elif blocking := [at + 1 for at in blocking_steps(plan, index) if at in indexes]:
-            blocked = Phrase("Cannot be rolled back once step {later} has run.")
-            yield index, blocked.of(later=blocking[0])
-        elif index in needed:
-            yield index, Phrase("Stays if a step that needs it stays.")
-        elif step.deletes or step.operation.undo_limit(step.planned):
-            limit = step.operation.undo_limit(step.planned) or Phrase("Deleted data stays lost.")
-            yield index, Phrase("Can be rolled back only in part. {limit}").of(limit=limit)
+    """Yield what a rollback does not restore of these steps, in their order."""
+    outlook = undo_outlook(plan, indexes)
+    for index in sorted({*outlook.limits, *outlook.lasting}):
+        if (lasting := outlook.lasting.get(index)) is not None:
+            yield index, _LASTING[lasting.reason].of(later=lasting.blocked_by + 1)
+        else:
+            in_part = Phrase("Can be rolled back only in part. {limit}")
+            yield index, in_part.of(limit=outlook.limits[index])
 
 
 def _after(

@@ -12,8 +12,6 @@ from countersign.parsing.render import action_text
 from countersign.view.marks import severity
 
 _BOTH, _NAMED = 2, 3
-_SUPPORTING = ("Scale", "RestartRollout", "PauseRollout", "ResumeRollout", "CordonNode")
-"""Operations that runbooks put around the step that they are about."""
 
 
 def title(request: ApprovalRequest, language: Language = ENGLISH) -> str:
@@ -54,7 +52,7 @@ def _are_alike(plan: Plan, steps: Sequence[PlanStep]) -> bool:
 
 
 def _significance(step: PlanStep) -> tuple[bool, int, bool, int]:
-    is_main = step.operation.type not in _SUPPORTING
+    is_main = not step.operation.is_supporting
     return bool(step.deletes), severity(step), is_main, step.risk.rank if step.risk else 0
 
 

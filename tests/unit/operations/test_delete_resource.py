@@ -12,6 +12,7 @@ from countersign.cluster.kinds import built_in
 from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.operations.delete_resource import DeleteResourceParameters
 from countersign.operations.model.change import digest_of
+from countersign.operations.model.plan import PlanStep
 from tests.support.fakes.api_server import LostResponse
 from tests.support.for_each import for_each
 from tests.support.harnesses.operation import OperationHarness, on, pod, recreated
@@ -72,7 +73,8 @@ async def test_planning_reads_the_object_and_tries_its_deletion() -> None:
     [body] = harness.cluster.bodies
     assert body["propagationPolicy"] == "Background"
     assert set(body["preconditions"]) == {"uid"}
-    assert draft.summary == "Delete ConfigMap shop/thing; this cannot be undone"
+    summary = PlanStep.of(harness.of, draft).summary
+    assert summary == "Delete ConfigMap shop/thing; this cannot be undone"
     [change] = draft.changes
     assert change.field == "object"
     assert (change.before or "").startswith("version ")

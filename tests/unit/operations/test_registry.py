@@ -15,7 +15,9 @@ def test_an_operation_without_a_required_part_cannot_be_registered() -> None:
         kinds = ("Pod",)
         command = None
 
-    with pytest.raises(TypeError, match=r"affected_pods.*earns_trust.*risk.*role.*verbs"):
+    with pytest.raises(
+        TypeError, match=r"affected_pods.*earns_trust.*is_deletion.*risk.*role.*writes_fields"
+    ):
         register(Incomplete)
     assert "Incomplete" not in OPERATIONS
 

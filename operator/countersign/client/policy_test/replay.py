@@ -22,6 +22,7 @@ from countersign.cluster.objects import selector_query, strings
 from countersign.errors import ApiError
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.safeguards import Safeguards
+from countersign.operations.reverse.outlook import undo_outlook
 from countersign.policy.approval_policy import ParsedPolicy
 from countersign.policy.assessment import PolicyContext
 from countersign.policy.facts import PastApproval, facts_of
@@ -221,7 +222,7 @@ class _History:
         safeguards = reduce(Safeguards.combined, required, plan.safeguards)
         if safeguards == plan.safeguards:
             return
-        irreversible = sum(bool(step.changes) and step.undo is None for step in plan.steps)
+        irreversible = len(undo_outlook(plan).lasting)
         added = {
             "safeguards": safeguards,
             "irreversible_steps": irreversible if safeguards.rollback else None,

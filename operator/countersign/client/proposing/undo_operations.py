@@ -11,6 +11,7 @@ from countersign.client.api import command_name
 from countersign.client.errors import ClientError
 from countersign.operations.model.operation import MAX_TARGETS, Operation
 from countersign.operations.model.plan import PlanStep
+from countersign.operations.reverse.outlook import undo_outlook
 from countersign.operations.rollback_rollout import rollback_of
 from countersign.parsing.render import render
 
@@ -55,9 +56,11 @@ def caveats(request: ApprovalRequest) -> str:
 
 
 def _without_undo(request: ApprovalRequest) -> list[PlanStep]:
-    undoable = request.undoable_steps
-    repeated = [s for s, undo in request.undo_of(undoable) if undo.type == s.planned.operation.type]
-    return [step.planned for step in request.changed_steps if step not in (*undoable, *repeated)]
+    """Return the applied steps that an undo leaves as they are."""
+    if (plan := request.status.plan) is None:
+        return []
+    outlook = undo_outlook(plan, [step.index for step in request.changed_steps])
+    return [plan.steps[index] for index in outlook.lasting]
 
 
 def _nothing_to_undo(request: ApprovalRequest) -> str:

@@ -12,7 +12,6 @@ from countersign.client.api import Client, gather
 from countersign.client.targets import live_objects
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part, strings
-from countersign.operations.delete_resource import DeleteResource
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.objects.differences import differences, field_path
@@ -38,7 +37,7 @@ async def read(client: Client, request: ApprovalRequest) -> OldValues:
 
 
 async def _of_step(client: Client, step: PlanStep) -> Mapping[str, str]:
-    if isinstance(step.operation, DeleteResource):
+    if step.is_deletion and not step.operation.removes_pod:
         return await _of_deleted(client, step.target)
     target, prefix = step.target, f"{HIDDEN} version "
     hidden = {

@@ -24,11 +24,9 @@ from countersign.api.step_states import step_results
 from countersign.cluster.interface import OUTPUT_LIMIT, ServiceAccount
 from countersign.errors import ApiError, CountersignError, is_transient
 from countersign.evidence.changed_workloads import pod_spec_digest, workload_of
-from countersign.evidence.net_change import writes
 from countersign.lifecycle.execution import status
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
-from countersign.operations.bases.dry_run_operation import touches
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.outcome import Outcome, StepContext
 from countersign.operations.model.plan import MAX_STEPS, PlanStep
@@ -138,7 +136,7 @@ class Journal(ABC):
     def note_target(self, index: int, outcome: Outcome) -> None:
         """Keep what later steps and the observation need to know of the object that a step left."""
         step, live = self.plan.steps[index], outcome.live
-        if live is None or not writes(step):
+        if live is None or not step.operation.writes_fields:
             return
         if step.target.uid is None:
             self.note(StepRef(index), uid=live["metadata"].get("uid"))
@@ -148,7 +146,7 @@ class Journal(ABC):
             # A step that leaves the pods alone, or was recorded before, adopts no later release.
             entry = self.progress.of_step(index)
             is_new = entry is None or entry.state == "Started"
-            is_ours = is_new and outcome.changed and touches(step.in_full, "spec.template")
+            is_ours = is_new and outcome.changed and step.changes_template
             self.update(pod_specs=known | own if is_ours else own | known)
 
     def add_output(self, output: str) -> None:

@@ -20,7 +20,7 @@ from countersign.lifecycle.execution.rollback_order import (
 )
 from countersign.lifecycle.execution.status import STOPPED, Ending
 from countersign.operations.model.plan import VALUE_LIMIT, Plan, PlanStep
-from countersign.operations.reverse.dependencies import restarts, reversible
+from countersign.operations.reverse.outlook import undo_outlook
 from countersign.text.untrusted import clip, clip_before
 
 REASONS = {
@@ -227,13 +227,8 @@ def _listed(groups: Mapping[str, Sequence[int]]) -> Iterator[str]:
 def _undo_advice(request: ApprovalRequest, plan: Plan, progress: ExecutionProgress) -> str:
     """The command, if it undoes everything that is still applied; otherwise empty."""
     applied = [index for index in progress.in_effect if index not in progress.overwritten]
-    undone = reversible(plan, applied)
-    repeated = (
-        i
-        for i in restarts(plan, applied, undone)
-        if plan.steps[i].operation.type == "RestartRollout"
-    )
-    if not applied or progress.rollback or {*applied} - {*undone, *repeated}:
+    outlook = undo_outlook(plan, applied)
+    if progress.rollback or outlook.lasting or not outlook.undone:
         return ""
     name, namespace = request.metadata.name, request.metadata.namespace
     return f" To undo it: kubectl countersign undo {name} -n {namespace}"

@@ -116,9 +116,9 @@ def _is_awaited(plan: Plan, index: int) -> bool:
     if is_created(step):
         return False
     earlier = (other for other in plan.steps[:index] if other.target.key == step.target.key)
-    if any(other.undo and other.undo.type == "RollbackRollout" for other in earlier):
+    if any(other.undo and other.undo.restores_revision for other in earlier):
         return True
-    stops = any((c.field, c.before) == ("spec.replicas", "0") for c in step.in_full)
+    stops = step.replicas is not None and step.replicas.before == 0
     return stops and index > 0
 
 

@@ -32,12 +32,11 @@ from countersign.lifecycle.execution.rollback_order import is_verified
 from countersign.lifecycle.execution.status import STOPPED, retry_delay, unknown_advice
 from countersign.lifecycle.execution.traces import Traces
 from countersign.lifecycle.planning.reversal import OverwrittenError, plan_restart, plan_rollback
-from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.outcome import Outcome, Progress
 from countersign.operations.model.plan import VALUE_LIMIT, PlanStep
 from countersign.operations.objects.output import labelled
-from countersign.operations.patch import Patch
+from countersign.operations.reverse.saved_values import SavedValues
 from countersign.text.untrusted import clip, clip_before
 from countersign.timing.clock import Clock
 from countersign.timing.stopping import Stop, StoppedError, unless_stopped
@@ -112,7 +111,7 @@ class StepRunner:
             was_interrupted = (
                 entry is not None and entry.changed is None and self._journal.is_stored
             )
-            if was_interrupted and step.changes and isinstance(step.operation, DeleteOperation):
+            if was_interrupted and step.changes and step.is_deletion:
                 self._note(changed=True)  # A deletion leaves no stamp, but it is in effect.
             if not self._needs_verification:
                 self._conclude(outcome, None)
@@ -189,8 +188,8 @@ class StepRunner:
 
     async def _save_old_values(self, live: JsonObject) -> None:
         """Copy what only the rollback of the step will need, and record the copy's UID."""
-        journal, undo = self._journal, self._planned.undo
-        if not isinstance(undo, Patch) or (saved := undo.saved_values) is None:
+        journal, saved = self._journal, SavedValues.of(self._planned.undo)
+        if saved is None:
             return
         owner = journal.request.metadata
         self._note(copy_uid=await saved.save(self._api, live, owner.name, owner.uid))
@@ -230,10 +229,7 @@ class StepRunner:
     def _conclude(self, outcome: Outcome, progress: Progress | None) -> None:
         """Record the end of a step that was applied. ``progress`` is None if it is not verified."""
         index = self._ref.index
-        if (
-            self._ref.is_restart
-            and self._journal.plan.steps[index].operation.type == self._operation.type
-        ):
+        if self._ref.is_restart and self._journal.plan.steps[index].operation.is_restart:
             # Repeating a restart is its rollback.
             self._journal.note(StepRef(index, is_rollback=True), state="Succeeded", changed=True)
         progress = progress or Progress("unverified", "")

@@ -9,7 +9,6 @@ from countersign.cluster.interface import Cluster
 from countersign.errors import ApiError, RejectedError
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.journal import Journal
-from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.model.outcome import Trace
 from countersign.operations.model.plan import PlanStep
 
@@ -51,7 +50,7 @@ class Traces:
         if step is None or not step.changes:
             return False
         trace = await self._trace(ref, step)
-        is_deleted = trace is Trace.GONE and isinstance(step.operation, DeleteOperation)
+        is_deleted = trace is Trace.GONE and step.is_deletion
         return None if trace is None or is_deleted else trace is Trace.DONE
 
     async def record_steps_after(self, index: int) -> None:

@@ -12,9 +12,9 @@ from collections.abc import Collection, Sequence
 from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, part
-from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.model.affected_pods import USED_BY_PODS
+from countersign.operations.model.change import changes_template
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.objects.conventions import NOT_SEEN
 from countersign.operations.objects.rollout_status import rollout_progress
@@ -57,9 +57,9 @@ def unavailable_workloads(drafts: Sequence[Drafted]) -> set[str]:
 def _is_part_of_repair(step: Drafted, later_step: Drafted) -> bool:
     """Scaling to zero completes however broken the pods are, and later steps may rely on it."""
     (operation, draft), (_, later) = step, later_step
-    stops = any((change.field, change.after) == ("spec.replicas", "0") for change in draft.changes)
+    stops = draft.replicas is not None and draft.replicas.after == 0
     changes_spec = any(change.field.startswith("spec.") for change in draft.changes)
-    if stops or isinstance(operation, DeleteOperation) or not (changes_spec and later.changes):
+    if stops or operation.is_deletion or not (changes_spec and later.changes):
         return False
     target = later.target
     if target.namespace == draft.target.namespace and target.kind in USED_BY_PODS:
@@ -73,16 +73,16 @@ def _waits(step: Drafted, later_step: Drafted) -> bool:
     (operation, draft), (later_operation, later) = step, later_step
     if not draft.changes or not later.changes:
         return False
-    is_deleted, target = isinstance(later_operation, DeleteOperation), draft.target
-    if isinstance(operation, DeleteOperation) and target.kind == "PersistentVolume":
+    is_deleted, target = later_operation.is_deletion, draft.target
+    if operation.is_deletion and target.kind == "PersistentVolume":
         return is_deleted and part(later.live, "spec").get("volumeName") == target.name
     if target.namespace != later.target.namespace:
         return False
-    if isinstance(operation, DeleteOperation):
-        is_scaled = any(each.field == "spec.replicas" for each in later.changes)
+    if operation.is_deletion:
+        is_scaled = later.replicas is not None
         return target.kind == _CLAIM and (is_deleted or is_scaled) and _mounts(later, target.name)
     kind = later.target.kind
-    rolls_out = any(each.field.startswith("spec.template") for each in draft.changes)
+    rolls_out = changes_template(draft.changes)
     is_missing = (rolls_out or draft.live is None) and later.live is None and kind in USED_BY_PODS
     return is_missing and later.target.name in pods.references(pod_spec_of(draft.after), kind)
 

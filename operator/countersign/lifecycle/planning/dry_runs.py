@@ -12,7 +12,6 @@ from countersign.cluster.server_warnings import collected_warnings
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.lifecycle.api_errors import explanation
 from countersign.operations.bases.stamp import path_of
-from countersign.operations.flux import ReconcileFlux
 from countersign.operations.impact.data_loss import with_data_loss
 from countersign.operations.impact.target_state import state_of
 from countersign.operations.model.operation import Draft, Operation
@@ -55,9 +54,7 @@ async def _with_sources(
         except (ApiError, RejectedError) as error:
             raise explained(request, step, error) from error
 
-    if isinstance(operation, ReconcileFlux):
-        return await operation.with_sources(read)
-    return [operation]
+    return await operation.with_sources(read)
 
 
 async def _resolve(

@@ -6,14 +6,12 @@ from collections.abc import Iterator, Sequence
 
 from countersign.cluster import pods
 from countersign.lifecycle.planning.dependencies import Drafted
-from countersign.operations.bases.delete_operation import DeleteOperation
-from countersign.operations.bases.dry_run_operation import DryRunOperation
-from countersign.operations.bases.patch_operation import DRY_RUN, PatchOperation
+from countersign.operations.bases.patch_operation import DRY_RUN
 from countersign.operations.bases.simulation import unplannable
 from countersign.operations.delete_resource import signs_version
+from countersign.operations.model.change import starts_rollout
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.target import FUTURE_UID
-from countersign.operations.rollback_rollout import RollbackRollout
 from countersign.schema.models import format_time
 
 _ONE_WAY = ("immutable", "spec.activeDeadlineSeconds", "spec.resources.requests.storage")
@@ -28,20 +26,18 @@ def changing(earlier: Sequence[Drafted], draft: Draft) -> list[Draft]:
 def check_operation(earlier: Sequence[Drafted], operation: Operation) -> None:
     """Raise ``RejectedError`` if a step depends on what Kubernetes does after an earlier one."""
     same = (draft for other, draft in earlier if other.one == operation.one)
-    fields = [change.field for draft in same for change in draft.changes]
-    if isinstance(operation, RollbackRollout) and any(
-        field.startswith(("spec.template", "spec.paused")) for field in fields
-    ):
+    changes = [change for draft in same for change in draft.changes]
+    if operation.restores_revision and starts_rollout(changes):
         raise unplannable("an earlier step creates a revision")
-    is_service = operation.one.kind == "Service" and isinstance(operation, DryRunOperation)
-    if is_service and any(field == "spec.type" or field.endswith(".nodePort") for field in fields):
+    is_service = operation.one.kind == "Service" and operation.is_free_form
+    if is_service and any(c.field == "spec.type" or c.field.endswith(".nodePort") for c in changes):
         raise unplannable("an earlier step allocates or releases ports")
 
 
 def check_draft(earlier: Sequence[Drafted], operation: Operation, draft: Draft) -> None:
     """Raise ``RejectedError`` if a step would not make the changes that its dry run shows."""
     same = changing(earlier, draft)
-    is_predictable = isinstance(operation, PatchOperation | DryRunOperation | DeleteOperation)
+    is_predictable = operation.writes_fields or operation.is_deletion
     if draft.target.uid == FUTURE_UID and not (is_predictable and same):
         raise unplannable("an earlier step creates the object")
     placeholder = format_time(DRY_RUN.approved_at)
@@ -78,13 +74,14 @@ def replaced_pods(operation: Operation, draft: Draft) -> int:
 
 
 def replica_warnings(drafts: Sequence[Drafted]) -> Iterator[str]:
-    """Steps that scale down and up again name a number, which may be from an earlier incident."""
+    """Warn if steps scale a workload down and up again, but not to its present replicas.
+
+    The number in a runbook may be from an earlier incident.
+    """
     counts: dict[str, list[int]] = {}
     for _, draft in drafts:
-        for change in draft.changes:
-            values = (change.before or "", change.after or "")
-            if change.field in ("spec.replicas", "replicas") and all(map(str.isdecimal, values)):
-                counts.setdefault(draft.target.described, [int(values[0])]).append(int(values[1]))
+        if (replicas := draft.replicas) is not None and replicas.before is not None:
+            counts.setdefault(draft.target.described, [replicas.before]).append(replicas.after)
     for name, (first, *between, last) in counts.items():
         if first != last and min(between, default=first) < min(first, last):
             yield f"{name} has {first} replicas now, and the steps leave it with {last}."

@@ -16,7 +16,6 @@ from countersign.cluster.kinds import BUILT_IN, Resource, resource_name
 from countersign.cluster.objects import allowed_operations, listed
 from countersign.errors import ApiError, NoAccountError, RejectedError, is_transient
 from countersign.lifecycle.planning.planner import Wanted
-from countersign.operations.apply import Apply
 from countersign.operations.bases.manifest import read_manifest
 from countersign.operations.grants.grants import Grants, ResourceGrant, is_managed_by_helm
 from countersign.operations.grants.limits import NAMESPACES, ROLES, why_never
@@ -132,7 +131,7 @@ class _Survey:
         resource = await self._api.resource(target.kind or "Deployment", target.api_version)
         if not resource.namespaced:
             target = target.model_copy(update={"namespace": None})
-        is_new = await self._is_new(resource, target) if isinstance(operation, Apply) else False
+        is_new = await self._is_new(resource, target) if operation.manifest else False
         needed = list(_permissions(operation, resource, target, creates=is_new is not False))
         is_permitted = await self._has(needed)
         try:
@@ -145,8 +144,8 @@ class _Survey:
             if not is_permitted:
                 raise
             self.missing += [] if is_listed else [operation.type]
-        if isinstance(operation, Apply) and resource.full_name == ROLES:
-            [role] = read_manifest(operation.parameters.manifest)
+        if operation.manifest and resource.full_name == ROLES:
+            [role] = read_manifest(operation.manifest)
             await self._add_rules(role, target.namespace)
 
     def _grants(

@@ -19,9 +19,7 @@ from countersign.lifecycle.planning.holds import (
     field_of,
     is_sure_of_git,
 )
-from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.bases.stamp import path_of
-from countersign.operations.flux import ReconcileFlux, ResumeFlux
 from countersign.operations.holds.marks import Marks, holds_on
 from countersign.operations.holds.values import keys_of
 from countersign.operations.model.operation import Operation
@@ -140,7 +138,7 @@ def _deleted(
     drafts: Sequence[Drafted], now: datetime
 ) -> Iterator[tuple[str, ObjectReference, None]]:
     for operation, draft in drafts:
-        if isinstance(operation, DeleteOperation) and draft.live:
+        if operation.is_deletion and draft.live:
             yield from ((uid, draft.target, None) for uid in holds_on(draft.live, now))
 
 
@@ -158,7 +156,7 @@ def _describe(name: str, target: ObjectReference, path: str | None) -> str:
 
 def _synced_by(operation: Operation, live: JsonObject | None) -> Iterator[_Identity]:
     """The objects that an Argo CD Application or a Flux object lists as its own."""
-    if not (operation.delegates or isinstance(operation, ReconcileFlux | ResumeFlux)):
+    if not operation.starts_sync:
         return
     for resource in listed(part(live, "status"), "resources"):
         namespace, kind, name = (str(resource.get(k, "")) for k in ("namespace", "kind", "name"))

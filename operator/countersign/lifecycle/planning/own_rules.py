@@ -14,7 +14,6 @@ from countersign.cluster.kinds import built_in
 from countersign.cluster.objects import matches, strings
 from countersign.errors import RejectedError
 from countersign.lifecycle.planning.dry_runs import dry_run
-from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.bases.simulation import Simulation
 from countersign.operations.grants.limits import is_own_object
 from countersign.operations.model.plan import PlanStep
@@ -70,7 +69,7 @@ async def namespace_objection(
         # Also for a Namespace that is deleted and created again. A new one has no rules to leave.
         before = originals.get(step.target.name) or draft.live
         originals[step.target.name] = before
-        if before is None or not draft.changes or isinstance(step.operation, DeleteOperation):
+        if before is None or not draft.changes or step.is_deletion:
             continue
         if objection := _objection(step.described, before, draft.after, policies):
             return f"{objection} {_BY_HAND}"

@@ -25,7 +25,6 @@ from countersign.lifecycle.planning.earlier_steps import (
 )
 from countersign.lifecycle.planning.prerequisites import Anticipating
 from countersign.lifecycle.planning.rollback_plan import RollbackPlanner, StepRollback
-from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.bases.simulation import Simulation
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.model.affected_pods import POD_CONTROLLERS
@@ -209,7 +208,7 @@ def _from_the_start(earlier: Sequence[Draft], draft: Draft) -> tuple[Change, ...
 def _workload(operation: Operation, draft: Draft) -> str | None:
     """The workload that replaces the pod that a step deletes."""
     live = draft.live
-    if not (isinstance(operation, DeleteOperation) and draft.changes and live):
+    if not (operation.is_deletion and draft.changes and live):
         return None
     owner = pods.workload_of(live) if draft.target.kind == "Pod" else None
     is_replaced = owner is not None and owner.kind in POD_CONTROLLERS and not pods.has_ended(live)

@@ -22,7 +22,6 @@ from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.planning.plan_builder import PlanBuilder
 from countersign.lifecycle.planning.rollback_plan import RollbackPlanner
 from countersign.lifecycle.planning.waits import WaitPlanner
-from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.impact import overwriting
 from countersign.operations.impact.assessment import assess_all
 from countersign.operations.impact.blast_radius import measure
@@ -43,7 +42,6 @@ from countersign.operations.model.plan import (
 from countersign.operations.model.risk import Reason, Risk, effective
 from countersign.operations.model.safeguards import NO_SAFEGUARDS, Safeguards
 from countersign.operations.model.wait import Wait, awaited
-from countersign.operations.patch import Patch
 from countersign.operations.reverse.dependencies import referring_steps
 from countersign.parsing.characters import look_alike
 from countersign.parsing.runbook import ReadOnly, ignores_missing
@@ -190,8 +188,7 @@ class Planner:
         found, reasons = _effective(request, *assess(builder.assessed))
         named = {name for step in plan.steps for name in step.deletes}
         # A deletion names its target, also in plans of earlier releases.
-        operations = (step.operation for step in plan.steps)
-        named |= {each.one.described for each in operations if isinstance(each, DeleteOperation)}
+        named |= {step.operation.one.described for step in plan.steps if step.is_deletion}
         deleted = (name for _, draft in builder.drafts for name in draft.deletes)
         return (found, "; ".join(reasons)), tuple(each for each in deleted if each not in named)
 
@@ -235,7 +232,7 @@ class Planner:
     async def _draft(self, request: ApprovalRequest, wanted: Wanted, builder: PlanBuilder) -> None:
         """Add a step for each object of an operation."""
         operation, undone = wanted
-        if isinstance(operation, Patch) and operation.parameters.values_from and undone is None:
+        if operation.values_from and undone is None:
             message = "Only kubectl countersign undo can restore saved values."
             raise RejectedError("Invalid", message)
         account = replace(
@@ -266,7 +263,7 @@ def _has_new_safeguards(plan: Plan) -> bool:
     return bool(safeguards.rollback) and any(
         step.restart_after
         or step.deletes_stuck_pods
-        or (isinstance(step.undo, Patch) and step.undo.edits)
+        or (step.undo and step.undo.edits)
         or (step.rollback and referring_steps(plan, index, range(len(plan.steps))))
         for index, step in enumerate(plan.steps)
     )

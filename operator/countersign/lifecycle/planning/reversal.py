@@ -21,7 +21,6 @@ from countersign.operations.model.outcome import StepContext
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.operations.objects.differences import EMPTIED
-from countersign.operations.patch import Patch
 from countersign.operations.reverse.json_patch import changed_since
 
 
@@ -38,7 +37,7 @@ async def plan_rollback(
     is that of the step. Raises ``StaleError`` if the rollback would overwrite a later change, and
     what ``Operation.plan`` raises.
     """
-    step, is_deletion = plan.steps[index], "delete" in undo.verbs
+    step, is_deletion = plan.steps[index], undo.is_deletion
     if (draft := await _dry_run(api, undo)) is None:
         return None
     live = draft.live or {}
@@ -73,7 +72,7 @@ async def _dry_run(api: Api, undo: Operation) -> Draft | None:
     try:
         return await undo.plan(api)
     except ApiError as error:
-        if error.not_found and "delete" in undo.verbs:
+        if error.not_found and undo.is_deletion:
             return None
         raise
     except RejectedError as error:
@@ -98,7 +97,7 @@ def _changed_since(
 
     restored = [c for c in draft.changes if not undo.in_words(c) and c.before != EMPTIED]
     names, chosen = [change.field for change in restored], fields(left)
-    if isinstance(undo, Patch) and undo.edits:  # Each has the step's value as its condition.
+    if undo.edits:  # Each has the step's value as its condition.
         return next((name for name in names if name in chosen), None)
     own = fields(range(len(plan.steps))) - chosen
     if other := next((name for name in names if name not in own), None):

@@ -16,19 +16,15 @@ from countersign.evidence.forced_rollback import waits_for_ready_pods
 from countersign.lifecycle.planning.dependencies import Drafted, pod_spec_of
 from countersign.lifecycle.planning.dry_runs import explained
 from countersign.lifecycle.planning.earlier_steps import changing, replaced_pods
-from countersign.operations.bases.dry_run_operation import touches
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.impact.data_loss import with_data_loss
-from countersign.operations.model.change import Change
+from countersign.operations.model.change import Change, changes_template, touches
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.plan import restart_of
 from countersign.operations.model.target import FUTURE_UID
-from countersign.operations.objects.differences import NO_UNDO
-from countersign.operations.patch import Patch
 from countersign.operations.restart_rollout import RestartRollout
 from countersign.operations.reverse.reverse_patch import reverse_of
-from countersign.operations.reverse.saved_values import copy_name
-from countersign.text.untrusted import clip_before
+from countersign.operations.reverse.saved_values import SavedValues, copy_name
 
 _NEW = (None, FUTURE_UID)
 
@@ -71,7 +67,7 @@ class RollbackPlanner:
         if self.is_wanted and (undo := planned.draft.undo) is not None:
             self._assess(planned, len(earlier), undo.in_namespace(self.request.metadata.namespace))
         await self._plan_restart(planned, earlier, operation, workload)
-        is_rolled_out = planned.draft.undo and touches(draft.changes, "spec.template")
+        is_rolled_out = planned.draft.undo and changes_template(draft.changes)
         if self.is_wanted and (is_rolled_out or planned.restart_after):
             await self._plan_stuck_pods(planned, Workload.parse(workload or draft.target.described))
         return planned
@@ -86,16 +82,14 @@ class RollbackPlanner:
         if same := changing(earlier, draft):
             # If the first step has deleted the object, deleting it again would not bring it back.
             undo = same[0].undo if same[0].live is None else None
-            planned.draft = replace(draft, undo=None) if undo is None else _with_undo(draft, undo)
+            planned.draft = replace(draft, undo=undo)
         elif draft.undo is not None:
             try:
                 await _check_may_delete(self._api, await path_of(self._api, draft.target))
             except ApiError as error:
                 if self.is_wanted or error.code != HTTPStatus.FORBIDDEN:
                     raise explained(self.request, draft.undo, error) from error
-                planned.draft = replace(
-                    draft, undo=None, summary=clip_before(draft.summary, NO_UNDO)
-                )
+                planned.draft = replace(draft, undo=None)
             if self.is_wanted:
                 self._warn_of_data_loss(
                     planned, number, with_data_loss(draft.undo, _opposite(draft))
@@ -106,7 +100,7 @@ class RollbackPlanner:
         if not (draft.live and draft.after) or "deletionTimestamp" in draft.live["metadata"]:
             return
         undo = reverse_of(operation, draft.live, draft.after, copy=copy_name(metadata.uid, index))
-        if not isinstance(undo, Patch) or (saved := undo.saved_values) is None:
+        if (saved := SavedValues.of(undo)) is None:
             return
         why = "the ConfigMap is not in the namespace of the request"
         if draft.target.namespace == metadata.namespace:  # An owner has to be in the same one.
@@ -115,7 +109,7 @@ class RollbackPlanner:
             except ApiError as error:
                 why = _final(error)
             else:
-                planned.draft = _with_undo(draft, undo)
+                planned.draft = replace(draft, undo=undo)
                 return
         if draft.undo is None:
             planned.warnings.append(f"The old values of step {index + 1} cannot be saved: {why}.")
@@ -139,8 +133,7 @@ class RollbackPlanner:
         """Pods that the step or its reverse starts can read what earlier steps changed."""
         draft = planned.draft
         name = workload or draft.target.described
-        is_scaled = touches(draft.changes, "spec.replicas")
-        starts_pods = workload or is_scaled or replaced_pods(operation, draft)
+        starts_pods = workload or draft.replicas or replaced_pods(operation, draft)
         if not (starts_pods and name.startswith(RestartRollout.kinds) and _is_built_in(draft)):
             return
         if not (changed := tuple(_changed_configuration(earlier, draft))):
@@ -205,10 +198,6 @@ def _changed_configuration(earlier: Sequence[Drafted], draft: Draft) -> list[int
 
 def _is_built_in(draft: Draft) -> bool:
     return draft.target.api_version in ("v1", "apps/v1")
-
-
-def _with_undo(draft: Draft, undo: Operation) -> Draft:
-    return replace(draft, undo=undo, summary=draft.summary.removesuffix(NO_UNDO))
 
 
 def _opposite(draft: Draft) -> Draft:

@@ -91,8 +91,7 @@ class WaitPlanner:
             rolls_out = any(change.field.startswith("spec.") for change in step.in_full)
             is_verified = (step.verified_after or 0) < len(so_far) and self._verification.enabled
             if step.described == target.described:
-                is_deleted = step.operation.type == "DeleteResource"
-                return index + 1 if rolls_out and is_verified and not is_deleted else 0
+                return index + 1 if rolls_out and is_verified and not step.is_deletion else 0
             if step.target.kind != target.kind:
                 break
         return 0

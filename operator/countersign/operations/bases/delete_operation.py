@@ -19,7 +19,7 @@ from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.stamp import path_of, reference
 from countersign.operations.model import phrases, risk
 from countersign.operations.model.affected_pods import AffectedPods, single_pod
-from countersign.operations.model.change import Change
+from countersign.operations.model.change import DELETED_OBJECT, Change
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
 from countersign.operations.model.plan import VALUE_LIMIT
@@ -33,7 +33,9 @@ TRIES = 5
 _FINALIZERS_SHOWN = 3
 _GONE_ALREADY = "it was already deleted"
 _ENDS_ALREADY = "it is already being deleted"
-_OF_CREATED = (Change(field="object", before="created by an earlier step", signed=("created",)),)
+_OF_CREATED = (
+    Change(field=DELETED_OBJECT, before="created by an earlier step", signed=("created",)),
+)
 
 
 class DeleteOperation(Operation):
@@ -101,9 +103,8 @@ class DeleteOperation(Operation):
         if target.uid == FUTURE_UID:  # Its state is not known yet.
             summary = f"Delete {self.one.described}, which an earlier step creates"
             return Draft(target=target, changes=_OF_CREATED, summary=summary, live=live)
-        return Draft(
-            target=target, changes=self.changes(live), summary=self.summary(live), live=live
-        )
+        changes, summary = self.changes(live), self.summary(live)
+        return Draft(target, changes, summary, live, expects_undo=self.leaves_a_change)
 
     async def execute(self, api: Api, planned: PlannedChange, context: StepContext) -> Outcome:
         """Delete the object, unless it is gone."""
@@ -205,6 +206,8 @@ class PodOperation(DeleteOperation):
 
     kinds = ("Pod",)
     role = PODS
+    removes_pod = True
+    leaves_a_change = False
     earns_trust = True
 
     def risk(self, live: JsonObject | None) -> Reason:

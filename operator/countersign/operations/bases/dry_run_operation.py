@@ -44,14 +44,19 @@ from countersign.operations.model.affected_pods import (
     AffectedPods,
     Disruption,
 )
-from countersign.operations.model.change import Change
+from countersign.operations.model.change import (
+    REPLICAS,
+    Change,
+    changes_template,
+    replica_change,
+    touches,
+)
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
 from countersign.operations.model.plan import MAX_STEPS
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
 from countersign.operations.model.target import Target
-from countersign.operations.objects.differences import NO_UNDO
 from countersign.operations.objects.fields import is_generated, is_time
 from countersign.operations.objects.rollout_status import change_progress, replaced_pods
 from countersign.operations.reverse.reverse_patch import reverse_of
@@ -68,6 +73,7 @@ class DryRunOperation(Operation):
     verbs: ClassVar[tuple[str, ...]] = ("patch",)
     writes_fields = True
     is_deletion = False
+    is_free_form = True
     creates: ClassVar[bool] = False
     """Whether it creates the object if it does not exist."""
 
@@ -213,9 +219,8 @@ class DryRunOperation(Operation):
             target=reference(path, self.one.kind, live),
             changes=changes,
             undo=undo,
-            summary=clip_before(
-                self.summary(live, changes), pods + (NO_UNDO if changes and undo is None else "")
-            ),
+            summary=clip_before(self.summary(live, changes), pods),
+            expects_undo=True,
             live=live,
             after=after,
         )
@@ -301,28 +306,13 @@ def name_fields(changes: tuple[Change, ...]) -> str:
 def _disruption(kind: str, changes: Sequence[Change], live: JsonObject) -> Disruption | None:
     """The disruption of a workload by a change of these fields."""
     strategy = touches(changes, "spec.strategy", "spec.updateStrategy", "spec.paused")
-    replicas = next((each for each in changes if each.field == "spec.replicas"), None)
-    found = None
-    if touches(changes, "spec.template"):
-        found = affected.rollout(kind, live, strategy_changes=strategy)
+    disruption = None
+    if changes_template(changes):
+        disruption = affected.rollout(kind, live, strategy_changes=strategy)
     elif touches(changes, "spec.paused"):
-        found = affected.resumed_rollout(live)
-    if replicas is not None:
-        # Kubernetes' default is one. The worst is assumed for a value that is not a number.
-        after = replicas.after or "1"
-        scaled = affected.scaled(kind, live, int(after) if after.isdecimal() else 0)
-        found = scaled if found is None else found.combined(scaled)
-    return found
-
-
-def touches(changes: Sequence[Change], *fields: str) -> bool:
-    """Whether one of the fields changes, or a field that contains it or is part of it."""
-    return any(
-        _is_within(change.field, field) or _is_within(field, change.field)
-        for change in changes
-        for field in fields
-    )
-
-
-def _is_within(inner: str, outer: str) -> bool:
-    return inner == outer or inner.startswith((f"{outer}.", f"{outer}["))
+        disruption = affected.resumed_rollout(live)
+    if not touches(changes, REPLICAS):
+        return disruption
+    replicas = replica_change(changes)  # The worst is assumed for a value that is not a number.
+    scaled = affected.scaled(kind, live, replicas.after if replicas else 0)
+    return scaled if disruption is None else disruption.combined(scaled)

@@ -61,8 +61,6 @@ class PatchOperation(Operation):
     form: ClassVar[PatchType] = PatchType.STRATEGIC
     needs_live: ClassVar[bool] = True
     """Whether ``patch`` depends on the object. If not, the execution saves a request."""
-    restores_revision: ClassVar[bool] = False
-    """Whether it restores a whole pod template, so that a new image ends its hold."""
 
     def check(self, live: JsonObject) -> None:
         """Raise ``RejectedError`` if the operation is not possible on this object."""

@@ -44,6 +44,7 @@ class SyncOperation(Operation):
     """Subclasses define the sync with methods without I/O."""
 
     verbs = ("patch",)
+    starts_sync = True
     writes_fields = is_deletion = False
     delegates = True
     leaves = "Argo CD continues the sync"

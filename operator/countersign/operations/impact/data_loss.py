@@ -11,8 +11,6 @@ from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.plan import MAX_NAMES
 from countersign.operations.model.risk import Reason, Risk, sensitivity
-from countersign.operations.objects.differences import NO_UNDO
-from countersign.text.untrusted import clip_before
 
 _HOLD_DATA = frozenset(
     {"PersistentVolumeClaim", "PersistentVolume", "Namespace", "CustomResourceDefinition"}
@@ -24,7 +22,7 @@ def with_data_loss(operation: Operation, draft: Draft) -> Draft:
     if not draft.changes:
         return draft
     where, is_finalized = operation.one.described, _is_finalized(draft)
-    is_deleted = is_finalized or isinstance(operation, DeleteOperation)
+    is_deleted = is_finalized or operation.is_deletion
     if is_deleted and _holds_data(operation, draft):
         draft = replace(draft, deletes=(where,))
     if is_finalized:
@@ -37,8 +35,7 @@ def with_data_loss(operation: Operation, draft: Draft) -> Draft:
         )
     else:
         return draft
-    summary = clip_before(draft.summary.removesuffix(NO_UNDO), NO_UNDO)
-    return replace(draft, undo=None, summary=summary, warnings=(warning, *draft.warnings))
+    return replace(draft, undo=None, expects_undo=True, warnings=(warning, *draft.warnings))
 
 
 def deletion_risk(operation: Operation, draft: Draft) -> Reason | None:

@@ -33,8 +33,6 @@ executor service account may rarely read these settings.
 _REPLACED = ("Pod", "Job")
 """Kinds whose owners create new objects, but do not change existing ones."""
 _AUTOSCALERS = ("autoscaling/v2", "horizontalpodautoscalers")
-_REPLICAS = ("spec.replicas", "replicas")
-"""The number of replicas in a plan. Of a custom kind it is that of its ``scale`` subresource."""
 
 
 @dataclass(frozen=True)
@@ -53,21 +51,20 @@ class Caution:
 
 async def cautions(api: Api, drafts: Sequence[tuple[Operation, Draft]]) -> list[Caution]:
     """Return a warning for everything that may overwrite a change. Never raises ``ApiError``."""
-    found: list[Caution] = []
+    warnings: list[Caution] = []
     for operation, draft in drafts:
         writes_target = bool(operation.verbs) and not operation.delegates
         if draft.live is None or not draft.changes or not writes_target:
             continue
-        for change in draft.changes:
-            if change.field in _REPLICAS:
-                found += await _autoscalers(api, operation, change.after or "")
-        found += _gitops(operation, draft.changes, draft.live, draft.target.described)
-        found += _helm(operation, draft.changes, draft.live)
-        found += _owner(operation, draft.changes, draft.live)
-    return found
+        if (replicas := draft.replicas) is not None:
+            warnings += await _autoscalers(api, operation, replicas.after)
+        warnings += _gitops(operation, draft.changes, draft.live, draft.target.described)
+        warnings += _helm(operation, draft.changes, draft.live)
+        warnings += _owner(operation, draft.changes, draft.live)
+    return warnings
 
 
-async def _autoscalers(api: Api, operation: Operation, wanted: str) -> list[Caution]:
+async def _autoscalers(api: Api, operation: Operation, wanted: int) -> list[Caution]:
     """The autoscalers of an object that gets this number of replicas."""
     target = operation.one
     try:
@@ -86,17 +83,17 @@ def _scales(reference: JsonObject, kind: str, name: str | None) -> bool:
     return (reference.get("kind"), reference.get("name")) == (kind, name)
 
 
-def _autoscaler(autoscaler: JsonObject, wanted: str) -> str:
+def _autoscaler(autoscaler: JsonObject, wanted: int) -> str:
     spec, name = part(autoscaler, "spec"), "/".join(pods.name_of(autoscaler))
     least, most = number(spec, "minReplicas"), number(spec, "maxReplicas")
     owner = pods.controller_of(autoscaler)  # A ScaledObject of KEDA, for example.
-    if wanted == "0" and least and not owner:
+    if wanted == 0 and least and not owner:
         return (
             f"Scaling to zero disables HorizontalPodAutoscaler {name} until the workload is "
             "scaled up again."
         )
     instead = f"Change {owner.get('kind')} {owner.get('name')}" if owner else "Set its bounds"
-    will = "may" if wanted.isdecimal() and least <= int(wanted) <= most else "will"
+    will = "may" if least <= wanted <= most else "will"
     return (
         f"HorizontalPodAutoscaler {name} keeps {least} to {most} replicas and {will} change the "
         f"replica count again. {instead} instead."

@@ -6,7 +6,6 @@ import re
 
 from countersign.cluster.interface import JsonObject, ServiceAccount
 from countersign.cluster.objects import part
-from countersign.operations.exec import Exec
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.risk import POD_SPECS
 from countersign.operations.objects.differences import Path, compare
@@ -58,7 +57,7 @@ def account_of_new_code(operation: Operation, draft: Draft) -> ServiceAccount | 
 
     That is a command, or any change of a pod's spec except its resources.
     """
-    if isinstance(operation, Exec):
+    if operation.argv:
         return _account(operation, part(draft.live, "spec"))
     for path in POD_SPECS:
         spec = part(draft.after, *path)

@@ -9,7 +9,6 @@ from __future__ import annotations
 from countersign.cluster import pods
 from countersign.cluster.kinds import built_in
 from countersign.cluster.objects import number, part
-from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.model.affected_pods import POD_CONTROLLERS, loses_label, of_unknown_kind
 from countersign.operations.model.operation import Draft, Operation
 
@@ -50,7 +49,7 @@ def _is_measured(operation: Operation, draft: Draft) -> bool:
     kind, live = operation.one.group_kind, draft.live
     if live is None:
         return kind in _MEASURED_CREATIONS
-    if isinstance(operation, DeleteOperation):
+    if operation.is_deletion:
         return kind in _MEASURED_DELETIONS
     fields = [each.field for each in draft.changes]
     if kind == "Service":  # A load balancer's controller reads its annotations.

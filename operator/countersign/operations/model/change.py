@@ -19,6 +19,8 @@ MAX_PLAN_BYTES = 512 * 1024
 _TEXT: JsonDict = {"maxLength": MAX_PLAN_BYTES}
 """For the schema alone: ``before`` can be any value of an object, and is left out if too long."""
 APPROVAL_TIME = "the time of the approval"
+DELETED_OBJECT = "object"
+"""The field of the first change of a deletion."""
 REPLICAS = "spec.replicas"
 SCALED_REPLICAS = "replicas"
 """The field of the replicas that a custom kind has in its ``scale`` subresource."""
@@ -61,6 +63,8 @@ class Replicas(NamedTuple):
 
 def replica_change(changes: Sequence[Change]) -> Replicas | None:
     """Return how changes scale their object; None if they do not set a number of replicas."""
+    if changes and changes[0].field == DELETED_OBJECT:
+        return None  # A deletion lists the replicas that are lost.
     for change in changes:
         before, after = change.before or "", change.after or "1"  # One is Kubernetes' default.
         if change.field in (REPLICAS, SCALED_REPLICAS) and after.isdecimal():

@@ -62,6 +62,22 @@ class Definition(LeanModel):
     delegates: ClassVar[bool] = False
     """True if it asks a controller to change other objects, and leaves no value on its target."""
 
+    is_free_form: ClassVar[bool] = False
+    """True if the requester writes the change as a patch or manifest. Its values are JSON."""
+    is_restart: ClassVar[bool] = False
+    """True if it only restarts a workload. An undo repeats it after restoring a ConfigMap."""
+    is_suspension: ClassVar[bool] = False
+    """True if it is meant to be temporary, like a pause. An undo then is no sign of a failure."""
+    is_supporting: ClassVar[bool] = False
+    """True if runbooks put it around their main step. Titles and reasons prefer other steps."""
+    restores_revision: ClassVar[bool] = False
+    """True if it restores a whole earlier pod template, which the controller has recorded."""
+    removes_pod: ClassVar[bool] = False
+    """True if it removes one pod so that its controller replaces it."""
+    empties_node: ClassVar[bool] = False
+    """True if it evicts the pods that are on a node when it runs, which a plan cannot name."""
+    starts_sync: ClassVar[bool] = False
+    """True if a GitOps controller applies the objects of the target afterward."""
     leaves: ClassVar[str] = ""
     """What stays if it is stopped halfway, as a clause: ``the node stays cordoned``."""
 

@@ -14,7 +14,7 @@ other list of operations.
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Mapping, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Annotated, Any, Protocol, Self, TypeVar, runtime_checkable
 
@@ -35,11 +35,11 @@ from countersign.i18n.phrase import Phrase
 from countersign.operations import Registry
 from countersign.operations.model import phrases
 from countersign.operations.model.affected_pods import POD_CONTROLLERS, AffectedPods
-from countersign.operations.model.change import Change
+from countersign.operations.model.change import Change, Replicas, changes_template, replica_change
 from countersign.operations.model.definition import Definition
 from countersign.operations.model.operation_schema import example, operation_schema
 from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
-from countersign.operations.model.parameters import Parameters
+from countersign.operations.model.parameters import CopyReference, Parameters
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
 from countersign.operations.model.target import ObjectReference, Target
@@ -87,6 +87,26 @@ class Operation(Definition, ABC):
         return f"{self.type} {', '.join(each.short for each in self.all_targets)}".rstrip()
 
     @property
+    def manifest(self) -> str:
+        """The manifest that it applies, which can create its target; otherwise empty."""
+        return ""
+
+    @property
+    def argv(self) -> Sequence[str]:
+        """The command that it runs in a container; otherwise empty."""
+        return ()
+
+    @property
+    def edits(self) -> list[JsonObject]:
+        """The conditional edits of a reverse patch (see ``reverse.edits``); otherwise empty."""
+        return []
+
+    @property
+    def values_from(self) -> CopyReference | None:
+        """The ConfigMap with the old values that it restores, if it needs one."""
+        return None
+
+    @property
     def writes_subresource(self) -> bool:
         """Whether it writes a subresource, so that the target itself does not show the change."""
         return False
@@ -119,6 +139,15 @@ class Operation(Definition, ABC):
         """Return one operation for each object that the parameters name."""
         return (self,)
 
+    async def with_sources(
+        self, read: Callable[[Operation], Awaitable[JsonObject]]
+    ) -> list[Operation]:
+        """Return the steps for one target: those on objects that it depends on, and then itself.
+
+        ``read`` returns the target of an operation. Raises ``RejectedError``.
+        """
+        return [self]
+
     # --- Text -------------------------------------------------------------------------------------
 
     def check_parameters(self) -> None:
@@ -144,9 +173,9 @@ class Operation(Definition, ABC):
     def effect(self, steps: Sequence[PlannedChange], pods: int) -> tuple[Phrase, ...]:
         """What all steps of a plan do to pods, given how many were found to be affected."""
         replaces = all(
-            each.target.kind in POD_CONTROLLERS
-            and all(change.field.startswith("spec.template") for change in each.changes)
-            for each in steps
+            step.target.kind in POD_CONTROLLERS
+            and all(changes_template([change]) for change in step.changes)
+            for step in steps
         )
         return phrases.unless_zero(phrases.REPLACES if replaces else phrases.AFFECTS, pods)
 
@@ -212,6 +241,12 @@ class Operation(Definition, ABC):
     async def stop(self, api: Api, planned: PlannedChange, context: StepContext) -> str:
         """End what continues by itself, such as a Job. Returns what was done, empty if nothing."""
         return ""
+
+    async def with_output(
+        self, api: Api, planned: PlannedChange, context: StepContext, progress: Progress
+    ) -> Progress:
+        """Add what its program has printed so far to the progress at a timeout."""
+        return progress
 
     @abstractmethod
     def progress(self, planned: PlannedChange, live: JsonObject) -> Progress:
@@ -337,6 +372,13 @@ class Draft:
     state: str | None = None
     deletes: tuple[str, ...] = ()
     warnings: tuple[str, ...] = ()
+    expects_undo: bool = False
+    """Whether approvers would expect an undo, so that the summary has to say if there is none."""
+
+    @property
+    def replicas(self) -> Replicas | None:
+        """How it scales a target that it does not delete; None if it does not."""
+        return replica_change(self.changes)
 
 
 @runtime_checkable

@@ -98,3 +98,12 @@ def strings(pattern: str, longest: int) -> JsonDict:
 def several_lines(longest: int) -> dict[str, Any]:
     """The schema of a string in a list or map that may have several lines."""
     return {"type": "string", "maxLength": longest, **ITEM_OF_SEVERAL_LINES}
+
+
+class CopyReference(LeanModel):
+    """The ConfigMap in which a request has saved the values that it replaced."""
+
+    name: str = Field(description="Name of the ConfigMap.", max_length=253, pattern=NAME_PATTERN)
+    uid: str | None = Field(
+        default=None, description="Its UID. Absent until the step has run.", max_length=64
+    )

@@ -8,7 +8,16 @@ from typing import Any
 from pydantic import Field, SerializerFunctionWrapHandler, field_validator, model_serializer
 
 from countersign.cluster.pods import Workload
-from countersign.operations.model.change import Change, digest_of, digest_of_changes, texts
+from countersign.operations.model.change import (
+    Change,
+    Replicas,
+    changes_template,
+    digest_of,
+    digest_of_changes,
+    replica_change,
+    starts_rollout,
+    texts,
+)
 from countersign.operations.model.first_format import MAX_CHANGES, first_format
 from countersign.operations.model.operation import OPERATIONS, Draft, Operation
 from countersign.operations.model.planned_change import PlannedChange
@@ -18,7 +27,7 @@ from countersign.operations.model.target import FUTURE_UID, ObjectReference, Tar
 from countersign.operations.model.version_guard import guard, is_guard
 from countersign.operations.model.wait import MAX_WAITS, Wait
 from countersign.schema.models import Model, Time
-from countersign.text.untrusted import clip
+from countersign.text.untrusted import clip_before
 
 FORMAT = 2
 """The format of new plans. Approvals cover ``effect``; in format 1 they covered ``changes``."""
@@ -29,6 +38,7 @@ NEWEST_FORMAT = 4
 SEVERAL_OPERATIONS = "Steps"
 """The type of a plan of these formats that has several steps."""
 _WITH_DIGESTS = (FORMAT, STEPS_FORMAT, NEWEST_FORMAT)
+_NO_UNDO = "; this cannot be undone"
 MAX_STEPS = 32
 MAX_NAMES = 32
 MAX_WARNINGS = 8
@@ -142,10 +152,11 @@ class PlanStep(Model):
     def of(cls, operation: Operation, draft: Draft) -> PlanStep:
         """Return a step of a new plan."""
         shortened = first_format(draft.changes, operation.type)
+        lacks_undo = draft.expects_undo and draft.changes and draft.undo is None
         return cls(
             operation=operation,
             target=draft.target,
-            summary=clip(draft.summary),
+            summary=clip_before(draft.summary, _NO_UNDO if lacks_undo else ""),
             format=FORMAT,
             changes=shortened,
             all_changes=draft.changes if texts(draft.changes) != texts(shortened) else (),
@@ -170,6 +181,29 @@ class PlanStep(Model):
     def in_full(self) -> tuple[Change, ...]:
         """All changes; those of old or very large plans can be shortened."""
         return self.all_changes or self.changes
+
+    @property
+    def replicas(self) -> Replicas | None:
+        """How it scales a target that it does not delete; None if it does not."""
+        return replica_change(self.in_full)
+
+    @property
+    def scales_to_zero(self) -> bool:
+        return (replicas := self.replicas) is not None and replicas.after == 0
+
+    @property
+    def changes_template(self) -> bool:
+        """Whether it changes the pod template of its target."""
+        return changes_template(self.in_full)
+
+    @property
+    def starts_rollout(self) -> bool:
+        """Whether it changes the pod template of its target, or resumes a paused rollout."""
+        return starts_rollout(self.in_full)
+
+    @property
+    def is_deletion(self) -> bool:
+        return self.operation.is_deletion
 
     @property
     def planned(self) -> PlannedChange:

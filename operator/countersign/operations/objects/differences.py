@@ -219,10 +219,6 @@ def field_path(field: str, key: str) -> str:
     return f"{field}.{key}" if _PLAIN_KEY.fullmatch(key) else f"{field}[{key}]"
 
 
-NO_UNDO = "; this cannot be undone"
-"""The end of a summary if approvers might expect an undo."""
-
-
 def is_data(kind: str, field: str) -> bool:
     """Whether a field has the content of a Secret or ConfigMap, which requests must not show."""
     return kind in ("ConfigMap", "Secret") and field in ("binaryData", "data", "stringData")

@@ -5,12 +5,12 @@ It is complete by the rules of ``kubectl rollout status``.
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Sequence
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import number, part
 from countersign.operations.model.affected_pods import above_partition, resumed_rollout, rollout
-from countersign.operations.model.change import Change
+from countersign.operations.model.change import Change, changes_template, replica_change
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.objects.conventions import NOT_SEEN, status_progress
@@ -19,14 +19,14 @@ _DEADLINE = "ProgressDeadlineExceeded"
 _ROLLED_OUT = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet")
 
 
-def replaced_pods(kind: str, changes: Iterable[Change], live: JsonObject, after: JsonObject) -> str:
+def replaced_pods(kind: str, changes: Sequence[Change], live: JsonObject, after: JsonObject) -> str:
     """How many pods a change replaces, for its summary: `` (3 pods)``; empty without a rollout.
 
     ``after`` is the object with the change, whose status is still that of ``live``.
     """
     if kind not in _ROLLED_OUT:
         return ""
-    if not _touches_template(changes):
+    if not changes_template(changes):
         resumed = resumed_rollout(live).pods if not part(after, "spec").get("paused") else 0
         return f" ({_count(resumed)})" if resumed else ""
     if kept := keeps_pods(kind, after):
@@ -42,10 +42,6 @@ def replaced_pods(kind: str, changes: Iterable[Change], live: JsonObject, after:
 
 def _count(pods: int) -> str:
     return f"{pods} {'pod' if pods == 1 else 'pods'}"
-
-
-def _touches_template(changes: Iterable[Change]) -> bool:
-    return any(f"{each.field}.".startswith("spec.template.") for each in changes)
 
 
 def keeps_pods(kind: str, live: JsonObject) -> tuple[str, str] | None:
@@ -103,10 +99,10 @@ def change_progress(planned: PlannedChange, live: JsonObject) -> Progress:
         return Progress("done", "it is changed")
     if kind not in _ROLLED_OUT:
         return status_progress(planned, live) if changes else Progress("done", "")
-    kept, has_new_template = keeps_pods(kind, live), _touches_template(changes)
+    kept, has_new_template = keeps_pods(kind, live), changes_template(changes)
     if kept and has_new_template:
         return Progress("unverified", "; ".join(kept))
-    if kept and kind != "ReplicaSet" and all(each.field != "spec.replicas" for each in changes):
+    if kept and kind != "ReplicaSet" and replica_change(changes) is None:
         return Progress("done", "; ".join(kept))
     progress = rollout_progress(kind, live)
     gets_template = above_partition(live) if kind == "StatefulSet" else wanted_pods(kind, live)

@@ -46,7 +46,7 @@ def reverse_of(
     ``copy`` names the ConfigMap that will have the old data of a ConfigMap. None if the API server
     would reject the reverse, if it is too long, or if it needs a value that requests must not show.
     """
-    if getattr(operation.parameters, "values_from", None):
+    if operation.values_from:
         return None  # Its conditions would show the saved values.
     kind, old, new = operation.one.kind, _written(before), _written(after)
     if is_one_way(kind, old, new) or _hides_a_value(kind, _live_fields(old), _live_fields(new)):

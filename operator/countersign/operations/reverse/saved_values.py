@@ -12,28 +12,17 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from pydantic import Field
-
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import listed
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.operations.model.change import compact
-from countersign.operations.model.parameters import NAME_PATTERN
+from countersign.operations.model.operation import Operation
+from countersign.operations.model.parameters import CopyReference
 from countersign.operations.objects.fields import value_at
 from countersign.operations.reverse.edits import APPLIED_MANIFEST, Edit, Path, manifest_in
-from countersign.schema.models import LeanModel
 from countersign.schema.resources import API_VERSION, KIND
 
 _KEY = "values.json"
-
-
-class CopyReference(LeanModel):
-    """The ConfigMap in which a request has saved the values that it replaced."""
-
-    name: str = Field(description="Name of the ConfigMap.", max_length=253, pattern=NAME_PATTERN)
-    uid: str | None = Field(
-        default=None, description="Its UID. Absent until the step has run.", max_length=64
-    )
 
 
 def copy_name(request_uid: str, index: int) -> str:
@@ -47,6 +36,13 @@ class SavedValues:
     reference: CopyReference
     namespace: str | None
     edits: Sequence[Edit]
+
+    @classmethod
+    def of(cls, undo: Operation | None) -> SavedValues | None:
+        """Return the values that an undo restores from a copy; None if it needs no copy."""
+        if undo is None or undo.values_from is None:
+            return None
+        return cls(undo.values_from, undo.one.namespace, undo.edits)
 
     async def check_can_save(self, api: Api, live: JsonObject, name: str, uid: str) -> None:
         """Make a dry run, for the request with this name and UID."""

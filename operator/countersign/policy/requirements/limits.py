@@ -142,12 +142,12 @@ def reversing(
     plan: Plan, targets: Collection[TargetRef], past: Iterable[PastApproval]
 ) -> str | None:
     """A warning if a rollback would restore a revision that was rolled back, else None."""
-    if not any(step.operation.depends_on_present for step in plan.steps):
-        return None
-    for each in past:
-        same = set(targets).intersection(each.facts.targets)
-        if same and not each.failed and "RollbackRollout" in each.facts.operations:
-            key = f"{each.facts.namespace}/{each.facts.name}"
+    operations = (step.operation for step in plan.steps)
+    rollbacks = {op.type for op in operations if op.restores_revision and op.depends_on_present}
+    for approval in past if rollbacks else ():
+        same = set(targets).intersection(approval.facts.targets)
+        if same and not approval.failed and not rollbacks.isdisjoint(approval.facts.operations):
+            key = f"{approval.facts.namespace}/{approval.facts.name}"
             what = f"{_described(same.pop())} was rolled back already ({key})"
             return f"{what}. This request would restore the revision that was rolled back."
     return None

@@ -24,18 +24,12 @@ from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.target import ObjectReference, Target
 from countersign.operations.objects.differences import EMPTIED
 from countersign.operations.objects.secrets import HIDDEN
-from countersign.operations.patch import Patch
-from countersign.operations.restart_rollout import RestartRollout
 from countersign.operations.reverse.dependencies import is_created
-from countersign.operations.rollback_rollout import RollbackRollout
 from countersign.policy.facts import TargetRef
 from countersign.policy.requirement import MAX_HISTORY, Requirement, Review, Undone
 from countersign.policy.requirements.exemptions import against_copies
 from countersign.policy.requirements.limits import up_to_a_week
 from countersign.schema.models import LeanModel, schema
-
-_REVISIONS = "spec.template"
-"""The first change of a rollback names the revisions in words. The changed fields follow it."""
 
 
 class UndoAloneConditions(LeanModel):
@@ -153,10 +147,7 @@ def _covered(request: ApprovalRequest, step: Step, undo: Operation) -> set[int]:
     """Deleting a created object undoes all steps on it. A restart undoes only a restart."""
     if is_created(step.planned):
         return _steps_on([step.planned.target], request)
-    is_restart = isinstance(undo, RestartRollout)
-    return (
-        {step.index} if is_restart == isinstance(step.planned.operation, RestartRollout) else set()
-    )
+    return {step.index} if undo.is_restart == step.planned.operation.is_restart else set()
 
 
 def undone_status(other: ApprovalRequest, undo: ApprovalRequest) -> ApprovalRequestStatus:
@@ -211,7 +202,7 @@ def changes_back(plan: Plan, other: ApprovalRequest) -> bool:
     undo = other.undo_of(other.undoable_steps)
     if len({step.index for step, _ in undo}) < len(other.changed_steps):
         return False  # Without the steps that have no undo, the others lead to a new state.
-    if len(plan.steps) < len(undo) and any(isinstance(op, RestartRollout) for _, op in undo[-1:]):
+    if len(plan.steps) < len(undo) and any(op.is_restart for _, op in undo[-1:]):
         return False
     recorded = recorded_undo(other)
     for step in plan.steps:
@@ -224,22 +215,22 @@ def changes_back(plan: Plan, other: ApprovalRequest) -> bool:
 
 def _fits(step: PlanStep, done: PlanStep) -> bool:
     """Whether a step changes only fields that still have the values that ``done`` has set."""
-    operation, made = step.operation, {each.field: each for each in done.in_full}
-    if isinstance(operation, RestartRollout):
+    operation, made = step.operation, {change.field: change for change in done.in_full}
+    if operation.is_restart:
         return True
-    if isinstance(operation, Patch) and operation.edits:  # Edits have this as a precondition.
+    if operation.edits:  # Edits have this as a precondition.
         return all(
             HIDDEN not in (change.before, change.after) for change in without_record(step.in_full)
         )
-    if not isinstance(operation, RollbackRollout):
+    if not operation.restores_revision:
         return all(_finds(c, made.get(c.field)) for c in step.in_full if c.before != EMPTIED)
     # A rollback names a revision, whose template may have been edited: check what it restores too.
-    fields = [each for each in step.in_full if each.field != _REVISIONS]
+    fields = [change for change in step.in_full if not operation.in_words(change)]
     return bool(fields) and all(
-        _finds(each, made.get(each.field))
-        and each.after == made[each.field].before
-        and not (each.after or "").startswith(HIDDEN)
-        for each in fields
+        _finds(change, made.get(change.field))
+        and change.after == made[change.field].before
+        and not (change.after or "").startswith(HIDDEN)
+        for change in fields
     )
 
 

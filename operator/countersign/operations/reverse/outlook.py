@@ -1,0 +1,75 @@
+"""How much of a plan can be undone, and why not all of it.
+
+Plans, results, the rollback section and ``kubectl countersign undo`` all take the answer from here.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from typing import Literal
+
+from countersign.i18n.phrase import Phrase
+from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.reverse.dependencies import blocking_steps, needed_steps, reversible
+
+
+@dataclass(frozen=True)
+class LastingStep:
+    """Why a step stays applied.
+
+    ``no-reverse``: no operation undoes it. ``blocked``: the step with the index ``blocked_by``
+    deletes its target, or makes that immutable. ``needed``: a step that stays applied needs it.
+    """
+
+    reason: Literal["no-reverse", "blocked", "needed"]
+    blocked_by: int = 0
+
+
+@dataclass(frozen=True)
+class UndoOutlook:
+    """What an undo does with the applied steps, which are named by their indexes.
+
+    ``undone`` are reversed, last step first. ``limits`` says what the reverse of some of them does
+    not restore. ``lasting`` stay applied. A restart that the undo repeats is in none of them.
+    """
+
+    undone: tuple[int, ...]
+    limits: dict[int, Phrase]
+    lasting: dict[int, LastingStep]
+
+    @property
+    def extent(self) -> Literal["all", "part", "none"]:
+        if not self.undone:
+            return "none"
+        return "part" if self.lasting or self.limits else "all"
+
+
+def undo_outlook(plan: Plan, applied: Collection[int] | None = None) -> UndoOutlook:
+    """Return what an undo does after the ``applied`` steps have run; by default, after all."""
+    indexes = range(len(plan.steps)) if applied is None else sorted(applied)
+    changing = [index for index in indexes if plan.steps[index].changes]
+    undone, needed = reversible(plan, changing), needed_steps(plan, changing)
+    limits, lasting = {}, {}
+    for index in changing:
+        step = plan.steps[index]
+        if index in undone:
+            if limit := _limit(step):
+                limits[index] = limit
+        elif index in needed:
+            lasting[index] = LastingStep("needed")
+        elif step.undo is not None:
+            blocking = (later for later in blocking_steps(plan, index) if later in changing)
+            lasting[index] = LastingStep("blocked", next(blocking))
+        elif not step.operation.is_restart or {*undone}.isdisjoint(step.restart_after or ()):
+            lasting[index] = LastingStep("no-reverse")
+    return UndoOutlook(tuple(undone), limits, lasting)
+
+
+def _limit(step: PlanStep) -> Phrase | None:
+    """Return what the reverse of a step does not restore; None if it restores everything."""
+    if step.deletes:
+        return Phrase("Deleted data stays lost.")
+    if step.target.uid is None and step.target.kind in ("Job", "Pod"):
+        return Phrase("An undo deletes the Job or pod, but does not reverse what it did.")
+    return step.operation.undo_limit(step.planned)

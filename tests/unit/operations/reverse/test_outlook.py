@@ -1,0 +1,46 @@
+"""The plan, the rollback section and the undo agree on what can be undone."""
+
+from __future__ import annotations
+
+import pytest
+
+from countersign.api.phase import Phase
+from countersign.client.proposing.undo_operations import caveats
+from countersign.operations.reverse.outlook import undo_outlook
+from countersign.view.request import view_of
+from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.objects.builders import workload
+
+STOP = "kubectl scale deployment/web --replicas=0"
+LABEL = "kubectl label deployment/api tier=back"
+DELETE = "kubectl delete deployment/web"
+RESTART = "kubectl rollout restart deployment/api"
+
+
+@pytest.mark.parametrize(
+    ("actions", "extent", "sentence", "lasting"),
+    [
+        ((STOP, LABEL), "all", "Can be undone.", {}),
+        ((STOP, RESTART), "part", "Countersign can undo only part of it.", {1: "no-reverse"}),
+        ((STOP, DELETE), "none", "Countersign cannot undo it.", {0: "blocked", 1: "no-reverse"}),
+        (
+            (STOP, LABEL, DELETE),
+            "part",
+            "Countersign can undo only part of it.",
+            {0: "blocked", 2: "no-reverse"},
+        ),
+    ],
+)
+async def test_what_approvers_read_is_what_an_undo_does(actions, extent, sentence, lasting):
+    steps = [{"action": action} for action in actions]
+    harness = ReconcilerHarness(action=None, steps=steps, verify={"enabled": False})
+    harness.cluster.put(workload(name="api", uid="api"))
+    await harness.approve()
+    outlook = undo_outlook(harness.request.status.plan)
+    assert (outlook.extent, view_of(harness.request).undo) == (extent, sentence)
+    assert {index: why.reason for index, why in outlook.lasting.items()} == lasting
+    await harness.reconcile()
+    request = harness.request
+    assert (harness.phase, view_of(request).undo) == (Phase.SUCCEEDED, sentence)
+    assert tuple(step.index for step in request.left_to_undo) == outlook.undone
+    assert bool(caveats(request)) == bool(lasting)
