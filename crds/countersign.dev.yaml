@@ -3692,6 +3692,26 @@ spec:
                           items:
                             type: string
                             maxLength: 400
+                        dangers:
+                          type: array
+                          description: The dangerous changes of this step. Absent in plans made by 0.4.0
+                            and earlier. Not part of the digest.
+                          maxItems: 16384
+                          items:
+                            type: object
+                            description: A change that raises the risk or needs the attention of approvers.
+                            properties:
+                              reason:
+                                type: string
+                                description: The kind of danger, for example Privileged or LimitCut.
+                                maxLength: 63
+                              field:
+                                type: string
+                                description: Path of the changed field.
+                                maxLength: 1024
+                            required:
+                            - reason
+                            - field
                         risk:
                           type: string
                           description: The risk of this step, in a plan with steps or safeguards. Not

@@ -3986,6 +3986,28 @@ spec:
                             type: object
                           maxItems: 64
                           type: array
+                        dangers:
+                          description: The dangerous changes of this step. Absent
+                            in plans made by 0.4.0 and earlier. Not part of the digest.
+                          items:
+                            description: A change that raises the risk or needs the
+                              attention of approvers.
+                            properties:
+                              field:
+                                description: Path of the changed field.
+                                maxLength: 1024
+                                type: string
+                              reason:
+                                description: The kind of danger, for example Privileged
+                                  or LimitCut.
+                                maxLength: 63
+                                type: string
+                            required:
+                            - reason
+                            - field
+                            type: object
+                          maxItems: 16384
+                          type: array
                         deletes:
                           description: Objects whose data this step deletes. Not part
                             of the digest.

@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime
 from decimal import Decimal
-from fractions import Fraction
 from typing import Annotated
 
 from pydantic import Field, ValidationError
@@ -31,11 +30,11 @@ from countersign.operations.model.operation import Operation, register
 from countersign.operations.model.parameters import MAX_ITEMS, Flag, Parameters, strings
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.objects.differences import field_path
+from countersign.operations.objects.quantities import LONGEST, amount, same
 from countersign.text.untrusted import clip
 
 _NAME = re.compile(r"[a-zA-Z0-9]([-._/a-zA-Z0-9]{0,315}[a-zA-Z0-9])?")
 QUANTITY = r"^([0-9]+(\.[0-9]+)?([eE][0-9]+|[EPTGMkmun]|[KMGTPE]i)?)?$"
-_LONGEST = 32
 _Resources = dict[str, dict[str, str | None]]
 """A container's ``resources``; in a patch, None removes a quantity."""
 
@@ -77,14 +76,14 @@ class SetResourcesParameters(Parameters):
         description="Resource limits to set, for example {cpu: 500m, memory: 1Gi}. An empty "
         "string removes a limit.",
         max_length=MAX_ITEMS,
-        json_schema_extra={"additionalProperties": strings(QUANTITY, _LONGEST)},
+        json_schema_extra={"additionalProperties": strings(QUANTITY, LONGEST)},
     )
     requests: Annotated[dict[str, str], Flag("requests", read=read_quantities)] = Field(
         default_factory=dict,
         description="Resource requests to set, for example {cpu: 250m, memory: 512Mi}. An empty "
         "string removes a request.",
         max_length=MAX_ITEMS,
-        json_schema_extra={"additionalProperties": strings(QUANTITY, _LONGEST)},
+        json_schema_extra={"additionalProperties": strings(QUANTITY, LONGEST)},
     )
     container: OnlyContainer = None
 
@@ -220,35 +219,6 @@ def _set(operation: SetResources, container: str, resources: _Resources) -> Oper
     return operation.having(parameters)
 
 
-_QUANTITY = re.compile(r"([0-9]+(?:\.[0-9]*)?|\.[0-9]+)(?:[eE]([+-]?[0-9]{1,2})|([A-Za-z]{0,2}))")
-_FACTORS: dict[str, Fraction] = {
-    "n": Fraction(1, 10**9),
-    "u": Fraction(1, 10**6),
-    "m": Fraction(1, 10**3),
-    "": Fraction(1),
-    **{unit: Fraction(1000**power) for power, unit in enumerate("kMGTPE", 1)},
-    **{f"{unit}i": Fraction(1024**power) for power, unit in enumerate("KMGTPE", 1)},
-}
-
-
 def _is_quantity(text: str) -> bool:
     """Whether the CRD allows the text, and its exponent has at most two digits."""
     return not text or (re.fullmatch(QUANTITY, text) is not None and amount(text) is not None)
-
-
-def amount(text: str) -> Fraction | None:
-    """The value of a quantity; None if Kubernetes would not accept it."""
-    parts = _QUANTITY.fullmatch(text) if len(text) <= _LONGEST else None
-    if parts is None:
-        return None
-    number, exponent, unit = parts.groups()
-    if exponent is not None:
-        return Fraction(number) * Fraction(10) ** int(exponent)
-    factor = _FACTORS.get(unit)
-    return None if factor is None else Fraction(number) * factor
-
-
-def same(one: str, other: str) -> bool:
-    """Whether two quantities have the same value, such as ``1`` and ``1000m``."""
-    first, second = amount(one), amount(other)
-    return one == other if first is None else first == second

@@ -4,17 +4,18 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from difflib import SequenceMatcher, unified_diff
 from itertools import islice
 from typing import Literal
 
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
+from countersign.operations.impact.dangerous_changes import dangers_of_step
 from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.differences import is_data, unquoted
 from countersign.operations.objects.secrets import HIDDEN
-from countersign.view.marks import mark_of
 from countersign.view.model import DiffLine, Piece, Row, StepView
 
 _MARKED, _LONG = 16, 600
@@ -34,17 +35,22 @@ _PATHS = (rf"{_POD_TEMPLATE}\.(?:initC|c)ontainers\[[^\]]*\](?=\.)", rf"{_POD_TE
 def step_view(step: PlanStep, language: Language, old_values: Mapping[str, str]) -> StepView:
     """The changes of one object. ``old_values`` replace hidden values, by field."""
     operation = step.operation
-    path = _path([each.field for each in step.in_full if not operation.in_words(each)])
+    path = _path([change.field for change in step.in_full if not operation.in_words(change)])
+    dangers = reversed(dangers_of_step(step))  # The most dangerous rule of a field comes last.
+    by_path = {keys_of(danger.field): danger.rule.note for danger in dangers}
+    notes = {c.field: by_path.get(keys_of(c.field)) for c in step.in_full if by_path}
     changes = sorted(
         step.in_full,
-        key=lambda each: (mark_of(each) is None, operation.in_words(each), each.after is not None),
+        key=lambda c: (notes.get(c.field) is None, operation.in_words(c), c.after is not None),
     )
     rows = []
     for change in changes:
         label = change.field.removeprefix(f"{path}.")
         plain = _without_quotes(step, change)
         known = plain.model_copy(update={"before": old_values.get(change.field, plain.before)})
-        rows.append(_row(known, label, language, in_words=operation.in_words(change)))
+        row = _row(known, label, language, in_words=operation.in_words(change))
+        note = notes.get(change.field)
+        rows.append(row if note is None else replace(row, mark=language.word(note)))
     if step.is_deletion and (content := old_values.get(DELETED_CONTENT)):
         rows.append(_deleted_row(content, language))
     return StepView(
@@ -91,17 +97,15 @@ def _path(fields: list[str]) -> str:
 
 
 def _row(change: Change, label: str, language: Language, *, in_words: bool) -> Row:
-    why = mark_of(change)
-    mark = None if why is None else language.word(why.note)
     before, after = change.before, change.after
     if _has_several_lines(before, after):
         lines = tuple(_compare(_unless_hidden(before, language) or "", after or ""))
-        return Row(change.field, label, None, None, mark, lines, after or "")
+        return Row(change.field, label, None, None, None, lines, after or "")
     if in_words:
         before, after = (each and language.translate(each) for each in (before, after))
     before, after = (_unless_hidden(each, language) for each in (before, after))
     old, new = _pieces(before, after, compare=not in_words)
-    return Row(change.field, label, old, new, mark)
+    return Row(change.field, label, old, new)
 
 
 def _deleted_row(content: str, language: Language) -> Row:

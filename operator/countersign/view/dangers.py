@@ -9,11 +9,12 @@ from collections.abc import Iterator, Sequence
 
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
+from countersign.operations.impact.dangerous_changes import dangers_of_step
+from countersign.operations.model.change import keys_of
 from countersign.operations.model.phrases import unless_zero
 from countersign.operations.model.plan import MAX_NAMES, MeasuredRadius, Plan, PlanStep
 from countersign.operations.objects.secrets import contains_secret
 from countersign.text.untrusted import one_line
-from countersign.view.marks import MARKS, dangerous_marks
 from countersign.view.title import joined, step_title, titled_steps
 
 _MOST_SENTENCES, _MOST_NAMES, _LONGEST_COMMAND = 3, 2, 200
@@ -35,8 +36,8 @@ def _dangers(plan: Plan, language: Language) -> Iterator[Phrase]:
         yield Phrase("Can destroy the data of {names}.").of(names=_some(deleted, language))
     steps = [step for step in plan.steps if step.changes]
     risky = [
-        *_marked(plan, language),
-        *(phrase for step in steps for phrase in (*_commands(step), *_traffic(step))),
+        *_headlines(plan, language),
+        *(phrase for step in steps for phrase in _commands(step)),
         *_untitled(plan, language),
     ]
     yield from risky[:_MOST_SENTENCES]
@@ -83,25 +84,16 @@ def _command(words: Sequence[str], name: str, *, is_whole: bool = True) -> Phras
     return (runs if is_whole else sets).of(name=name, command=command)
 
 
-def _traffic(step: PlanStep) -> Iterator[Phrase]:
-    """Changes that can cut off traffic without touching a pod."""
-    target, fields = step.target, [change.field for change in step.in_full]
-    if target.kind == "NetworkPolicy" and any(field.startswith("spec") for field in fields):
-        yield Phrase("Can block traffic with NetworkPolicy {name}.").of(name=target.name)
-    is_service = target.kind == "Service" and target.uid is not None
-    if is_service and any(field.startswith("spec.selector") for field in fields):
-        yield Phrase("Changes which pods get the traffic of Service {name}.").of(name=target.name)
-
-
-def _marked(plan: Plan, language: Language) -> Iterator[Phrase]:
-    """One sentence for each danger, with the objects that have it."""
-    marked = [(mark, step.target.name) for step in plan.steps for mark in dangerous_marks(step)]
-    names: dict[str, tuple[Phrase, list[str]]] = {}
-    for mark, name in sorted(marked, key=lambda pair: MARKS.index(pair[0])):
-        if mark.danger is not None:
-            names.setdefault(mark.danger.text, (mark.danger, []))[1].append(name)
-    for danger, objects in names.values():
-        yield danger.of(name=_some(objects, language))
+def _headlines(plan: Plan, language: Language) -> Iterator[Phrase]:
+    """Yield one sentence for each danger with the objects that have it, the worst first."""
+    dangers = [(d, step.target.name) for step in plan.steps for d in dangers_of_step(step)]
+    sentences: dict[tuple[str, str], tuple[Phrase, list[str]]] = {}
+    for danger, name in sorted(dangers, key=lambda pair: -pair[0].severity):
+        if (headline := danger.rule.headline) is not None:
+            key = "".join(keys_of(danger.field)[-1:]) if "{field}" in headline.text else ""
+            sentences.setdefault((headline.text, key), (headline.of(field=key), []))[1].append(name)
+    for headline, names in sentences.values():
+        yield headline.of(name=_some(names, language))
 
 
 def _untitled(plan: Plan, language: Language) -> Iterator[Phrase]:

@@ -7,9 +7,9 @@ from collections.abc import Sequence
 from countersign.api.approval_request import ApprovalRequest
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
+from countersign.operations.impact.dangerous_changes import dangers_of_step, severity
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.parsing.render import action_text
-from countersign.view.marks import severity
 
 _BOTH, _NAMED = 2, 3
 
@@ -53,7 +53,8 @@ def _are_alike(plan: Plan, steps: Sequence[PlanStep]) -> bool:
 
 def _significance(step: PlanStep) -> tuple[bool, int, bool, int]:
     is_main = not step.operation.is_supporting
-    return bool(step.deletes), severity(step), is_main, step.risk.rank if step.risk else 0
+    danger = severity(dangers_of_step(step))
+    return bool(step.deletes), danger, is_main, step.risk.rank if step.risk else 0
 
 
 def _plan_title(plan: Plan, language: Language) -> str:

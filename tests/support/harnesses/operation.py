@@ -7,10 +7,12 @@ from dataclasses import replace
 from typing import Any
 
 from countersign.cluster.interface import JsonObject, ObjectPath
-from countersign.operations.model.operation import OPERATIONS, Operation, Polled
+from countersign.operations.impact.assessment import Assessment, Assessor
+from countersign.operations.model.change import Change
+from countersign.operations.model.operation import OPERATIONS, Draft, Operation, Polled
 from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
-from countersign.operations.model.plan import PlanStep
-from countersign.operations.model.target import Target
+from countersign.operations.model.plan import MeasuredRadius, PlanStep
+from countersign.operations.model.target import ObjectReference, Target
 from countersign.operations.patch import Patch, PatchParameters
 from tests.support.fakes.api_server import EXECUTOR, FakeApiServer
 from tests.support.objects.builders import UID, workload
@@ -186,3 +188,16 @@ class PatchHarness(OperationHarness):
 
 def changes_of(step: PlanStep) -> list[tuple[str, str | None, str | None]]:
     return [(each.field, each.before, each.after) for each in step.changes]
+
+
+def assess(
+    operation: Operation,
+    live: JsonObject | None = None,
+    radius: MeasuredRadius | None = None,
+    after: JsonObject | None = None,
+    changes: tuple[Change, ...] = (),
+) -> Assessment:
+    """The risk of an operation on one object, without a cluster."""
+    target = ObjectReference(api_version="v1", kind=operation.one.kind, name="x")
+    draft = Draft(target, changes, "", live, after=after)
+    return Assessor(radius or MeasuredRadius()).assess([(operation, draft)])

@@ -13,7 +13,6 @@ from countersign.errors import ApiError, RejectedError, StaleError, is_transient
 from countersign.lifecycle.approval.stage import _check_meaning
 from countersign.operations.bases.simulation import Simulation
 from countersign.operations.bases.sync_operation import user_of
-from countersign.operations.impact.assessment import assess
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.outcome import Trace
 from countersign.parsing import parse
@@ -25,7 +24,7 @@ from countersign.policy.facts import facts_of
 from countersign.policy.match import NamespaceLabels
 from countersign.schema.models import format_seconds
 from tests.support.for_each import for_each
-from tests.support.harnesses.operation import STAMPED, OperationHarness
+from tests.support.harnesses.operation import STAMPED, OperationHarness, assess
 from tests.support.objects.plans import with_steps
 
 OLD, LAST, NEW, OTHER = (letter * 40 for letter in "abcd")

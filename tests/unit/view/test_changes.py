@@ -5,7 +5,6 @@ from countersign.operations.model.change import Change
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.differences import differences
 from countersign.view.changes import step_view
-from countersign.view.marks import OTHER_IMAGE, mark_of
 from countersign.view.model import DiffLine, Piece
 from tests.support.for_each import for_each
 from tests.support.objects.builders import plan_step
@@ -80,13 +79,13 @@ def test_what_needs_a_closer_look_comes_first() -> None:
     ("field", "before", "after", "why"),
     [
         (IMAGE, "registry.example/web:1", "registry.example/web:2", None),
-        (IMAGE, "registry.example/web:1", "registry.exarnple/web:2", OTHER_IMAGE.note.text),
+        (IMAGE, "registry.example/web:1", "registry.exarnple/web:2", "a different image"),
         (IMAGE, "web@sha256:12", "web@sha256:34", None),
         (IMAGE, "localhost:5000/web", "localhost:5000/web:2", None),
         ("spec.replicas", "3", "0", "no pods"),
         ("spec.replicas", "3", "10", None),
         ("spec.template.spec.hostNetwork", None, "true", "of the node"),
-        ("spec.template.spec.hostNetwork", "true", None, None),
+        ("spec.template.spec.hostNetwork", "true", None, "can change the privileges"),
         ("spec.volumes[x].hostPath.path", None, "/", "files on the node"),
         ("rules[0].verbs", '["get"]', '["*"]', "wildcard"),
         ("data[nginx.conf]", "a", "b", None),
@@ -95,8 +94,8 @@ def test_what_needs_a_closer_look_comes_first() -> None:
 def test_some_changes_need_a_closer_look(
     field: str, before: str | None, after: str | None, why: str | None
 ) -> None:
-    mark = mark_of(change(field, before, after))
-    assert mark is None if why is None else why in mark.note.text
+    [row] = table([change(field, before, after)]).rows
+    assert row.mark is None if why is None else why in row.mark
 
 
 def test_a_lookalike_letter_is_marked() -> None:

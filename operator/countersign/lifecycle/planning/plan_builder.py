@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from countersign.api.approval_request import ApprovalRequest
@@ -27,13 +27,14 @@ from countersign.lifecycle.planning.prerequisites import Anticipating
 from countersign.lifecycle.planning.rollback_plan import RollbackPlanner, StepRollback
 from countersign.operations.bases.simulation import Simulation
 from countersign.operations.bases.stamp import path_of
+from countersign.operations.impact.assessment import Assessor
 from countersign.operations.model.affected_pods import POD_CONTROLLERS
-from countersign.operations.model.change import Change
+from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.operation import Draft, Operation
-from countersign.operations.model.plan import MAX_STEPS, STEPS_FORMAT, PlanStep
-from countersign.operations.model.risk import Risk
+from countersign.operations.model.plan import MAX_STEPS, STEPS_FORMAT, VALUE_LIMIT, Danger, PlanStep
 from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.objects.secrets import HIDDEN
+from countersign.text.untrusted import clip
 
 _MAX_STEPS = MAX_STEPS - 1
 """The stored plan also has the guard against older operators."""
@@ -64,6 +65,16 @@ class _DraftedStep:
             (self.operation, each) for each in (self.draft, self.combined) if each is not None
         ]
         return [*drafts, *self.rollback.assessed]
+
+    def dangers(self, assessor: Assessor) -> tuple[Danger, ...]:
+        """Return its dangerous changes, also those that only earlier steps make dangerous."""
+        dangers = assessor.dangers(self.operation, self.draft) if self.draft.changes else []
+        if self.combined is not None:
+            own = {keys_of(change.field) for change in self.draft.changes}
+            together = assessor.dangers(self.operation, self.combined)
+            dangers += (danger for danger in together if keys_of(danger.field) in own)
+        stored = (Danger(reason=d.rule.reason, field=clip(d.field, VALUE_LIMIT)) for d in dangers)
+        return tuple(dict.fromkeys(stored))
 
 
 class PlanBuilder:
@@ -116,6 +127,8 @@ class PlanBuilder:
         """The draft, and why the API server could not validate it."""
         self._anticipating.assumed.clear()
         draft = await dry_run(request, operation, self.view)
+        if request.spec.undoes is not None:
+            draft = replace(draft, is_reverse=True)
         if draft.live is None:
             self._anticipating.created.add(operation.one)
         assumed = self._anticipating.assumed
@@ -171,23 +184,28 @@ class PlanBuilder:
                 return True
         return self._awaited != verified_after(drafts)
 
-    def plan_steps(self, risk_of: Callable[[Sequence[Drafted]], Risk]) -> tuple[PlanStep, ...]:
+    def plan_steps(self, assessor: Assessor) -> tuple[PlanStep, ...]:
+        """Return the steps as the plan stores them."""
         steps = []
-        for each, awaited in zip(self._steps, self._awaited, strict=True):
-            workload, rollback = _workload(each.operation, each.draft), each.rollback
-            has_rollback = self._rollbacks.is_wanted and each.draft.undo and each.draft.changes
-            fields: dict[str, object] = {"verified_after": awaited, "workload": workload}
+        for step, awaited in zip(self._steps, self._awaited, strict=True):
+            operation, draft, rollback = step.operation, step.draft, step.rollback
+            has_rollback = self._rollbacks.is_wanted and draft.undo and draft.changes
+            fields: dict[str, object] = {
+                "verified_after": awaited,
+                "workload": _workload(operation, draft),
+                "dangers": step.dangers(assessor),
+            }
             if self._simulation is not None:
                 fields |= {
                     "format": STEPS_FORMAT,
-                    "risk": risk_of(each.assessed),
-                    "pods": replaced_pods(each.operation, each.draft),
+                    "risk": assessor.assess(step.assessed).risk,
+                    "pods": replaced_pods(operation, draft),
                     "rollback": bool(has_rollback) or None,
                     "restart_after": rollback.restart_after or None,
                     "deletes_stuck_pods": rollback.deletes_stuck_pods or None,
-                    "undone_operation": each.undone_operation,
+                    "undone_operation": step.undone_operation,
                 }
-            steps.append(PlanStep.of(each.operation, each.draft).model_copy(update=fields))
+            steps.append(PlanStep.of(operation, draft).model_copy(update=fields))
         return tuple(steps)
 
     def check_as_planned(self, steps: Sequence[PlanStep]) -> None:

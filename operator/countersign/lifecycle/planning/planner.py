@@ -23,8 +23,8 @@ from countersign.lifecycle.planning.plan_builder import PlanBuilder
 from countersign.lifecycle.planning.rollback_plan import RollbackPlanner
 from countersign.lifecycle.planning.waits import WaitPlanner
 from countersign.operations.impact import overwriting
-from countersign.operations.impact.assessment import assess_all
-from countersign.operations.impact.blast_radius import measure
+from countersign.operations.impact.assessment import Assessor
+from countersign.operations.impact.blast_radius import Impact, measure
 from countersign.operations.impact.duration import least_seconds
 from countersign.operations.impact.pod_code import account_of_new_code
 from countersign.operations.model.change import MAX_PLAN_BYTES, Change
@@ -34,7 +34,6 @@ from countersign.operations.model.plan import (
     MAX_WARNINGS,
     NEWEST_FORMAT,
     VALUE_LIMIT,
-    MeasuredRadius,
     Plan,
     PlanStep,
     plan_digest,
@@ -54,7 +53,6 @@ _RISK_IS_CURRENT = timedelta(minutes=1)
 """How long after planning the risk is not assessed again, which takes several requests."""
 Wanted: TypeAlias = tuple[Operation, str | None]
 """An operation, and the type of the operation that it undoes."""
-_Assessor: TypeAlias = Callable[[Sequence[Drafted]], tuple[Risk, tuple[str, ...]]]
 IsWriter: TypeAlias = Callable[[ServiceAccount], Awaitable[bool]]
 """Whether a service account is a writer of a protected namespace. Raises ``ApiError``."""
 
@@ -96,15 +94,15 @@ class Planner:
         await self._add_actions(request, iter(wanted), builder, waits)
         drafts = builder.drafts
         async with self._measurements:
-            radius = await measure(api, drafts, builder.combined)
+            impact = await measure(api, drafts, builder.combined)
             cautions = await overwriting.cautions(builder.view, drafts)
         objects = changed_objects(request, drafts)
         cautions = await with_hold(api, request, objects, cautions)
         holds = await self._other_holds.warnings(request, objects, drafts, now)
-        assess = await self._assessor(builder, radius)
-        risk, reasons = _effective(request, *assess(builder.assessed))
+        assessor = await self._assessor(builder, impact)
+        risk, reasons = _effective(request, *assessor.assess(builder.assessed))
         doomed = self._why_it_would_fail(request, drafts, safeguards)
-        steps = waits.added_to(builder.plan_steps(lambda each: assess(each)[0]))
+        steps = waits.added_to(builder.plan_steps(assessor))
         own = (*builder.warnings, *waits.warnings)
         warnings = _bounded((*doomed, *holds, *own, *(each.text for each in cautions)))
         _reject_look_alikes(change for _, draft in drafts for change in draft.changes)
@@ -113,13 +111,13 @@ class Planner:
             revision=revision,
             summary=_with_hold(_summary(steps, safeguards, is_sequence=is_sequence), safeguards),
             steps=steps,
-            blast_radius=radius,
+            blast_radius=impact.radius,
             warnings=warnings,
             managed_by=_bounded(each.manager for each in cautions)
             if warnings or cautions
             else None,
             notes=tuple(dict.fromkeys(map(clip, waits.notes)))[:MAX_NAMES] or None,
-            risk_reasons=reasons,
+            risk_reasons=reasons[:MAX_WARNINGS],
             planned_at=now,
             safeguards=safeguards,
         )
@@ -183,14 +181,14 @@ class Planner:
         if plan.is_sequence:
             builder.check_as_planned(plan.steps)
         async with self._measurements:
-            radius = await measure(api, builder.drafts, builder.combined)
-        assess = await self._assessor(builder, radius)
-        found, reasons = _effective(request, *assess(builder.assessed))
+            impact = await measure(api, builder.drafts, builder.combined)
+        assessor = await self._assessor(builder, impact)
+        risk, reasons = _effective(request, *assessor.assess(builder.assessed))
         named = {name for step in plan.steps for name in step.deletes}
         # A deletion names its target, also in plans of earlier releases.
         named |= {step.operation.one.described for step in plan.steps if step.is_deletion}
         deleted = (name for _, draft in builder.drafts for name in draft.deletes)
-        return (found, "; ".join(reasons)), tuple(each for each in deleted if each not in named)
+        return (risk, "; ".join(reasons)), tuple(name for name in deleted if name not in named)
 
     async def _add_actions(
         self,
@@ -246,11 +244,11 @@ class Planner:
         async for each in split(request, operation, builder.view):
             await builder.add(request, each, undone)
 
-    async def _assessor(self, builder: PlanBuilder, radius: MeasuredRadius) -> _Assessor:
-        """A function that assesses the risk of some of the drafts."""
-        accounts = {found for each in builder.assessed if (found := account_of_new_code(*each))}
-        writers = [each for each in accounts if self._is_writer and await self._is_writer(each)]
-        return lambda drafts: assess_all(drafts, radius, writers)
+    async def _assessor(self, builder: PlanBuilder, impact: Impact) -> Assessor:
+        """Look up what the assessment needs in addition to the measured impact."""
+        accounts = filter(None, {account_of_new_code(*drafted) for drafted in builder.assessed})
+        writers = [sa for sa in accounts if self._is_writer and await self._is_writer(sa)]
+        return Assessor(impact.radius, impact.using, writers)
 
 
 def _has_new_safeguards(plan: Plan) -> bool:
@@ -305,13 +303,19 @@ def _with_hold(summary: str, safeguards: Safeguards) -> str:
 
 def _of_limited_size(plan: Plan) -> Plan:
     """The plan, without its long texts if they do not fit in. Raises ``RejectedError``."""
-    short = tuple(step.model_copy(update={"all_changes": ()}) for step in plan.steps)
-    for each in (plan, plan.model_copy(update={"steps": short})):
-        written = each.model_dump_json(by_alias=True, exclude_none=True)
+    shortened = plan.model_copy(update={"steps": tuple(map(_shortened, plan.steps))})
+    for version in (plan, shortened):
+        written = version.model_dump_json(by_alias=True, exclude_none=True)
         if len(written.encode()) <= MAX_PLAN_BYTES:
-            return each
+            return version
     message = "The plan is too large for one request. Split it into several requests."
     raise RejectedError("Invalid", message)
+
+
+def _shortened(step: PlanStep) -> PlanStep:
+    """Return a step without its full texts, and with one field for each kind of danger."""
+    dangers = tuple({danger.reason: danger for danger in step.dangers or ()}.values())
+    return step.model_copy(update={"all_changes": (), "dangers": dangers})
 
 
 def _reject_look_alikes(changes: Iterable[Change]) -> None:

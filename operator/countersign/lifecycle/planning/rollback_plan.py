@@ -204,7 +204,9 @@ def _opposite(draft: Draft) -> Draft:
     """The opposite of a step, from which the risk of its rollback is assessed."""
     changes = tuple(Change(field=c.field, before=c.after, after=c.before) for c in draft.changes)
     live, after = draft.after or draft.live, draft.live if draft.after else None
-    return replace(draft, changes=changes, live=live, after=after, deletes=(), warnings=())
+    return replace(
+        draft, changes=changes, live=live, after=after, deletes=(), warnings=(), is_reverse=True
+    )
 
 
 async def _check_may_delete(api: Api, path: ObjectPath) -> None:

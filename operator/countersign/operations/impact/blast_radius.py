@@ -9,9 +9,10 @@ from __future__ import annotations
 
 import asyncio
 from collections import Counter
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from http import HTTPStatus
+from typing import NamedTuple
 
 import structlog
 
@@ -98,43 +99,53 @@ class _Namespace:
     replicas: list[JsonObject]
 
 
+class Impact(NamedTuple):
+    """The blast radius of a plan, and the pods that use an object that it changes or deletes."""
+
+    radius: MeasuredRadius
+    using: list[JsonObject]
+
+
 async def measure(
     api: Api,
     drafts: Sequence[tuple[Operation, Draft]],
     combined: Iterable[tuple[Operation, Draft]] = (),
-) -> MeasuredRadius:
+) -> Impact:
     """Measure the blast radius of several operations together. Never raises ``ApiError``.
 
     ``combined`` are the later steps on an object, each as one change from its present state.
     """
     existing = [(operation, draft) for operation, draft in drafts if draft.live is not None]
-    affected = [each.affected_pods(draft.changes, draft.live or {}) for each, draft in existing]
-    lists = _Lists(api, [each.unknown for each in affected if each.unknown])
+    affected = _affected(existing)
+    lists = _Lists(api, [of_step.unknown for of_step in affected if of_step.unknown])
     of_rollouts = await _rollouts_or_unknown(lists, drafts)
     found = await _find_pods(lists, affected)
     lists.unknown += _bound_volumes(found)
-    overall = (op.affected_pods(draft.changes, draft.live or {}) for op, draft in combined)
-    disruptions = [each.disruption for each in (*affected, *overall) if each.disruption is not None]
-    disruptions = _per_workload([*disruptions, *of_rollouts], _single_pods(found))
+    wholes = [step.disruption for step in (*affected, *_affected(combined)) if step.disruption]
+    disruptions = _per_workload([*wholes, *of_rollouts], _single_pods(found))
     namespaces = await _read_namespaces(lists, disruptions, _ready_pods(found))
-    services = [name for each in affected for name in each.services]
-    services += [name for each in namespaces for name in _services(each, disruptions)]
-    budgets = [name for each in namespaces for name in _violated(each, disruptions)]
-    without_replicas = {each.workload for each in disruptions if each.all_replicas}
+    without_replicas = {loss.workload for loss in disruptions if loss.all_replicas}
     without_replicas |= _stopped_workloads(found, namespaces)
-    using = [pod for each in found for pod in each.using]
+    using = [pod for of_step in found for pod in of_step.using]
     outdated = outdated_workloads([draft for _, draft in existing], affected, using)
     counts = _count_pods(disruptions, without_replicas, outdated)
-    counts += [AffectedWorkload(name=name) for each in affected for name in each.workloads]
-    return MeasuredRadius(
-        pods=sum(each.pods for each in disruptions),
+    counts += [AffectedWorkload(name=name) for of_step in affected for name in of_step.workloads]
+    radius = MeasuredRadius(
+        pods=sum(loss.pods for loss in disruptions),
         workloads=tuple(map(_describe, counts[:MAX_NAMES])),
         affected=tuple(counts[:MAX_NAMES]),
         all_replicas=bool(without_replicas),
-        services=_bounded("Services", services, lists.unknown),
-        disruption_budgets=_bounded("PodDisruptionBudgets", budgets, lists.unknown),
+        services=_bounded("Services", _services(affected, namespaces, disruptions), lists.unknown),
+        disruption_budgets=_bounded(
+            "PodDisruptionBudgets", _violated(namespaces, disruptions), lists.unknown
+        ),
         unknown=clip("; ".join(sorted(set(lists.unknown))), VALUE_LIMIT) or None,
     )
+    return Impact(radius, using)
+
+
+def _affected(drafts: Iterable[tuple[Operation, Draft]]) -> list[AffectedPods]:
+    return [operation.affected_pods(draft.changes, draft.live or {}) for operation, draft in drafts]
 
 
 def _per_workload(wholes: list[Disruption], single_pods: list[Disruption]) -> list[Disruption]:
@@ -323,28 +334,28 @@ def _stopped_workloads(found: Sequence[_FoundPods], namespaces: Iterable[_Namesp
     return whole_namespaces | {workload_name(pod) for pod in _ready_pods(found) if is_last(pod)}
 
 
-def _services(namespace: _Namespace, disruptions: Iterable[Disruption]) -> list[str]:
-    """The Services that select disrupted pods."""
-    here = [each for each in disruptions if each.namespace == namespace.name]
-    return [
-        "/".join(pods.name_of(service))
-        for service in namespace.services
-        if any(selects(service, each.labels) for each in here)
-    ]
+def _services(
+    affected: Iterable[AffectedPods], namespaces: Iterable[_Namespace], losses: Sequence[Disruption]
+) -> Iterator[str]:
+    """Yield the Services that the steps change, and those that select disrupted pods."""
+    yield from (name for of_step in affected for name in of_step.services)
+    for namespace in namespaces:
+        here = [loss for loss in losses if loss.namespace == namespace.name]
+        for service in namespace.services:
+            if any(selects(service, loss.labels) for loss in here):
+                yield "/".join(pods.name_of(service))
 
 
-def _violated(namespace: _Namespace, disruptions: Iterable[Disruption]) -> list[str]:
-    """The disruption budgets that would be violated."""
-    here = [each for each in disruptions if each.namespace == namespace.name]
-    names = []
-    for budget in namespace.budgets:
-        selected = [
-            each for each in here if matches(part(budget, "spec").get("selector"), each.labels)
-        ]
-        unavailable = sum(each.unavailable for each in selected)
-        if is_violated(budget, unavailable, sum(each.scaled_down for each in selected)):
-            names.append("/".join(pods.name_of(budget)))
-    return names
+def _violated(namespaces: Iterable[_Namespace], losses: Sequence[Disruption]) -> Iterator[str]:
+    """Yield the disruption budgets that would be violated."""
+    for namespace in namespaces:
+        here = [loss for loss in losses if loss.namespace == namespace.name]
+        for budget in namespace.budgets:
+            selector = part(budget, "spec").get("selector")
+            selected = [loss for loss in here if matches(selector, loss.labels)]
+            unavailable = sum(loss.unavailable for loss in selected)
+            if is_violated(budget, unavailable, sum(loss.scaled_down for loss in selected)):
+                yield "/".join(pods.name_of(budget))
 
 
 def _bounded(what: str, names: Iterable[str], unknown: list[str]) -> tuple[str, ...]:

@@ -8,6 +8,7 @@ from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, number, part
 from countersign.operations.bases.delete_operation import DeleteOperation
+from countersign.operations.impact.changed_field import DELETING_POLICIES
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.plan import MAX_NAMES
 from countersign.operations.model.risk import Reason, Risk, sensitivity
@@ -27,6 +28,9 @@ def with_data_loss(operation: Operation, draft: Draft) -> Draft:
         draft = replace(draft, deletes=(where,))
     if is_finalized:
         warning = f"Removing the last finalizer of {where} completes its deletion."
+    elif _is_reclaimed(draft):
+        draft = replace(draft, deletes=(where,))
+        warning = f"No claim is bound to {where}, so Kubernetes deletes its data immediately."
     elif claims := _claims(operation, draft):
         draft = replace(draft, deletes=claims)
         warning = (
@@ -42,6 +46,8 @@ def deletion_risk(operation: Operation, draft: Draft) -> Reason | None:
     """The risk of deleting directly what the draft deletes as a side effect; None if nothing."""
     if _is_finalized(draft):
         return sensitivity(operation.one).delete, f"a {operation.one.kind} is deleted"
+    if _is_reclaimed(draft):
+        return Risk.CRITICAL, "the reclaim policy deletes the data of the volume"
     if _claims(operation, draft):
         return Risk.CRITICAL, "its PersistentVolumeClaims are deleted"
     return None
@@ -57,6 +63,16 @@ def _is_finalized(draft: Draft) -> bool:
     before, after = part(draft.live, "metadata"), part(draft.after, "metadata")
     waits = "deletionTimestamp" in before and bool(before.get("finalizers"))
     return waits and draft.after is not None and not after.get("finalizers")
+
+
+def _is_reclaimed(draft: Draft) -> bool:
+    """Whether a PersistentVolume without a claim gets a reclaim policy that deletes its data."""
+    before, after = (
+        part(version, "spec").get("persistentVolumeReclaimPolicy")
+        for version in (draft.live, draft.after)
+    )
+    is_released = part(draft.live, "status").get("phase") in ("Released", "Failed")
+    return is_released and before == "Retain" and after in DELETING_POLICIES
 
 
 def _claims(operation: Operation, draft: Draft) -> tuple[str, ...]:

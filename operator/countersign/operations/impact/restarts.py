@@ -1,4 +1,4 @@
-"""Which pods see a changed ConfigMap or Secret only after a restart.
+"""Which keys of a changed ConfigMap or Secret pods use, and whether they need a restart.
 
 The kubelet updates the files of a mounted volume. It does not update environment variables or a
 mount with ``subPath``, and an init container that has ended does not run again.
@@ -7,13 +7,15 @@ mount with ``subPath``, and an init container that has ended does not run again.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, part
 from countersign.operations.model.affected_pods import AffectedPods, workload_name
 from countersign.operations.model.operation import Draft
+from countersign.operations.model.target import ObjectReference
 
 _FIELDS = {"ConfigMap": "configMap", "Secret": "secret"}
 
@@ -26,15 +28,31 @@ def outdated_workloads(
     ``affected`` has one entry for each draft. ``using`` are the pods that use a changed object.
     """
     outdated: dict[str, set[tuple[str, str]]] = {}
-    for draft, each in zip(drafts, affected, strict=True):
+    for draft, of_draft in zip(drafts, affected, strict=True):
         if keys := _ChangedKeys.of(draft):
             for pod in using:
-                if pods.name_of(pod)[0] == draft.target.namespace and keys.need_restart(pod):
+                if any(use.only_at_start for use in keys.uses(pod)):
                     outdated.setdefault(workload_name(pod), set()).add(pods.name_of(pod))
-        replaced = each.disruption
+        replaced = of_draft.disruption
         if replaced and replaced.pods >= len(outdated.get(replaced.workload, ())):
             outdated.pop(replaced.workload, None)
     return set(outdated)
+
+
+def removed_keys_in_use(draft: Draft, using: Sequence[JsonObject]) -> set[str]:
+    """Return the keys that a draft removes from a ConfigMap or Secret although pods use them."""
+    changed = _ChangedKeys.of(draft)
+    if changed is None or not (removed := changed.keys.difference(_data(draft.after))):
+        return set()
+    uses = (use for pod in using for use in replace(changed, keys=removed).uses(pod))
+    return set().union(*{use.keys for use in uses})
+
+
+class _Use(NamedTuple):
+    """Changed keys that a container reads, and whether it reads them only when it starts."""
+
+    keys: frozenset[str]
+    only_at_start: bool
 
 
 @dataclass(frozen=True)
@@ -45,59 +63,63 @@ class _ChangedKeys:
     """
 
     field: str
-    name: str
+    target: ObjectReference
     keys: frozenset[str]
 
     @classmethod
     def of(cls, draft: Draft) -> _ChangedKeys | None:
-        """None if the draft changes no key."""
+        """Return None if the draft changes no key."""
         field = _FIELDS.get(draft.target.kind)
         if field is None or draft.after is None:
             return None
-        before, after = (
-            part(each, "data") | part(each, "binaryData") for each in (draft.live, draft.after)
-        )
+        before, after = _data(draft.live), _data(draft.after)
         keys = frozenset(key for key in before | after if before.get(key) != after.get(key))
-        return cls(field, draft.target.name, keys) if keys else None
+        return cls(field, draft.target, keys) if keys else None
 
-    def need_restart(self, pod: JsonObject) -> bool:
-        """Whether the pod reads one of the keys only when it starts."""
+    def uses(self, pod: JsonObject) -> Iterator[_Use]:
+        """Yield each way in which a container of a pod reads some of the keys."""
+        if pods.name_of(pod)[0] != self.target.namespace:
+            return
         spec = part(pod, "spec")
-        files = {each.get("name"): set(self._files(each)) for each in listed(spec, "volumes")}
+        files = {volume.get("name"): self._files(volume) for volume in listed(spec, "volumes")}
         init = listed(spec, "initContainers")
-        ended = [each for each in init if each.get("restartPolicy") != "Always"]
-        return any(
-            self._in_environment(container)
-            or any(
-                _is_outdated(mount, files.get(mount.get("name"), set()), ended=container in ended)
-                for mount in listed(container, "volumeMounts")
-            )
-            for container in (*init, *listed(spec, "containers"))
-        )
+        ended = [container for container in init if container.get("restartPolicy") != "Always"]
+        for container in (*init, *listed(spec, "containers")):
+            if keys := self._in_environment(container):
+                yield _Use(keys, only_at_start=True)
+            for mount in listed(container, "volumeMounts"):
+                has_sub_path = bool(mount.get("subPath") or mount.get("subPathExpr"))
+                if keys := _mounted_keys(mount, files.get(mount.get("name"), {})):
+                    yield _Use(keys, only_at_start=has_sub_path or container in ended)
 
-    def _in_environment(self, container: JsonObject) -> bool:
-        whole = (part(each, f"{self.field}Ref") for each in listed(container, "envFrom"))
-        single = (
-            part(each, "valueFrom", f"{self.field}KeyRef") for each in listed(container, "env")
-        )
-        return any(each.get("name") == self.name for each in whole) or any(
-            each.get("name") == self.name and each.get("key") in self.keys for each in single
-        )
+    def _in_environment(self, container: JsonObject) -> frozenset[str]:
+        """Return the keys that a container gets as environment variables."""
+        name = self.target.name
+        whole = (part(source, f"{self.field}Ref") for source in listed(container, "envFrom"))
+        if any(reference.get("name") == name for reference in whole):
+            return self.keys
+        single = (part(v, "valueFrom", f"{self.field}KeyRef") for v in listed(container, "env"))
+        return self.keys & {str(ref.get("key")) for ref in single if ref.get("name") == name}
 
-    def _files(self, volume: JsonObject) -> Iterator[str]:
-        """The paths in a volume whose content changes."""
-        for each in (volume, *listed(part(volume, "projected"), "sources")):
-            source = part(each, self.field)
-            if source.get("name", source.get("secretName")) != self.name:
+    def _files(self, volume: JsonObject) -> dict[str, str]:
+        """Return the keys that a volume contains, by the paths of their files."""
+        files: dict[str, str] = {}
+        for projection in (volume, *listed(part(volume, "projected"), "sources")):
+            source = part(projection, self.field)
+            if source.get("name", source.get("secretName")) != self.target.name:
                 continue
             if items := listed(source, "items"):
-                yield from (str(item.get("path")) for item in items if item.get("key") in self.keys)
+                files |= {str(i.get("path")): i["key"] for i in items if i.get("key") in self.keys}
             else:
-                yield from self.keys
+                files |= {key: key for key in self.keys}
+        return files
 
 
-def _is_outdated(mount: JsonObject, files: set[str], *, ended: bool) -> bool:
-    """Whether a container keeps the old content of one of the changed files of a volume."""
-    if sub_path := mount.get("subPath"):
-        return any(f"{file}/".startswith(f"{str(sub_path).rstrip('/')}/") for file in files)
-    return bool(files) and (ended or bool(mount.get("subPathExpr")))
+def _data(version: JsonObject | None) -> JsonObject:
+    return part(version, "data") | part(version, "binaryData")
+
+
+def _mounted_keys(mount: JsonObject, files: dict[str, str]) -> frozenset[str]:
+    """Return the keys whose files a mount includes."""
+    prefix = f"{str(mount['subPath']).rstrip('/')}/" if mount.get("subPath") else ""
+    return frozenset(key for path, key in files.items() if f"{path}/".startswith(prefix))

@@ -374,6 +374,8 @@ class Draft:
     warnings: tuple[str, ...] = ()
     expects_undo: bool = False
     """Whether approvers would expect an undo, so that the summary has to say if there is none."""
+    is_reverse: bool = False
+    """Whether it is the rollback of a step, or part of the undo of a request."""
 
     @property
     def replicas(self) -> Replicas | None:

@@ -47,6 +47,15 @@ MAX_SERVER_WARNINGS, SERVER_WARNING_LIMIT = 128, 4096
 """More does not fit: the API server sends 4,096 characters of warnings at most."""
 
 
+class Danger(Model):
+    """A change that raises the risk or needs the attention of approvers."""
+
+    reason: str = Field(
+        description="The kind of danger, for example Privileged or LimitCut.", max_length=63
+    )
+    field: str = Field(description="Path of the changed field.", max_length=VALUE_LIMIT)
+
+
 class PlanStep(Model):
     """The planned change to one object."""
 
@@ -98,6 +107,12 @@ class PlanStep(Model):
         description="Objects whose data this step deletes. Not part of the digest.",
         max_length=MAX_NAMES,
         json_schema_extra={"items": {"type": "string", "maxLength": 400}},
+    )
+    dangers: tuple[Danger, ...] | None = Field(
+        default=None,
+        description="The dangerous changes of this step. Absent in plans made by 0.4.0 and "
+        "earlier. Not part of the digest.",
+        json_schema_extra={"maxItems": 16_384},
     )
     risk: Risk | None = Field(
         default=None,

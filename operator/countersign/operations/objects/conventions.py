@@ -14,6 +14,7 @@ from countersign.cluster.objects import listed, number, part
 from countersign.operations.model.change import Change
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.planned_change import PlannedChange
+from countersign.operations.objects.quantities import amount
 from countersign.operations.objects.secrets import without_secrets
 from countersign.text.untrusted import clip
 
@@ -103,23 +104,13 @@ def _claim(live: JsonObject) -> Progress:
     capacity = part(status, "capacity").get("storage")
     if capacity is None:
         return UNVERIFIED
-    if _bytes(capacity) >= _bytes(wanted):
+    if (amount(str(capacity)) or 0) >= (amount(str(wanted)) or 0):
         return Progress("done", f"its capacity is {capacity}")
     if "Infeasible" in str(part(status, "allocatedResourceStatuses").get("storage")):
         return Progress("degraded", f"the volume cannot be resized; its capacity is {capacity}")
     if _is_true(live, "FileSystemResizePending"):
         return Progress("unverified", "its file system is resized when a pod has it mounted")
     return Progress("underway", f"its capacity is still {capacity}")
-
-
-def _bytes(quantity: object) -> float:
-    """The value of a quantity, which the API server has validated."""
-    text = str(quantity)
-    for power, prefix in enumerate("KMGTPE", 1):
-        for suffix, base in ((f"{prefix}i", 1024), (prefix.replace("K", "k"), 1000)):
-            if text.endswith(suffix):
-                return float(text.removesuffix(suffix)) * float(base**power)
-    return float(text[:-1]) / 1000 if text.endswith("m") else float(text)
 
 
 def _reconciled(live: JsonObject, *, is_new: bool) -> Progress:

@@ -161,7 +161,7 @@ def _change(difference: Difference, kind: str, version: str) -> Change:
         is_copy or (is_value and kind == "Secret") or _is_secret(path, difference.after)
     ):
         after = HIDDEN
-    return Change(field=_field(path), before=before, after=after)
+    return Change(field=path_text(path), before=before, after=after)
 
 
 def _is_secret(path: Path, value: Any) -> bool:
@@ -199,7 +199,8 @@ def _looks_like_json(text: str) -> bool:
     return True
 
 
-def _field(path: Path) -> str:
+def path_text(path: Path) -> str:
+    """Write a path as plans do: ``spec.containers[web].image``."""
     field = ""
     for key in path:
         if not isinstance(key, Element) and _PLAIN_KEY.fullmatch(key):

@@ -10,13 +10,13 @@ from hypothesis import strategies as st
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import BUILT_IN
-from countersign.operations.impact.assessment import assess
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import MeasuredRadius
 from countersign.operations.model.risk import Risk, effective
 from countersign.operations.objects.differences import differences
 from tests.support.for_each import for_each
+from tests.support.harnesses.operation import assess
 from tests.support.objects.builders import operation
 
 LOW, MEDIUM, HIGH, CRITICAL = Risk
@@ -627,8 +627,8 @@ CONFINED = f"container.apparmor.security.beta.kubernetes.io/{'a' * 63}"
 )
 def test_a_changed_permission_is_named(field: str, after: JsonObject) -> None:
     assert assess(patch("Deployment"), deployment(), after=after)[1] == (
-        "a Deployment is changed",
         f"{field} changes the privileges of pods",
+        "a Deployment is changed",
     )
 
 
@@ -649,7 +649,7 @@ TOKEN = {"projected": {"sources": [{"serviceAccountToken": {"path": "token"}}]}}
 def test_a_default_raises_the_risk_only_if_it_is_written(kind: str, fields: JsonObject) -> None:
     def is_raised(live: JsonObject | None, written: JsonObject) -> bool:
         reasons = assess(apply(kind), live, after=fields, changes=differences({}, written))[1]
-        return any("privileges" in reason for reason in reasons)
+        return any("privileges" in reason or "finalizers" in reason for reason in reasons)
 
     assert not is_raised(None, {})
     assert is_raised(None, fields)
@@ -666,4 +666,4 @@ def test_a_default_raises_the_risk_only_if_it_is_written(kind: str, fields: Json
     ],
 )
 def test_what_a_webhook_adds_to_a_new_object_raises_the_risk(added: JsonObject) -> None:
-    assert "privileges" in assess(apply("Pod"), after=added)[1][-1]
+    assert risk_of(apply("Pod"), after=added) is HIGH

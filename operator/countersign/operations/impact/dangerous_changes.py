@@ -1,0 +1,161 @@
+"""Applies the table in ``dangers.py`` to the dry run of a step, or to a stored step."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass
+
+from countersign.cluster.interface import JsonObject
+from countersign.operations.impact.changed_field import CONTAINERS, ChangedField
+from countersign.operations.impact.dangers import RULES, Rule
+from countersign.operations.model.change import Change, keys_of
+from countersign.operations.model.operation import Draft, Operation
+from countersign.operations.model.plan import PlanStep
+from countersign.operations.objects.differences import (
+    ABSENT,
+    Difference,
+    Element,
+    Path,
+    compare,
+    is_data,
+    path_text,
+)
+from countersign.operations.objects.images import repository_of
+from countersign.text.untrusted import clip
+
+_BY_REASON = {rule.reason: rule for rule in RULES}
+_SEVERITY = {rule.reason: len(RULES) - index for index, rule in enumerate(RULES) if rule.headline}
+_DEFAULTS: dict[Path, object] = {
+    ("Namespace", "spec", "finalizers"): ["kubernetes"],
+    ("PersistentVolume", "metadata", "finalizers"): ["kubernetes.io/pv-protection"],
+    ("PersistentVolumeClaim", "metadata", "finalizers"): ["kubernetes.io/pvc-protection"],
+    ("Pod", "spec", "serviceAccount"): "default",
+    ("Pod", "spec", "serviceAccountName"): "default",
+    ("VolumeAttributesClass", "metadata", "finalizers"): ["kubernetes.io/vac-protection"],
+}
+"""Values that the API server gives to a new object, by kind and path."""
+_NAME_LIMIT = 128
+
+
+@dataclass(frozen=True)
+class DangerousChange:
+    """A field to which a rule applies. ``clause`` is the rule's, with its values filled in."""
+
+    rule: Rule
+    field: str
+    clause: str = ""
+
+    @property
+    def severity(self) -> int:
+        """Higher for a more dangerous change, and 0 for one that has no headline."""
+        return _SEVERITY.get(self.rule.reason, 0)
+
+
+def dangers_of_draft(
+    operation: Operation, draft: Draft, used_keys: Collection[str] = ()
+) -> list[DangerousChange]:
+    """Return the dangerous changes of a draft, the most dangerous first.
+
+    It compares the object with the result of the dry run, and so includes what admission adds and
+    what the plan hides. ``used_keys`` are the removed keys of the target that pods use.
+    """
+    kind, live = operation.one.kind, draft.live
+    if draft.after is None:
+        return _from_texts(operation, draft.changes, is_new=live is None)
+    differences: Iterable[Difference] = compare(live or {}, draft.after)
+    if live is None:
+        written = {keys_of(change.field) for change in draft.changes}
+        differences = (d for d in differences if d.path in written or not _is_default(kind, d))
+    repositories = None if live is None else _repositories(live)
+    return _matches(
+        ChangedField(d.path, d.before, d.after, kind, live is None, repositories, is_used_key)
+        for d in differences
+        if d.path[:2] != ("metadata", "managedFields")
+        for is_used_key in [is_data(kind, d.path[0]) and d.path[-1] in used_keys]
+    )
+
+
+def dangers_of_step(step: PlanStep) -> list[DangerousChange]:
+    """Return the dangerous changes of a stored step, the most dangerous first.
+
+    Plans of 0.4.0 and earlier do not list them, so the rules are applied to their changes.
+    """
+    if step.dangers is None:
+        return _from_texts(step.operation, step.in_full, is_new=step.target.uid is None)
+    known = (danger for danger in step.dangers if danger.reason in _BY_REASON)
+    return _sorted(DangerousChange(_BY_REASON[danger.reason], danger.field) for danger in known)
+
+
+def severity(dangers: Iterable[DangerousChange]) -> int:
+    """Return the severity of the most dangerous change; 0 if there is none."""
+    return max((danger.severity for danger in dangers), default=0)
+
+
+def _matches(fields: Iterable[ChangedField]) -> list[DangerousChange]:
+    return _sorted(danger for field in fields for danger in _applying_rules(field))
+
+
+def _sorted(dangers: Iterable[DangerousChange]) -> list[DangerousChange]:
+    return sorted(dangers, key=lambda danger: -danger.severity)
+
+
+def _applying_rules(field: ChangedField) -> Iterator[DangerousChange]:
+    """Yield the rules that apply to a field, up to the first one that raises the risk."""
+    if is_data(field.kind, field.path[0]) and not field.is_used_key:
+        return  # The keys of a ConfigMap or Secret mean nothing to Kubernetes.
+    for rule in RULES:
+        if rule.applies(field):
+            repository = repository_of(field.after) if rule.raises == "image" else ""
+            clause = rule.clause.format(
+                field=clip(field.label, _NAME_LIMIT), repository=clip(repository, _NAME_LIMIT)
+            )
+            yield DangerousChange(rule, path_text(field.path), clause)
+            if rule.raises or field.is_used_key:
+                return
+
+
+def _from_texts(
+    operation: Operation, changes: Sequence[Change], *, is_new: bool
+) -> list[DangerousChange]:
+    """Apply the rules to changes as a plan writes them, if there is no object to compare."""
+    if not operation.writes_fields:
+        return []
+    return _matches(
+        ChangedField(path, _value(change.before), _value(change.after), operation.one.kind, is_new)
+        for change in changes
+        if not operation.in_words(change) and (path := _path(change.field))
+    )
+
+
+def _path(field: str) -> Path:
+    """Read a path. A key in brackets is an element of a list, unless it has a prefix."""
+    keys = keys_of(field)
+    return (*keys[:1], *(Element(k) if f"[{k}]" in field and "/" not in k else k for k in keys[1:]))
+
+
+def _value(text: str | None) -> object:
+    try:
+        return ABSENT if text is None else json.loads(text)
+    except (ValueError, RecursionError):
+        return text
+
+
+def _repositories(live: JsonObject) -> set[str]:
+    """Return the repositories of the images of all containers, in an object of any kind."""
+    return {
+        repository_of(str(field.after))
+        for field in compare({}, live)
+        if field.path[-1] == "image" and not CONTAINERS.isdisjoint(field.path)
+    }
+
+
+def _is_default(kind: str, field: Difference) -> bool:
+    """Whether the API server adds this field to any new object of the kind."""
+    match kind, *field.path:
+        case "Pod", "spec", "imagePullSecrets", *_:  # Those of its service account.
+            return True
+        case "Pod", "spec", "volumes", name, "projected", "sources", _, "serviceAccountToken", _:
+            return name.startswith("kube-api-access-")
+        case path:
+            return bool(_DEFAULTS.get(path, ABSENT) == field.after)

@@ -1,0 +1,219 @@
+"""One table of dangerous changes gives the risk, its reason and the headline."""
+
+from __future__ import annotations
+
+import json
+
+from countersign.api.phase import Phase
+from countersign.i18n.language import Language, Locale
+from countersign.operations.impact.dangers import RULES
+from countersign.operations.model.plan import Danger
+from countersign.operations.model.risk import Risk
+from countersign.view.request import view_of
+from tests.support.for_each import for_each
+from tests.support.harnesses.operation import pod
+from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.objects.builders import workload
+
+WEB = {"name": "web", "image": "web:1", "resources": {"limits": {"memory": "512Mi"}}}
+CUT = "a memory limit is cut by more than half"
+
+
+def named(kind, name, **fields):
+    metadata = {"name": name} | ({} if kind == "PersistentVolume" else {"namespace": "shop"})
+    return {"apiVersion": "v1", "kind": kind, "metadata": metadata, **fields}
+
+
+def patch(target, body, form="merge"):
+    return f"kubectl patch {target} --type={form} -p '{json.dumps(body)}'"
+
+
+def of_container(**fields):
+    containers = [{"name": "web", **fields}]
+    return patch(
+        "deploy/web", {"spec": {"template": {"spec": {"containers": containers}}}}, "strategic"
+    )
+
+
+def limit(quantity):
+    return f"kubectl set resources deployment/web --limits=memory={quantity}"
+
+
+async def planned(*actions, objects=(), **spec):
+    steps = [{"action": action} for action in actions]
+    harness = ReconcilerHarness(action=None, steps=steps, **spec)
+    for live in (workload(template={"spec": {"containers": [WEB]}}), *objects):
+        harness.cluster.put(live)
+    await harness.reconcile()
+    assert harness.request.status.plan, harness.message
+    return harness
+
+
+def summary(harness):
+    view = view_of(harness.request)
+    return view.risk, view.risk_reasons[0], view.dangers
+
+
+def as_stored(request, dangers):
+    plan = request.status.plan
+    steps = tuple(step.model_copy(update={"dangers": dangers}) for step in plan.steps)
+    plan = plan.model_copy(update={"steps": steps})
+    return request.with_status(request.status.model_copy(update={"plan": plan}))
+
+
+@for_each(
+    ("context", "field", "headline"),
+    [
+        ({"privileged": True}, "privileged", "Runs a privileged container in web."),
+        ({"runAsUser": 0}, "runAsUser", "Lets web run as root."),
+        ({"runAsNonRoot": False}, "runAsNonRoot", "Lets web run as root."),
+        ({"procMount": "Unmasked"}, "procMount", "Weakens the isolation of web from its node."),
+        (
+            {"capabilities": {"add": ["NET_ADMIN"]}},
+            "capabilities",
+            "Adds Linux capabilities to web.",
+        ),
+    ],
+)
+async def test_a_privilege_raises_the_risk_and_has_a_headline(context, field, headline):
+    harness = await planned(of_container(securityContext=context))
+    assert summary(harness) == (Risk.HIGH, f"{field} changes the privileges of pods", headline)
+    assert view_of(as_stored(harness.request, None)).dangers == headline, "as 0.4.0 stored it"
+
+
+@for_each(
+    "action",
+    [
+        of_container(securityContext={"runAsUser": 1000, "runAsNonRoot": True}),
+        of_container(env=[{"name": "privileged", "value": "true"}]),
+        patch("configmap/settings", {"data": {"secret_ttl": "5", "hostPath": "/", "image": "b"}}),
+        limit("256Mi"),
+        limit("0"),
+        limit("4Gi"),
+    ],
+)
+async def test_a_harmless_change_has_neither(action):
+    settings = named("ConfigMap", "settings", data={"image": "a"})
+    risk, _, headline = summary(await planned(action, objects=[settings]))
+    assert (risk, headline) == (Risk.MEDIUM, "")
+
+
+async def test_the_rollback_of_a_higher_limit_does_not_count_as_a_cut():
+    harness = await planned(limit("4Gi"), rollbackOnFailure=True)
+    assert summary(harness) == (Risk.MEDIUM, "pods may be replaced", "")
+
+
+async def test_the_reason_names_the_most_dangerous_of_several_steps():
+    others = ("kubectl scale deployment/web --replicas=4", "kubectl set env deployment/web A=b")
+    assert summary(await planned(*others)) == (Risk.MEDIUM, "pods may be replaced", "")
+    harness = await planned(*others, limit("64Mi"))
+    assert summary(harness) == (Risk.HIGH, CUT, "Cuts the memory limit of web by more than half.")
+    view = view_of(harness.request)
+    assert view.title == "Set limits.memory of web to 64Mi (3 steps)"
+    assert view.steps[2].rows[0].mark == "This cuts the limit by more than half."
+
+
+async def test_splitting_a_cut_into_steps_does_not_hide_it():
+    harness = await planned(limit("300Mi"), limit("200Mi"))
+    assert summary(harness) == (Risk.HIGH, CUT, "Cuts the memory limit of web by more than half.")
+
+
+def consumer(container, **spec):
+    live = pod()
+    live["spec"] |= {"containers": [{"name": "web", **container}], **spec}
+    return live
+
+
+def from_key(key):
+    reference = {"configMapKeyRef": {"name": "settings", "key": key}}
+    return consumer({"env": [{"name": "A", "valueFrom": reference}]})
+
+
+def mounting(mount, **source):
+    volumes = [{"name": "v", "configMap": {"name": "settings", **source}}]
+    return consumer(
+        {"volumeMounts": [{"name": "v", "mountPath": "/etc", **mount}]}, volumes=volumes
+    )
+
+
+@for_each(
+    ("user", "is_used"),
+    [
+        (consumer({"envFrom": [{"configMapRef": {"name": "settings"}}]}), True),
+        (consumer({"envFrom": [{"configMapRef": {"name": "other"}}]}), False),
+        (from_key("DB_HOST"), True),
+        (from_key("TIMEOUT"), False),
+        (mounting({}), True),
+        (mounting({"subPath": "TIMEOUT"}), False),
+        (mounting({}, items=[{"key": "DB_HOST", "path": "host"}]), True),
+        (mounting({}, items=[{"key": "TIMEOUT", "path": "DB_HOST"}]), False),
+    ],
+)
+async def test_removing_a_key_is_dangerous_if_pods_use_it(user, is_used):
+    settings = named("ConfigMap", "settings", data={"DB_HOST": "db", "TIMEOUT": "1"})
+    action = patch("configmap/settings", {"data": {"DB_HOST": None, "TIMEOUT": "9"}})
+    used = (
+        Risk.HIGH,
+        "the key DB_HOST, which pods use, is removed",
+        "Removes DB_HOST, which pods use, from settings.",
+    )
+    unused = (Risk.MEDIUM, "a ConfigMap is changed", "")
+    assert summary(await planned(action, objects=[settings, user])) == (used if is_used else unused)
+
+
+@for_each(("phase", "is_immediate"), [("Released", True), ("Failed", True), ("Bound", False)])
+async def test_a_reclaim_policy_that_deletes_data_is_critical(phase, is_immediate):
+    field = "persistentVolumeReclaimPolicy"
+    volume = named("PersistentVolume", "disk", spec={field: "Retain"}, status={"phase": phase})
+    harness = await planned(patch("pv/disk", {"spec": {field: "Delete"}}), objects=[volume])
+    risk, reason, headline = summary(harness)
+    assert (risk, reason) == (Risk.CRITICAL, "the reclaim policy deletes the data of the volume")
+    assert "Sets a reclaim policy that deletes the data of disk." in headline
+    [step] = harness.request.status.plan.steps
+    assert step.deletes == (("PersistentVolume disk",) if is_immediate else ())
+    assert (step.undo is None) == step.summary.endswith("cannot be undone") == is_immediate
+
+
+async def test_removing_a_finalizer_has_a_true_reason():
+    settings = named("ConfigMap", "settings")
+    settings["metadata"]["finalizers"] = ["example.com/a"]
+    removal = patch("configmap/settings", {"metadata": {"finalizers": None}})
+    assert summary(await planned(removal, objects=[settings])) == (
+        Risk.HIGH,
+        "a finalizer is removed, which can skip the cleanup of its controller",
+        "Removes a finalizer from settings, which can skip a cleanup.",
+    )
+    addition = patch("configmap/settings", {"metadata": {"finalizers": ["example.com/a", "b/c"]}})
+    harness = await planned(addition, objects=[settings], rollbackOnFailure=True)
+    assert summary(harness)[1] == "finalizers or owners change when the object is deleted"
+
+
+async def test_only_a_real_undo_is_spared_the_higher_risk():
+    harness = await planned(limit("4Gi"), verify={"enabled": False})
+    harness.sign("alice")
+    await harness.reconcile()
+    await harness.reconcile()
+    raised = harness.request
+    assert raised.phase is Phase.SUCCEEDED
+
+    async def undoing(action):
+        undo = ReconcilerHarness(name="undo", action=action, undoes=raised.metadata.name)
+        undo.cluster.put(harness.cluster.objects[harness.path])
+        undo.incident_repository.put(raised)
+        await undo.reconcile()
+        return undo
+
+    risk, reason, headline = summary(await undoing(f"{limit('512Mi')} --containers=web"))
+    assert (risk, reason, bool(headline)) == (Risk.MEDIUM, CUT, True)
+    assert (await undoing(f"{limit('64Mi')} --containers=web")).request.status.plan is None
+
+
+async def test_a_danger_of_a_later_release_is_ignored():
+    request = (await planned(limit("64Mi"))).request
+    assert view_of(as_stored(request, (Danger(reason="Unknown", field="spec"),))).dangers == ""
+
+
+@for_each("rule", RULES)
+def test_every_reason_is_translated(rule):
+    clause = rule.clause.format(field="memory", repository="docker.io/library/web")
+    assert Language(Locale.ZH_TW).translate(clause) != clause
