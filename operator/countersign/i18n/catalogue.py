@@ -82,10 +82,10 @@ def read_catalogue(name: str, *, translated: bool = True) -> Catalogue:
 def read_texts(name: str) -> Iterator[tuple[str, str]]:
     """Return the English texts of a catalogue, each with its translation."""
     for file in sorted((_FOLDER / name).glob("*.po")):
-        yield from read_file(file)
+        yield from _read_file(file)
 
 
-def read_file(file: Path) -> Iterator[tuple[str, str]]:
+def _read_file(file: Path) -> Iterator[tuple[str, str]]:
     """Return the English texts of one file, each with its translation."""
     for match in _ENTRY.finditer(file.read_text("utf-8")):
         singular, plural, translation = (

@@ -7,7 +7,7 @@ import re
 from collections import Counter
 from pathlib import Path
 
-from countersign.i18n.catalogue import PLACEHOLDER, SEPARATORS, read_file, read_texts, split
+from countersign.i18n.catalogue import PLACEHOLDER, SEPARATORS, read_texts, split
 from countersign.i18n.language import MOST_PARTS
 from countersign.operations.model.operation import OPERATIONS
 
@@ -15,8 +15,6 @@ SOURCE = Path(__file__).parents[3] / "operator/countersign"
 FOLDER = SOURCE / "i18n/translations/zh_TW/stored"
 CATALOGUE = dict(read_texts("stored"))
 """Each text with its translation."""
-RELEASED = {text for text, _ in read_file(FOLDER / "released.po")}
-"""Texts that only earlier releases wrote. They are still in the status of their requests."""
 
 
 def test_every_entry_is_read_and_translated() -> None:
@@ -199,7 +197,7 @@ def test_no_text_is_outdated() -> None:
 
     outdated = [
         phrase
-        for text in CATALOGUE.keys() - RELEASED
+        for text in CATALOGUE
         for phrase in PHRASE.findall(PLACEHOLDER.sub("\n", text))
         if pieces(phrase.casefold().split()) > MOST_PIECES
     ]
