@@ -6,6 +6,7 @@ import pytest
 
 from countersign.api.phase import Phase
 from countersign.evidence.drift import Drift, drift
+from countersign.i18n.language import Language, Locale
 from countersign.view.request import view_of
 from tests.support.harnesses.reconciler import ReconcilerHarness
 from tests.support.objects.builders import workload
@@ -58,7 +59,8 @@ async def test_the_plan_has_the_value_of_the_dry_run_and_the_digest_of_the_reque
     [step] = plan.steps
     assert step.changes[0].after == f"web:2@sha256:{'a' * 64}"
     assert plan.digest == plain.request.status.plan.digest
-    assert plan.warnings[0].startswith(f"Admission rewrites {IMAGE} of Deployment shop/web")
+    assert step.summary.endswith("to web:2 (3 pods); admission rewrites what was requested")
+    assert Language(Locale.ZH_TW).translate(step.summary).endswith("准入控制會改寫所申請的值")
     await harness.reconcile()
     live = harness.cluster.objects[harness.path]
     assert (harness.phase, drift(step, live)) == (Phase.SUCCEEDED, ())

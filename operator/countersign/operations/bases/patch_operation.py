@@ -33,7 +33,7 @@ from countersign.operations.bases.stamp import (
 )
 from countersign.operations.model import affected_pods, risk
 from countersign.operations.model.affected_pods import AffectedPods
-from countersign.operations.model.change import APPROVAL_TIME, Change
+from countersign.operations.model.change import APPROVAL_TIME, Change, texts
 from countersign.operations.model.operation import OPERATIONS, Draft, Operation
 from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
 from countersign.operations.model.planned_change import PlannedChange
@@ -42,7 +42,7 @@ from countersign.operations.model.target import ObjectReference
 from countersign.operations.objects.rollout_status import change_progress, replaced_pods
 from countersign.operations.objects.secrets import HIDDEN
 from countersign.operations.reverse.reverse_patch import reverse_of
-from countersign.text.untrusted import clip, clip_before
+from countersign.text.untrusted import clip_before
 
 TRIES = 5
 DRY_RUN = StepContext("rehearsal", datetime(2000, 1, 1, tzinfo=UTC))
@@ -122,16 +122,12 @@ class PatchOperation(Operation):
     def _after_dry_run(self, draft: Draft, live: JsonObject, after: JsonObject) -> Draft:
         """Complete a draft with the result of the dry run."""
         changes = self._as_admitted(draft.changes, after)
-        warnings = tuple(
-            f"Admission rewrites {clip(admitted.field, 200)} of {self.one.described}, so the plan "
-            "shows the resulting value."
-            for requested, admitted in zip(draft.changes, changes, strict=True)
-            if admitted.after != requested.after
-        )[:1]
         if draft.undo is None and self.leaves_a_change:
             draft = replace(draft, undo=reverse_of(self, live, after))
-        summary = clip_before(draft.summary, replaced_pods(self.one.kind, changes, live, after))
-        return replace(draft, changes=changes, after=after, summary=summary, warnings=warnings)
+        end = replaced_pods(self.one.kind, changes, live, after)
+        if texts(changes) != texts(draft.changes):
+            end += "; admission rewrites what was requested"
+        return replace(draft, changes=changes, after=after, summary=clip_before(draft.summary, end))
 
     def _as_admitted(self, requested: tuple[Change, ...], after: JsonObject) -> tuple[Change, ...]:
         """Return the changes with the values of a dry run, which a webhook may have rewritten.

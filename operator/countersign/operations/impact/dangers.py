@@ -157,7 +157,7 @@ RULES = (
         "LimitCut",
         lambda field: field.cuts_limit,
         "a {field} limit is cut by more than half",
-        Phrase("This cuts the limit by more than half."),
+        Phrase("The request cuts this limit by more than half."),
         Phrase("Cuts the {field} limit of {name} by more than half."),
         at_least=Risk.HIGH,
         spares_reverse=True,

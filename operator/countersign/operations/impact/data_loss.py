@@ -29,8 +29,7 @@ def with_data_loss(operation: Operation, draft: Draft) -> Draft:
     if is_finalized:
         warning = f"Removing the last finalizer of {where} completes its deletion."
     elif _is_reclaimed(draft):
-        draft = replace(draft, deletes=(where,))
-        warning = f"No claim is bound to {where}, so Kubernetes deletes its data immediately."
+        return replace(draft, deletes=(where,), undo=None)
     elif claims := _claims(operation, draft):
         draft = replace(draft, deletes=claims)
         warning = (

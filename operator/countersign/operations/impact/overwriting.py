@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from itertools import chain
 
 from countersign.cluster import pods
 from countersign.cluster.interface import FIELD_MANAGER, Api, JsonObject, ObjectPath
@@ -15,7 +16,7 @@ from countersign.errors import ApiError
 from countersign.operations.model.affected_pods import loses_label
 from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.operation import Draft, Operation
-from countersign.operations.objects.fields import managers
+from countersign.operations.objects.fields import is_only_moved, managers
 from countersign.operations.objects.managed_fields import entries_of
 
 GITOPS_MANAGERS = {
@@ -58,8 +59,8 @@ async def cautions(api: Api, drafts: Sequence[tuple[Operation, Draft]]) -> list[
             continue
         if (replicas := draft.replicas) is not None:
             warnings += await _autoscalers(api, operation, replicas.after)
-        warnings += _gitops(operation, draft.changes, draft.live, draft.target.described)
-        warnings += _helm(operation, draft.changes, draft.live)
+        warnings += _gitops(operation, draft)
+        warnings += _helm(operation, draft)
         warnings += _owner(operation, draft.changes, draft.live)
     return warnings
 
@@ -100,27 +101,34 @@ def _autoscaler(autoscaler: JsonObject, wanted: int) -> str:
     )
 
 
-def _gitops(
-    operation: Operation, changes: Sequence[Change], live: JsonObject, draft_target: str
-) -> Iterator[Caution]:
+def _overwritten(draft: Draft, manager: str) -> Iterator[str]:
+    """Yield the fields of a manager that a draft changes."""
+    live = draft.live or {}
+    for change in draft.changes:
+        keys = keys_of(change.field)
+        if manager in managers(live, keys) and not is_only_moved(live, draft.after, keys):
+            yield change.field
+
+
+def _gitops(operation: Operation, draft: Draft) -> Iterator[Caution]:
     """Warn of each GitOps program that manages the deleted object or one of the changed fields."""
+    live = draft.live or {}
     for manager in dict.fromkeys(str(entry.get("manager")) for entry in entries_of(live)):
         program, will = GITOPS_MANAGERS.get(manager, ("", ""))
         if not program:
             continue
-        owned = (c.field for c in changes if manager in managers(live, keys_of(c.field)))
         if operation.is_deletion:
             yield Caution(
                 f"{program} manages {operation.one.described} and {will} create it again"
                 f"{_source(live)}. Delete it in Git instead.",
                 program,
             )
-        elif field := next(owned, None):
+        elif field := next(_overwritten(draft, manager), None):
             yield Caution(
                 f"{program} manages {field} of {operation.one.described} and {will} change it "
                 f"back{_source(live)}. Change it in Git instead.",
                 program,
-                draft_target,
+                draft.target.described,
             )
 
 
@@ -137,21 +145,19 @@ def _source(live: JsonObject) -> str:
     return f" (HelmRelease {release})" if release else ""
 
 
-def _helm(operation: Operation, changes: Sequence[Change], live: JsonObject) -> Iterator[Caution]:
+def _helm(operation: Operation, draft: Draft) -> Iterator[Caution]:
     """What the next upgrade of a Helm release does. Until then, Helm changes nothing."""
-    helm = [entry for entry in entries_of(live) if entry.get("manager") == "helm"]
+    helm = [entry for entry in entries_of(draft.live or {}) if entry.get("manager") == "helm"]
     if not helm:
         return
     where = operation.one.described
     if operation.is_deletion:
         yield Caution(f"Helm manages {where}, and the next helm upgrade may create it again.")
         return
-    for field in (change.field for change in changes):
-        # An earlier request may have taken the field from Helm. Annotations are usually our own.
-        of_release = {"helm"} if "annotations" in field else {"helm", FIELD_MANAGER}
-        if not of_release.isdisjoint(managers(live, keys_of(field))):
-            yield Caution(f"{_next_upgrade(helm, where, field)} Update the release as well.")
-            return
+    # An earlier request may have taken a field from Helm. Annotations are usually our own.
+    taken = (field for field in _overwritten(draft, FIELD_MANAGER) if "annotations" not in field)
+    if field := next(chain(_overwritten(draft, "helm"), taken), None):
+        yield Caution(f"{_next_upgrade(helm, where, field)} Update the release as well.")
 
 
 def _next_upgrade(entries: Sequence[JsonObject], where: str, field: str) -> str:

@@ -51,6 +51,18 @@ def _element(elements: list[Any], key: str, *, only_by_name: bool) -> Any:
     return candidates[index] if 0 <= index < len(candidates) else ABSENT
 
 
+def is_only_moved(live: JsonObject, after: JsonObject | None, keys: Sequence[str]) -> bool:
+    """Whether a field is in an element of a list that a change keeps as it is, at another index.
+
+    Plans compare elements without unique names by position, so an insertion changes all later ones.
+    """
+    for depth in range(1, len(keys)):
+        elements = value_at(after, keys[:depth])
+        if isinstance(elements, list) and value_at(live, keys[: depth + 1]) in elements:
+            return True
+    return False
+
+
 def owners(live: JsonObject, keys: Sequence[str]) -> list[JsonObject]:
     """Return the entries of ``managedFields`` that own a field or a part of it, oldest first.
 

@@ -7,6 +7,7 @@ with these keys, ``v:JSON`` for the element with this value, and ``.`` for the n
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
@@ -16,6 +17,7 @@ from countersign.operations.model.change import compact
 
 MANAGER = "countersign"
 _HORIZONTAL_POD_AUTOSCALER = "kube-controller-manager"
+_MAY_BE_ESCAPED = re.compile(r"[^ -~]|[<>&\\]")
 _DEFAULT_KEYS = {"protocol": "TCP"}
 """Keys that a manifest may omit."""
 
@@ -99,9 +101,9 @@ def element_entry(fields: JsonObject, element: Any) -> JsonObject | None:
     keys = list_keys(fields)
     if keys is None or not isinstance(element, dict) or not (key := element_key(element, keys)):
         return None
-    # The second lookup is slow, and only needed if the API server has escaped a character.
-    entry: JsonObject | None = fields.get(f"k:{key}")
-    return element_fields(fields).get(key) if entry is None else entry
+    if _MAY_BE_ESCAPED.search(key):  # A slow search, because the API server may spell it otherwise.
+        return element_fields(fields).get(key)
+    return fields.get(f"k:{key}")
 
 
 def entries_of(live: JsonObject) -> list[JsonObject]:

@@ -110,7 +110,7 @@ async def test_the_reason_names_the_most_dangerous_of_several_steps():
     assert summary(harness) == (Risk.HIGH, CUT, "Cuts the memory limit of web by more than half.")
     view = view_of(harness.request)
     assert view.title == "Set limits.memory of web to 64Mi (3 steps)"
-    assert view.steps[2].rows[0].mark == "This cuts the limit by more than half."
+    assert view.steps[2].rows[0].mark == "The request cuts this limit by more than half."
 
 
 async def test_splitting_a_cut_into_steps_does_not_hide_it():

@@ -190,6 +190,11 @@ async def test_a_port_that_flux_manages_has_the_same_warning_as_any_field(name) 
         "metadata": metadata,
         "spec": {"ports": [port]},
     }
-    patch = json.dumps({"spec": {"ports": [port | {"targetPort": 9090}]}})
-    [warning] = await warnings(service, action=f"kubectl patch svc/web --type=merge -p '{patch}'")
+
+    async def of_ports(*ports):
+        patch = json.dumps({"spec": {"ports": ports}})
+        return await warnings(service, action=f"kubectl patch svc/web --type=merge -p '{patch}'")
+
+    assert await of_ports({"port": 81, "protocol": "TCP"}, port) == [], "it is only moved"
+    [warning] = await of_ports(port | {"targetPort": 9090})
     assert warning.startswith(f"Flux manages spec.ports[{name.get('name', 0)}].targetPort of")
