@@ -14,7 +14,7 @@ from countersign.operations.model.change import keys_of
 from countersign.operations.model.phrases import unless_zero
 from countersign.operations.model.plan import MAX_NAMES, MeasuredRadius, Plan, PlanStep
 from countersign.operations.objects.secrets import contains_secret
-from countersign.text.untrusted import one_line
+from countersign.text.untrusted import clip, one_line
 from countersign.view.title import joined, step_title, titled_steps
 
 _MOST_SENTENCES, _MOST_NAMES, _LONGEST_COMMAND = 3, 2, 200
@@ -90,7 +90,9 @@ def _headlines(plan: Plan, language: Language) -> Iterator[Phrase]:
     sentences: dict[tuple[str, str], tuple[Phrase, list[str]]] = {}
     for danger, name in sorted(dangers, key=lambda pair: -pair[0].severity):
         if (headline := danger.rule.headline) is not None:
-            key = "".join(keys_of(danger.field)[-1:]) if "{field}" in headline.text else ""
+            key = (
+                clip("".join(keys_of(danger.field)[-1:]), 64) if "{field}" in headline.text else ""
+            )
             sentences.setdefault((headline.text, key), (headline.of(field=key), []))[1].append(name)
     for headline, names in sentences.values():
         yield headline.of(name=_some(names, language))
