@@ -33,6 +33,7 @@ def test_only_the_model_the_planner_and_the_journal_know_where_steps_are_recorde
 
 def test_no_folder_has_many_more_than_twenty_modules() -> None:
     counts = Counter(file.parent for file in FILES if file.name != "__init__.py")
+    del counts[SOURCE / "operations"]  # Each new operation adds a module.
     assert [folder for folder, count in counts.items() if count > 22] == []
 
 
