@@ -13,8 +13,6 @@ from countersign.operations.objects.images import repository_of
 from countersign.operations.objects.quantities import amount
 
 CONTAINERS = frozenset({"containers", "initContainers", "ephemeralContainers"})
-DELETING_POLICIES = ("Delete", "Recycle")
-"""The reclaim policies with which Kubernetes deletes the data of a released volume."""
 _PRIVILEGED = frozenset(
     {
         *("allowPrivilegeEscalation", "privileged", "procMount", "runtimeClassName", "sysctls"),
@@ -106,7 +104,7 @@ class ChangedField:
     @property
     def starts_reclaiming(self) -> bool:
         is_policy = self.path == ("spec", "persistentVolumeReclaimPolicy")
-        return is_policy and self.before == "Retain" and self.after in DELETING_POLICIES
+        return is_policy and stops_retaining(self.before, self.after)
 
     @property
     def changes_selector(self) -> bool:
@@ -116,7 +114,8 @@ class ChangedField:
     def removes_finalizer(self) -> bool:
         if self.path[-1] != "finalizers" or not isinstance(self.before, list):
             return False
-        return not isinstance(self.after, list) or any(f not in self.after for f in self.before)
+        kept = self.after if isinstance(self.after, list) else ()
+        return not {*map(str, self.before)} <= {*map(str, kept)}
 
     @property
     def is_replicas(self) -> bool:
@@ -128,6 +127,11 @@ class ChangedField:
         if not (self.is_replicas and isinstance(self.before, int) and isinstance(self.after, int)):
             return False
         return self.after >= max(_MANY_REPLICAS, 10 * self.before)
+
+
+def stops_retaining(before: object, after: object) -> bool:
+    """Whether a reclaim policy changes so that Kubernetes deletes the data of a released volume."""
+    return before == "Retain" and after in ("Delete", "Recycle")
 
 
 def _is_privileged(name: str) -> bool:

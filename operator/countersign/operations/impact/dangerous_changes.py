@@ -68,11 +68,11 @@ def dangers_of_draft(
         written = {keys_of(change.field) for change in draft.changes}
         differences = (d for d in differences if d.path in written or not _is_default(kind, d))
     repositories = None if live is None else _repositories(live)
+    used = {(field, key) for field in ("data", "binaryData") for key in used_keys}
     return _matches(
-        ChangedField(d.path, d.before, d.after, kind, live is None, repositories, is_used_key)
+        ChangedField(d.path, d.before, d.after, kind, live is None, repositories, d.path in used)
         for d in differences
         if d.path[:2] != ("metadata", "managedFields")
-        for is_used_key in [is_data(kind, d.path[0]) and d.path[-1] in used_keys]
     )
 
 

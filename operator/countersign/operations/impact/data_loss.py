@@ -8,7 +8,7 @@ from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, number, part
 from countersign.operations.bases.delete_operation import DeleteOperation
-from countersign.operations.impact.changed_field import DELETING_POLICIES
+from countersign.operations.impact.changed_field import stops_retaining
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.plan import MAX_NAMES
 from countersign.operations.model.risk import Reason, Risk, sensitivity
@@ -71,7 +71,7 @@ def _is_reclaimed(draft: Draft) -> bool:
         for version in (draft.live, draft.after)
     )
     is_released = part(draft.live, "status").get("phase") in ("Released", "Failed")
-    return is_released and before == "Retain" and after in DELETING_POLICIES
+    return is_released and stops_retaining(before, after)
 
 
 def _claims(operation: Operation, draft: Draft) -> tuple[str, ...]:

@@ -81,7 +81,7 @@ class _ChangedKeys:
         if pods.name_of(pod)[0] != self.target.namespace:
             return
         spec = part(pod, "spec")
-        files = {volume.get("name"): self._files(volume) for volume in listed(spec, "volumes")}
+        volumes = {volume.get("name"): volume for volume in listed(spec, "volumes")}
         init = listed(spec, "initContainers")
         ended = [container for container in init if container.get("restartPolicy") != "Always"]
         for container in (*init, *listed(spec, "containers")):
@@ -89,7 +89,7 @@ class _ChangedKeys:
                 yield _Use(keys, only_at_start=True)
             for mount in listed(container, "volumeMounts"):
                 has_sub_path = bool(mount.get("subPath") or mount.get("subPathExpr"))
-                if keys := _mounted_keys(mount, files.get(mount.get("name"), {})):
+                for keys in filter(None, self._in_mount(mount, volumes.get(mount.get("name"), {}))):
                     yield _Use(keys, only_at_start=has_sub_path or container in ended)
 
     def _in_environment(self, container: JsonObject) -> frozenset[str]:
@@ -101,25 +101,20 @@ class _ChangedKeys:
         single = (part(v, "valueFrom", f"{self.field}KeyRef") for v in listed(container, "env"))
         return self.keys & {str(ref.get("key")) for ref in single if ref.get("name") == name}
 
-    def _files(self, volume: JsonObject) -> dict[str, str]:
-        """Return the keys that a volume contains, by the paths of their files."""
-        files: dict[str, str] = {}
+    def _in_mount(self, mount: JsonObject, volume: JsonObject) -> Iterator[frozenset[str]]:
+        """Yield the keys that a mount includes as files, for each source of its volume."""
+        sub_path = str(mount.get("subPath") or "").rstrip("/")
         for projection in (volume, *listed(part(volume, "projected"), "sources")):
             source = part(projection, self.field)
             if source.get("name", source.get("secretName")) != self.target.name:
                 continue
             if items := listed(source, "items"):
-                files |= {str(i.get("path")): i["key"] for i in items if i.get("key") in self.keys}
-            else:
-                files |= {key: key for key in self.keys}
-        return files
+                prefix = f"{sub_path}/" if sub_path else ""
+                mounted = (item for item in items if f"{item.get('path')}/".startswith(prefix))
+                yield self.keys & {str(item.get("key")) for item in mounted}
+            else:  # Each key is a file of that name.
+                yield self.keys & {sub_path} if sub_path else self.keys
 
 
 def _data(version: JsonObject | None) -> JsonObject:
     return part(version, "data") | part(version, "binaryData")
-
-
-def _mounted_keys(mount: JsonObject, files: dict[str, str]) -> frozenset[str]:
-    """Return the keys whose files a mount includes."""
-    prefix = f"{str(mount['subPath']).rstrip('/')}/" if mount.get("subPath") else ""
-    return frozenset(key for path, key in files.items() if f"{path}/".startswith(prefix))

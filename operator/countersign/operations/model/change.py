@@ -25,6 +25,7 @@ REPLICAS = "spec.replicas"
 SCALED_REPLICAS = "replicas"
 """The field of the replicas that a custom kind has in its ``scale`` subresource."""
 _KEY = re.compile(r'\[("(?:[^"\\]|\\.)*"|[^\]]*)\]|\.?([A-Za-z0-9_-]+)')
+_ESCAPED_BY_GO = re.compile("[<>&\u2028\u2029]")
 _STRING = re.compile(r'"(?:[^"\\]|\\.)*"')
 
 
@@ -117,6 +118,11 @@ def is_path(field: str) -> bool:
 def compact(value: Any) -> str:
     """Return canonical JSON: with sorted keys and without spaces."""
     return json.dumps(value, sort_keys=True, separators=(",", ":"), ensure_ascii=False)
+
+
+def escaped_like_go(text: str) -> str:
+    """Return JSON with the characters escaped that Kubernetes programs escape for use in HTML."""
+    return _ESCAPED_BY_GO.sub(lambda match: f"\\u{ord(match[0]):04x}", text)
 
 
 def digest_of(value: Any) -> str:

@@ -7,17 +7,15 @@ with these keys, ``v:JSON`` for the element with this value, and ``.`` for the n
 from __future__ import annotations
 
 import json
-import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, part
-from countersign.operations.model.change import compact
+from countersign.operations.model.change import compact, escaped_like_go
 
 MANAGER = "countersign"
 _HORIZONTAL_POD_AUTOSCALER = "kube-controller-manager"
-_MAY_BE_ESCAPED = re.compile(r"[^ -~]|[<>&\\]")
 _DEFAULT_KEYS = {"protocol": "TCP"}
 """Keys that a manifest may omit."""
 
@@ -101,9 +99,7 @@ def element_entry(fields: JsonObject, element: Any) -> JsonObject | None:
     keys = list_keys(fields)
     if keys is None or not isinstance(element, dict) or not (key := element_key(element, keys)):
         return None
-    if _MAY_BE_ESCAPED.search(key):  # A slow search, because the API server may spell it otherwise.
-        return element_fields(fields).get(key)
-    return fields.get(f"k:{key}")
+    return fields.get(f"k:{key}", fields.get(f"k:{escaped_like_go(key)}"))
 
 
 def entries_of(live: JsonObject) -> list[JsonObject]:

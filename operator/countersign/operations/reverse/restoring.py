@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Sequence
 from copy import deepcopy
 from itertools import islice
 from typing import Any
 
 from countersign.cluster.interface import JsonObject
-from countersign.operations.model.change import compact, digest_of
+from countersign.operations.model.change import compact, digest_of, escaped_like_go
 from countersign.operations.objects.differences import ABSENT, field_path, is_same
 from countersign.operations.objects.fields import is_allocated, is_time
 from countersign.operations.reverse.edits import (
@@ -23,7 +22,6 @@ from countersign.operations.reverse.edits import (
 )
 
 _REPLICAS = ["spec", "replicas"]
-_ESCAPED_BY_GO = re.compile("[<>&\u2028\u2029]")
 _MAX_DEPTH = 64
 
 
@@ -198,4 +196,4 @@ def _starts_of(sequence: list[Any], elements: list[Any], starts: Iterable[int]) 
 
 def _like_kubectl(manifest: JsonObject) -> str:
     """The text that kubectl writes for a manifest, so that applying it again changes nothing."""
-    return _ESCAPED_BY_GO.sub(lambda match: f"\\u{ord(match[0]):04x}", compact(manifest)) + "\n"
+    return escaped_like_go(compact(manifest)) + "\n"

@@ -11,7 +11,7 @@ from countersign.operations.model.plan import Danger
 from countersign.operations.model.risk import Risk
 from countersign.view.request import view_of
 from tests.support.for_each import for_each
-from tests.support.harnesses.operation import pod
+from tests.support.harnesses.operation import assess, on, pod
 from tests.support.harnesses.reconciler import ReconcilerHarness
 from tests.support.objects.builders import workload
 
@@ -217,3 +217,41 @@ async def test_a_danger_of_a_later_release_is_ignored():
 def test_every_reason_is_translated(rule):
     clause = rule.clause.format(field="memory", repository="docker.io/library/web")
     assert Language(Locale.ZH_TW).translate(clause) != clause
+
+
+@for_each(("quantity", "phase"), [("64Mi", Phase.PENDING), ("400Mi", Phase.SUCCEEDED)])
+async def test_an_approved_plan_of_an_earlier_release_is_stale_only_if_its_risk_rises(
+    quantity, phase
+):
+    harness = await planned(limit(quantity), verify={"enabled": False})
+    stored = as_stored(harness.request, None)
+    harness.request = stored.with_status(
+        stored.status.model_copy(update={"risk_level": Risk.MEDIUM})
+    )
+    harness.sign("alice", "bob")
+    await harness.reconcile()
+    assert harness.phase is Phase.APPROVED
+    await harness.reconcile()
+    assert harness.phase is phase
+
+
+def test_a_rollout_undo_to_a_lower_limit_is_named_but_not_high():
+    def with_limit(memory):
+        container = {"name": "web", "resources": {"limits": {"memory": memory}}}
+        return {"spec": {"template": {"spec": {"containers": [container]}}}}
+
+    undo = on("RollbackRollout", "Deployment", "web")
+    risk, reasons = assess(undo, with_limit("4Gi"), after=with_limit("1Gi"))
+    assert (risk, reasons[0]) == (Risk.MEDIUM, CUT)
+
+
+async def test_a_shortened_plan_keeps_each_kind_of_danger():
+    keys = [f"{number:04}{'k' * 200}" for number in range(1400)]
+    settings = named("ConfigMap", "settings", data=dict.fromkeys(keys, "v"))
+    user = consumer({"envFrom": [{"configMapRef": {"name": "settings"}}]})
+    harness = await planned(patch("configmap/settings", {"data": None}), objects=[settings, user])
+    [step] = harness.request.status.plan.steps
+    assert (step.all_changes, [danger.reason for danger in step.dangers]) == (
+        (),
+        ["UsedKeyRemoved"],
+    )

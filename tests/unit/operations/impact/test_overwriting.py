@@ -98,6 +98,7 @@ async def test_custom_kinds_have_autoscalers_too() -> None:
 async def test_unrelated_autoscalers_and_changes_are_ignored() -> None:
     assert await warnings(autoscaler(6, 9, target="api")) == []
     assert await warnings(autoscaler(6, 9), action="kubectl label deployment/web a=b") == []
+    assert await warnings(autoscaler(6, 9), action="kubectl delete deployment/web") == []
 
 
 def written_by(manager: str) -> list[dict[str, Any]]:
