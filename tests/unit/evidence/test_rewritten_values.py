@@ -7,8 +7,10 @@ import pytest
 from countersign.api.phase import Phase
 from countersign.evidence.drift import Drift, drift
 from countersign.i18n.language import Language, Locale
+from countersign.operations.model.plan import PlanStep
 from countersign.view.request import view_of
 from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.objects import plans
 from tests.support.objects.builders import workload
 from tests.support.virtual_time import LoopClock, in_virtual_time
 
@@ -93,6 +95,24 @@ async def test_the_title_has_the_replicas_that_admission_allows():
     await harness.reconcile()
     view = view_of(harness.request)
     assert (view.title, view.effect) == ("Scale web from 3 to 4 replicas", "Adds 1 pod.")
+    [step], live = harness.request.status.plan.steps, workload(replicas=4)
+    assert "another client" not in step.operation.progress(step.planned, live).message
+
+
+@pytest.mark.parametrize(
+    ("field", "drifts"), [("metadata.annotations.at", False), ("spec.hostname", True)]
+)
+def test_after_a_rollout_undo_only_the_time_in_an_annotation_may_change(field, drifts):
+    changes = [
+        {"field": "spec.template", "before": "revision 3", "after": "revision 2"},
+        {"field": f"spec.template.{field}", "before": '"1700000003"', "after": '"1700000002"'},
+    ]
+    undo = PlanStep.model_validate(plans.step("RollbackRollout") | {"changes": changes})
+    template = {
+        "metadata": {"annotations": {"at": "1700000009"}},
+        "spec": {"hostname": "1700000009"},
+    }
+    assert bool(drift(undo, workload(uid=undo.target.uid, template=template))) is drifts
 
 
 @pytest.mark.parametrize("value", ["2147483648", "1073741824", "2026-01-01T10:00:00Z"])

@@ -101,18 +101,18 @@ def _sorted(dangers: Iterable[DangerousChange]) -> list[DangerousChange]:
 
 
 def _applying_rules(field: ChangedField) -> Iterator[DangerousChange]:
-    """Yield the rules that apply to a field, up to the first one that raises the risk."""
-    if is_data(field.kind, field.path[0]) and not field.is_used_key:
-        return  # The keys of a ConfigMap or Secret mean nothing to Kubernetes.
-    for rule in RULES:
-        if rule.applies(field):
+    """Yield the rules that apply to a field. Of those in one group, only the first one counts."""
+    # The keys of a ConfigMap or Secret mean nothing to Kubernetes, whatever their names are.
+    rules = RULES if not is_data(field.kind, field.path[0]) else (_BY_REASON["UsedKeyRemoved"],)
+    groups = set()
+    for rule in rules:
+        if (rule.raises or rule.reason) not in groups and rule.applies(field):
+            groups.add(rule.raises or rule.reason)
             repository = repository_of(field.after) if rule.raises == "image" else ""
             clause = rule.clause.format(
                 field=clip(field.label, _NAME_LIMIT), repository=clip(repository, _NAME_LIMIT)
             )
             yield DangerousChange(rule, path_text(field.path), clause)
-            if rule.raises or field.is_used_key:
-                return
 
 
 def _from_texts(

@@ -255,3 +255,26 @@ async def test_a_shortened_plan_keeps_each_kind_of_danger():
         (),
         ["UsedKeyRemoved"],
     )
+
+
+async def test_among_equal_risks_the_reason_is_that_of_the_worse_change():
+    api = workload(name="api", uid="api", template={"spec": {"containers": [WEB]}})
+    cut = "kubectl set resources deployment/api --limits=memory=64Mi"
+    harness = await planned(cut, of_container(securityContext={"runAsUser": 0}), objects=[api])
+    assert summary(harness)[:2] == (Risk.HIGH, "runAsUser changes the privileges of pods")
+
+
+def test_one_rule_does_not_hide_another_one_on_the_same_field():
+    after = {"spec": {"secretStore": {"claimName": "data"}}}
+    job = on("Patch", "Job", "task", patch={"patch": "{}"})
+    assert assess(job, {"spec": {}}, after=after).risk is Risk.CRITICAL
+
+
+async def test_a_rollback_that_would_reclaim_a_released_volume_is_critical():
+    field = "persistentVolumeReclaimPolicy"
+    volume = named("PersistentVolume", "disk", spec={field: "Delete"}, status={"phase": "Failed"})
+    retain = patch("pv/disk", {"spec": {field: "Retain"}})
+    assert summary(await planned(retain, objects=[volume]))[0] is Risk.HIGH
+    assert (
+        summary(await planned(retain, objects=[volume], rollbackOnFailure=True))[0] is Risk.CRITICAL
+    )

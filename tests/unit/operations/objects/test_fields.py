@@ -7,12 +7,12 @@ from countersign.operations.model.change import Change, keys_of
 from countersign.operations.objects.fields import is_generated, managers
 from tests.support.for_each import for_each
 
-MOUNTS = [{"name": "data", "mountPath": "/a"}, {"name": "data", "mountPath": "/b"}]
+MOUNTS = [{"name": "data", "mountPath": "/a"}, {"name": "data", "mountPath": "/b&c"}]
 WEB = {"name": "web", "ports": [{"containerPort": 80}], "volumeMounts": MOUNTS}
 OF_FLUX = {
     "f:resources": {},
     "f:ports": {'k:{"containerPort":80,"protocol":"TCP"}': {"f:hostPort": {}}},
-    "f:volumeMounts": {'k:{"mountPath":"/b"}': {"f:subPath": {}}},
+    "f:volumeMounts": {'k:{"mountPath":"/b&c"}': {"f:subPath": {}}},
 }
 OF_SCRIPT = {"f:resources": {"f:limits": {"f:cpu": {}}}}
 

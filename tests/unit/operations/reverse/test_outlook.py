@@ -44,3 +44,19 @@ async def test_what_approvers_read_is_what_an_undo_does(actions, extent, sentenc
     assert (harness.phase, view_of(request).undo) == (Phase.SUCCEEDED, sentence)
     assert tuple(step.index for step in request.left_to_undo) == outlook.undone
     assert bool(caveats(request)) == bool(lasting)
+
+
+async def test_a_restart_counts_as_undone_if_the_undo_repeats_it():
+    configure = """kubectl patch configmap/settings -p '{"data": {"new": "1"}}'"""
+    steps = [{"action": configure}, {"action": "kubectl rollout restart deployment/web"}]
+    harness = ReconcilerHarness(action=None, steps=steps)
+    container = {"name": "web", "envFrom": [{"configMapRef": {"name": "settings"}}]}
+    harness.cluster.put(workload(template={"spec": {"containers": [container]}}))
+    metadata = {"name": "settings", "namespace": "shop"}
+    harness.cluster.put(
+        {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"a": "b"}}
+    )
+    await harness.reconcile()
+    plan = harness.request.status.plan
+    assert (undo_outlook(plan).extent, undo_outlook(plan).undone) == ("all", (0,))
+    assert list(undo_outlook(plan, [1]).lasting) == [1]
