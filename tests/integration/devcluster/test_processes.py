@@ -7,6 +7,7 @@ import signal
 import subprocess
 import sys
 from collections.abc import Iterator
+from itertools import chain
 from pathlib import Path
 
 import pytest
@@ -158,3 +159,10 @@ def _running(pid: int) -> bool:
         return stat.read_text("utf-8").rpartition(")")[2].split()[0] != "Z"
     except FileNotFoundError:
         return False
+
+
+def test_a_port_is_not_given_out_again_while_its_server_is_stopped(monkeypatch) -> None:
+    taken = free_port()
+    candidates = chain([taken], range(18_000, 30_000))
+    monkeypatch.setattr("random.SystemRandom.randint", lambda *_: next(candidates))
+    assert free_port() != taken
