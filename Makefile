@@ -166,6 +166,10 @@ lint-workflows: $(SYNCED) ## Run actionlint (built on first use)
 bench: $(SYNCED) ## Measure approvals, compared with a bare client and a plain Kopf operator
 	@$(RUN)/python -m benchmarks.approval
 
+bench-incidents: $(SYNCED) ## Repair generated incidents on real nodes, judged by traffic (ARGS="--seed 1 --count 12")
+	@! docker info > /dev/null 2>&1 || GOBIN=$(CURDIR)/$(RUN) $(RUN)/go install sigs.k8s.io/kind@v$(KIND_VERSION)
+	@$(RUN)/python -m benchmarks.incidents $(ARGS)
+
 bench-search: $(SYNCED) ## Measure quality and speed of the knowledge base's search in each store
 	@$(RUN)/python -m benchmarks.search
 
@@ -211,4 +215,4 @@ $(NPM): tests/browser/package.json tests/browser/package-lock.json | $(UV)
 	  --prefix $(@D) --loglevel=error --ignore-scripts --no-audit --no-fund
 	@touch $@
 
-.PHONY: help demo test test-rest test-full test-twin-short test-oldest-short test-stored test-releases test-unit test-chaos test-twin test-oldest test-compat test-argocd test-delivery test-alerts test-chart test-browser test-kind test-node test-image image site release-files release lint lint-workflows bench bench-search cluster generate format lock clean
+.PHONY: help demo test test-rest test-full test-twin-short test-oldest-short test-stored test-releases test-unit test-chaos test-twin test-oldest test-compat test-argocd test-delivery test-alerts test-chart test-browser test-kind test-node test-image image site release-files release lint lint-workflows bench bench-incidents bench-search cluster generate format lock clean

@@ -23,7 +23,8 @@ from tests.node import workloads
 from tests.support.services import images
 
 
-def main(arguments: Sequence[str]) -> int:
+def run_on_nodes(target: str, module: str, arguments: Sequence[str]) -> int:
+    """Run a module against a new cluster, and return its exit status."""
     use_kind = _docker_runs()
     try:
         if missing := [name for name in ("podman", "mmdebstrap") if not shutil.which(name)]:
@@ -32,12 +33,12 @@ def main(arguments: Sequence[str]) -> int:
             confined.prepare()
         busybox = next(debian_packages("busybox-static").glob("**/bin/busybox"))
     except (MissingToolError, UnsupportedError) as error:
-        print(f"SKIPPED test-node: {error}")
+        print(f"SKIPPED {target}: {error}")
         if not use_kind:
             print("Docker is not running, so kind was not used. See CONTRIBUTING.md.")
         return 0
     build(HELM_BUNDLE)
-    suite = [sys.executable, "-m", "tests.node.suite", *arguments]
+    suite = [sys.executable, "-m", module, *arguments]
     folder = Path(tempfile.mkdtemp(prefix="countersign-images-"))
     guard = Guard(folder)  # It removes the folder even if this process is killed.
     try:
@@ -67,4 +68,4 @@ def _run_on_kind(command: Sequence[str], folder: Path) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1:]))
+    sys.exit(run_on_nodes("test-node", "tests.node.suite", sys.argv[1:]))

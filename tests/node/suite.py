@@ -27,7 +27,7 @@ _SERVER = {
 
 def main(arguments: Sequence[str]) -> int:
     with start(Options(Source.CURRENT, install=False)) as cluster:
-        _install(cluster)
+        install(cluster, later_check=38)  # After web:late crashes.
     env = {**os.environ, "COUNTERSIGN_NODE_TESTS": "1"}
     # Confined nodes cannot write to the checkout.
     command = [
@@ -49,7 +49,8 @@ def main(arguments: Sequence[str]) -> int:
     return 0 if statuses - {pytest.ExitCode.NO_TESTS_COLLECTED} == {pytest.ExitCode.OK} else 1
 
 
-def _install(cluster: Cluster) -> None:
+def install(cluster: Cluster, *, later_check: int) -> None:
+    """Install the chart. `later_check` is the delay of the check whether a request helped."""
     cluster.kubectl("apply", "--filename", USERS_MANIFEST)
     cluster.kubectl(
         "label", "namespace", NAMESPACE[1], "pod-security.kubernetes.io/enforce=restricted"
@@ -58,9 +59,7 @@ def _install(cluster: Cluster) -> None:
     cluster.kubectl(*NAMESPACE, "create", "secret", "generic", "countersign-server", *settings)
     helm = Helm(cluster.state, cluster.env)
     values = {"image": {"repository": "localhost/countersign"}, "server": {"enabled": True}}
-    values["operator"] = {
-        "env": {"COUNTERSIGN_REVERT_CHECK_SECONDS": 38}
-    }  # After web:late crashes.
+    values["operator"] = {"env": {"COUNTERSIGN_REVERT_CHECK_SECONDS": later_check}}
     try:
         helm.run("install", *RELEASE, "--take-ownership", "--wait", values=values)
     except RuntimeError:

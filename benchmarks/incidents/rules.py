@@ -1,0 +1,140 @@
+"""The four rules, judged by the traffic that a Service has answered.
+
+The benchmark applies them on real nodes, and a unit test applies them on virtual time.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import datetime
+from statistics import fmean
+
+from benchmarks.incidents.incident import Incident, JsonObject
+
+BEFORE, AFTER = 45, 45
+"""For how many seconds the traffic is recorded before the approval, and after the verdict."""
+VERIFY_TIMEOUT, OBSERVE_FOR, LATER_CHECK = 150, 75, 45
+"""Seconds."""
+PROMPT = 60
+"""Seconds from plain harm until the rollback has to start."""
+
+_STEADY = 30
+"""Seconds, which are more than a cycle of any fault."""
+_GAP = 15
+"""Seconds that a rollout may need to replace pods that it has stopped."""
+_SETTLING = 4
+"""Seconds until a Service follows a change of its pods."""
+
+
+def request_spec(incident: Incident, unready_pods: list[str]) -> JsonObject:
+    """Return the spec of the request that repairs an incident."""
+    spec: JsonObject = {
+        "steps": [{"action": command} for command in incident.runbook(unready_pods)],
+        "verify": {"timeout": f"{VERIFY_TIMEOUT}s"},
+    }
+    if incident.has_rollback:
+        spec["rollbackOnFailure"] = True
+        spec["observeFor"] = f"{OBSERVE_FOR}s"
+    return spec
+
+
+@dataclass(frozen=True)
+class Record:
+    """What happened in one incident. Times are seconds since the approval."""
+
+    incident: Incident
+    serving: list[int]
+    """How many pods answered in each second, from ``BEFORE`` seconds before the approval."""
+    approved_at: datetime
+    status: JsonObject
+    """The request's status when the recording ended."""
+
+    def during(self, start: int, end: int | None = None) -> list[int]:
+        return self.serving[max(0, BEFORE + start) : None if end is None else BEFORE + end]
+
+    @property
+    def ended(self) -> int:
+        finished = next(c for c in self.status["conditions"] if c["type"] == "Finished")
+        return self._seconds(finished["lastTransitionTime"])
+
+    @property
+    def rolled_back(self) -> int | None:
+        """When the rollback started; None if there was none."""
+        entries = self.status["progress"].get("rollback", ())
+        return min((self._seconds(entry["startedAt"]) for entry in entries), default=None)
+
+    @property
+    def plain_harm(self) -> int | None:
+        """When fewer pods began to answer than before, beyond what a rollout needs."""
+        incident, before = self.incident, min(self.during(-_STEADY, 0))
+        allowed = min(before, incident.replicas - incident.may_be_unavailable)
+        serving = self.during(0, self.ended if self.rolled_back is None else self.rolled_back)
+        for second, count in enumerate(serving):
+            is_gap = second < _GAP and max(serving[second : _GAP + 1]) >= allowed
+            if count < allowed and not is_gap:
+                return second
+        return None
+
+    @property
+    def delay(self) -> int | None:
+        """Seconds from plain harm to the rollback; None unless both happened."""
+        harm, rollback = self.plain_harm, self.rolled_back
+        return None if harm is None or rollback is None else rollback - harm
+
+    def _seconds(self, time: str) -> int:
+        return round((datetime.fromisoformat(time) - self.approved_at).total_seconds())
+
+
+def violations(record: Record) -> dict[int, str]:
+    """Return what is wrong, by the number of the rule."""
+    rules = (_helpful_stays, _harmful_is_rolled_back, _rollback_does_no_harm, _verdicts_are_true)
+    results = {number: rule(record) for number, rule in enumerate(rules, start=1)}
+    return {number: problem for number, problem in results.items() if problem}
+
+
+def _helpful_stays(record: Record) -> str | None:
+    if (rollback := record.rolled_back) is None:
+        return None
+    if record.incident.repair == "right":
+        return "a right repair was rolled back"
+    before, gained = max(record.during(-_STEADY, 0)), min(record.during(rollback - 20, rollback))
+    if record.incident.repair == "partly right" and gained > before:
+        return f"it was rolled back while {gained} pods answered instead of {before}"
+    return None
+
+
+def _harmful_is_rolled_back(record: Record) -> str | None:
+    if record.incident.repair != "harmful" or not record.incident.has_rollback:
+        return None
+    if record.rolled_back is None:
+        return "a harmful repair was not rolled back"
+    if (delay := record.delay) is not None and delay > PROMPT:
+        return f"the rollback started {delay} s after the harm was plain"
+    return None
+
+
+def _rollback_does_no_harm(record: Record) -> str | None:
+    if (rollback := record.rolled_back) is None:
+        return None
+    had, left = min(record.during(rollback - _STEADY, rollback)), max(record.serving[-_STEADY:])
+    return f"the rollback left {left} answering pods of {had}" if left < had else None
+
+
+def _verdicts_are_true(record: Record) -> str | None:
+    incident, status, ended = record.incident, record.status, record.ended
+    afterward = record.during(ended + _SETTLING)
+    is_healthy = min(afterward) == incident.replicas
+    conditions = {condition["type"]: condition["status"] for condition in status["conditions"]}
+    # Without an observation, a fault that is new and comes late is left to the later check.
+    could_know = incident.has_rollback or incident.repair != "harmful"
+    if conditions.get("Verified") == "True" and could_know and not is_healthy:
+        return f"it was verified, but {fmean(afterward):.1f} of {incident.replicas} pods answered"
+    if status["phase"] == "Failed" and incident.repair == "right":
+        return "a right repair failed"
+    for workload in status["progress"].get("recovery", ()):
+        if workload.get("recovered") is (not is_healthy):
+            return f"recovered is {not is_healthy}, but {fmean(afterward):.1f} pods answered"
+    answer = status.get("helped", {}).get("answer")
+    if answer == ("No" if is_healthy else "Yes"):
+        return f"helped is {answer}, but {fmean(afterward):.1f} pods answered"
+    return None
