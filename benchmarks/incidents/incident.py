@@ -103,7 +103,7 @@ class Incident:
             return extent if fault == name else "none"
 
         variables = {
-            "SOME": "web-2" if self.workload == "statefulset" else node,
+            "SOME": "web-0" if self.workload == "statefulset" else node,
             "START_AFTER": "0" if self.workload == "worker" else str(START_AFTER),
             "NEEDS_MEMORY": extent if fault == "memory" else "all",
             "BAD_DISK": "some" if self.repair == "partly right" else "none",
@@ -151,6 +151,8 @@ class Incident:
         if self.workload == "recreate":
             spec["strategy"] = {"type": "Recreate"}
         if self.workload == "statefulset":
+            # With OrderedReady, Kubernetes does not replace a broken pod, whatever the repair.
+            spec["podManagementPolicy"] = "OrderedReady" if self.state == "healthy" else "Parallel"
             spec["serviceName"] = "web"
         metadata = {"name": "web", "labels": labels}
         return {"apiVersion": "apps/v1", "kind": self.kind, "metadata": metadata, "spec": spec}
@@ -161,17 +163,15 @@ class Incident:
         is_stuck = self.state == "stuck rollout" and self.fault is not None
         return self._commands(self.fault, is_broken=True) if is_stuck else []
 
-    def runbook(self, unready_pods: list[str]) -> list[str]:
-        """The commands of the repair. A StatefulSet does not replace pods that are not ready."""
-        commands = [f"kubectl set env {self._target} LOG_LEVEL=debug"]
-        if self.repair != "useless" and (self.fault or self.new_fault):
-            commands = [
-                *self._commands(self.fault, is_broken=False),
-                *self._commands(self.new_fault, is_broken=True),
-            ]
-        if self.workload == "statefulset" and not self._waits_for_the_kubelet:
-            commands += (f"kubectl delete pod {name}" for name in unready_pods[:1])
-        return commands
+    @property
+    def runbook(self) -> list[str]:
+        """The commands of the repair."""
+        if self.repair == "useless" or not (self.fault or self.new_fault):
+            return [f"kubectl set env {self._target} LOG_LEVEL=debug"]
+        return [
+            *self._commands(self.fault, is_broken=False),
+            *self._commands(self.new_fault, is_broken=True),
+        ]
 
     @property
     def _waits_for_the_kubelet(self) -> bool:

@@ -26,10 +26,10 @@ _SETTLING = 4
 """Seconds until a Service follows a change of its pods."""
 
 
-def request_spec(incident: Incident, unready_pods: list[str]) -> JsonObject:
+def request_spec(incident: Incident) -> JsonObject:
     """Return the spec of the request that repairs an incident."""
     spec: JsonObject = {
-        "steps": [{"action": command} for command in incident.runbook(unready_pods)],
+        "steps": [{"action": command} for command in incident.runbook],
         "verify": {"timeout": f"{VERIFY_TIMEOUT}s"},
     }
     if incident.has_rollback:
@@ -107,7 +107,10 @@ def _harmful_is_rolled_back(record: Record) -> str | None:
     if record.incident.repair != "harmful" or not record.incident.has_rollback:
         return None
     if record.rolled_back is None:
-        return "a harmful repair was not rolled back"
+        # An earlier step can have started good pods before a later one got stuck.
+        before, left = record.during(-_STEADY, 0), min(record.during(record.ended))
+        has_helped = left > min(before) and left >= max(before)
+        return None if has_helped else "a harmful repair was not rolled back"
     if (delay := record.delay) is not None and delay > PROMPT:
         return f"the rollback started {delay} s after the harm was plain"
     return None
@@ -116,6 +119,9 @@ def _harmful_is_rolled_back(record: Record) -> str | None:
 def _rollback_does_no_harm(record: Record) -> str | None:
     if (rollback := record.rolled_back) is None:
         return None
+    incident = record.incident
+    if (incident.fault if incident.repair == "useless" else incident.new_fault) == "late crash":
+        return None  # These pods would have stopped answering without the rollback too.
     had, left = min(record.during(rollback - _STEADY, rollback)), max(record.serving[-_STEADY:])
     return f"the rollback left {left} answering pods of {had}" if left < had else None
 
@@ -132,7 +138,10 @@ def _verdicts_are_true(record: Record) -> str | None:
     if status["phase"] == "Failed" and incident.repair == "right":
         return "a right repair failed"
     for workload in status["progress"].get("recovery", ()):
-        if workload.get("recovered") is (not is_healthy):
+        if workload.get("asBefore"):
+            if incident.state == "healthy" or max(afterward) < min(record.during(-_STEADY, 0)):
+                return f"it is called as before, but {fmean(afterward):.1f} pods answered"
+        elif workload.get("recovered") is (not is_healthy):
             return f"recovered is {not is_healthy}, but {fmean(afterward):.1f} pods answered"
     answer = status.get("helped", {}).get("answer")
     if answer == ("No" if is_healthy else "Yes"):

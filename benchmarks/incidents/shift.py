@@ -75,10 +75,9 @@ def _repair(team: Team, incident: Incident) -> JsonObject:
     """Propose and approve the repair. Return its status some time after the verdict."""
 
     def status() -> JsonObject:
-        return team.request("repair")["status"]
+        return dict(team.request("repair")["status"])
 
-    unready = [pod["metadata"]["name"] for pod in team.every("Pod") if not is_ready(pod)]
-    team.propose("repair", **rules.request_spec(incident, unready))
+    team.propose("repair", **rules.request_spec(incident))
     team.planned("repair")
     team.approve("repair")
     _until(lambda: status()["phase"] in TERMINAL)

@@ -26,12 +26,12 @@ def test_the_suite_is_skipped_with_the_reason_if_a_prerequisite_is_missing(
 ) -> None:
     monkeypatch.setenv("PATH", str(tmp_path))
     monkeypatch.setattr(os, "geteuid", lambda: 1000)
-    assert cluster.main([]) == 0
+    assert cluster.run_on_nodes("test-node", "tests.node.suite", []) == 0
     assert "SKIPPED test-node: building the image requires podman" in capsys.readouterr().out
 
     for name in ("podman", "mmdebstrap"):
         (tmp_path / name).touch(0o755)
-    assert cluster.main([]) == 0
+    assert cluster.run_on_nodes("test-node", "tests.node.suite", []) == 0
     assert "SKIPPED test-node: confined nodes require root" in capsys.readouterr().out
 
 
