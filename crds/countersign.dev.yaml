@@ -3901,6 +3901,36 @@ spec:
                         type: string
                         description: What could not be measured, and why.
                         maxLength: 1024
+                  unhealthy:
+                    type: array
+                    description: The affected workloads that were unhealthy when the plan was made. Not
+                      part of the digest.
+                    maxItems: 32
+                    items:
+                      type: object
+                      description: The health of a workload at one time.
+                      properties:
+                        name:
+                          type: string
+                          description: For example, Deployment shop/web.
+                          maxLength: 400
+                        ready:
+                          type: integer
+                          description: The number of its ready pods.
+                          minimum: 0
+                        desired:
+                          type: integer
+                          description: The number of pods that it should have.
+                          minimum: 0
+                        fault:
+                          type: string
+                          description: The most common reason why its pods are failing, for example ImagePullBackOff.
+                            Absent if no pod is failing.
+                          maxLength: 128
+                      required:
+                      - name
+                      - ready
+                      - desired
                   flapping:
                     type: string
                     description: A warning that the targets were changed frequently in the recent past,
@@ -4141,6 +4171,10 @@ spec:
                           description: The UID of the ConfigMap in which the step saved the values that
                             it replaced.
                           maxLength: 64
+                        verifyingSince:
+                          type: string
+                          description: When its verification started. The timeout counts from then.
+                          format: date-time
                         waited:
                           type: integer
                           description: How many of the waits after the step have ended.
@@ -4310,10 +4344,52 @@ spec:
                       rollBack:
                         type: boolean
                         description: Whether the failure triggers the rollback.
+                      wait:
+                        type: integer
+                        description: 'If a wait after that step has failed: its index.'
+                        minimum: 0
                     required:
                     - reason
                     - message
                     - rollBack
+                  improved:
+                    type: array
+                    description: 'After a failure of a plan of format 5: the workloads that the change
+                      has helped. Absent until the operator has determined them.'
+                    maxItems: 32
+                    items:
+                      type: object
+                      description: A workload that had more ready pods after the failed request than before
+                        it.
+                      properties:
+                        workload:
+                          type: string
+                          description: For example, Deployment shop/web.
+                          maxLength: 400
+                        readyBefore:
+                          type: integer
+                          description: Its ready pods before the request.
+                          minimum: 0
+                        ready:
+                          type: integer
+                          description: Its ready pods with the change.
+                          minimum: 0
+                        desired:
+                          type: integer
+                          description: The number of pods that it should have.
+                          minimum: 0
+                        keptSteps:
+                          type: array
+                          description: The indexes of the steps that are not rolled back, because it depends
+                            on them. Empty if they are rolled back anyway.
+                          maxItems: 32
+                          items:
+                            type: integer
+                      required:
+                      - workload
+                      - readyBefore
+                      - ready
+                      - desired
                   rollback:
                     type: array
                     description: The steps whose rollback has started, last step first.
@@ -4367,6 +4443,10 @@ spec:
                           description: The UID of the ConfigMap in which the step saved the values that
                             it replaced.
                           maxLength: 64
+                        verifyingSince:
+                          type: string
+                          description: When its verification started. The timeout counts from then.
+                          format: date-time
                         waited:
                           type: integer
                           description: How many of the waits after the step have ended.
@@ -4505,6 +4585,10 @@ spec:
                           description: The UID of the ConfigMap in which the step saved the values that
                             it replaced.
                           maxLength: 64
+                        verifyingSince:
+                          type: string
+                          description: When its verification started. The timeout counts from then.
+                          format: date-time
                         waited:
                           type: integer
                           description: How many of the waits after the step have ended.
@@ -4605,6 +4689,9 @@ spec:
                           type: boolean
                           description: Whether its rollout is complete and its pods are ready. Absent
                             if that is unknown.
+                        asBefore:
+                          type: boolean
+                          description: True if it has not recovered, but is no worse than before the request.
                         message:
                           type: string
                           description: Why it is not known to have recovered.
@@ -4631,6 +4718,152 @@ spec:
                 maxItems: 32
                 items:
                   type: integer
+              waitingSince:
+                type: string
+                description: 'For a request without status.progress: when its latest verification or observation
+                  started.'
+                format: date-time
+              workloads:
+                type: array
+                description: The health of the workloads that the request changes, from just before its
+                  first step until the operator last looked.
+                maxItems: 32
+                items:
+                  type: object
+                  description: The latest health of a workload, and what the operator has seen since the
+                    request started.
+                  properties:
+                    name:
+                      type: string
+                      description: For example, Deployment shop/web.
+                      maxLength: 400
+                    ready:
+                      type: integer
+                      description: The number of its ready pods.
+                      minimum: 0
+                    desired:
+                      type: integer
+                      description: The number of pods that it should have.
+                      minimum: 0
+                    fault:
+                      type: string
+                      description: The most common reason why its pods are failing, for example ImagePullBackOff.
+                        Absent if no pod is failing.
+                      maxLength: 128
+                    trouble:
+                      type: string
+                      description: What is wrong with the pods that run the change, even if it may still
+                        pass.
+                      maxLength: 1024
+                    baseline:
+                      type: object
+                      description: Its health before the first step. Absent if that is unknown, or if
+                        the request has created the workload.
+                      properties:
+                        at:
+                          type: string
+                          description: When it was recorded.
+                          format: date-time
+                        ready:
+                          type: integer
+                          description: The number of ready pods that were not crashing.
+                          minimum: 0
+                        desired:
+                          type: integer
+                          description: The number of pods that the workload should have had.
+                          minimum: 0
+                        starting:
+                          type: integer
+                          description: The number of pods that were starting without a fault.
+                          default: 0
+                          minimum: 0
+                        fault:
+                          type: string
+                          description: The most common reason why pods were failing.
+                          maxLength: 128
+                        failingPods:
+                          type: array
+                          description: The names of the first pods that were failing.
+                          maxItems: 10
+                          items:
+                            type: string
+                            maxLength: 253
+                        stayUpSeconds:
+                          type: integer
+                          description: 'If pods were crashing or losing their readiness: for how long
+                            a pod has to be ready before it counts as healthy.'
+                          default: 0
+                          minimum: 0
+                        startupSeconds:
+                          type: integer
+                          description: How long the fastest ready pod had needed to become ready.
+                          default: 0
+                          minimum: 0
+                        probes:
+                          type: string
+                          description: A digest of the probes, ports and labels that decide which pods
+                            are ready and selected.
+                          maxLength: 64
+                      required:
+                      - at
+                      - ready
+                      - desired
+                    shortSince:
+                      type: string
+                      description: Since when it has had fewer ready pods than its baseline allows, without
+                        enough pods that are starting.
+                      format: date-time
+                    interruptions:
+                      type: array
+                      description: The first pods that have stopped being ready.
+                      maxItems: 10
+                      items:
+                        type: object
+                        description: A pod that runs the change, and has stopped being ready without a
+                          restart.
+                        properties:
+                          pod:
+                            type: string
+                            description: The name of the pod.
+                            maxLength: 253
+                          since:
+                            type: string
+                            description: When its readiness last changed.
+                            format: date-time
+                          ready:
+                            type: boolean
+                            description: Whether it is ready again.
+                          repeated:
+                            type: boolean
+                            description: True if it has stopped being ready more than once.
+                        required:
+                        - pod
+                        - since
+                        - ready
+                    readyChanges:
+                      type: array
+                      description: The changes of its number of ready pods. If a request has more than
+                        20, the first and the latest ones are kept.
+                      maxItems: 20
+                      items:
+                        type: object
+                        description: A change of the number of ready pods.
+                        properties:
+                          at:
+                            type: string
+                            description: When the operator saw it.
+                            format: date-time
+                          ready:
+                            type: integer
+                            description: The new number.
+                            minimum: 0
+                        required:
+                        - at
+                        - ready
+                  required:
+                  - name
+                  - ready
+                  - desired
               result:
                 type: object
                 description: Result of the execution.

@@ -5480,6 +5480,36 @@ spec:
                     description: A one-sentence summary of the action.
                     maxLength: 1024
                     type: string
+                  unhealthy:
+                    description: The affected workloads that were unhealthy when the
+                      plan was made. Not part of the digest.
+                    items:
+                      description: The health of a workload at one time.
+                      properties:
+                        desired:
+                          description: The number of pods that it should have.
+                          minimum: 0
+                          type: integer
+                        fault:
+                          description: The most common reason why its pods are failing,
+                            for example ImagePullBackOff. Absent if no pod is failing.
+                          maxLength: 128
+                          type: string
+                        name:
+                          description: For example, Deployment shop/web.
+                          maxLength: 400
+                          type: string
+                        ready:
+                          description: The number of its ready pods.
+                          minimum: 0
+                          type: integer
+                      required:
+                      - name
+                      - ready
+                      - desired
+                      type: object
+                    maxItems: 32
+                    type: array
                   warnings:
                     description: Warnings for approvers, for example that an autoscaler
                       will overwrite the change. Not part of the digest.
@@ -5589,11 +5619,55 @@ spec:
                           all steps had succeeded.
                         minimum: 0
                         type: integer
+                      wait:
+                        description: 'If a wait after that step has failed: its index.'
+                        minimum: 0
+                        type: integer
                     required:
                     - reason
                     - message
                     - rollBack
                     type: object
+                  improved:
+                    description: 'After a failure of a plan of format 5: the workloads
+                      that the change has helped. Absent until the operator has determined
+                      them.'
+                    items:
+                      description: A workload that had more ready pods after the failed
+                        request than before it.
+                      properties:
+                        desired:
+                          description: The number of pods that it should have.
+                          minimum: 0
+                          type: integer
+                        keptSteps:
+                          description: The indexes of the steps that are not rolled
+                            back, because it depends on them. Empty if they are rolled
+                            back anyway.
+                          items:
+                            type: integer
+                          maxItems: 32
+                          type: array
+                        ready:
+                          description: Its ready pods with the change.
+                          minimum: 0
+                          type: integer
+                        readyBefore:
+                          description: Its ready pods before the request.
+                          minimum: 0
+                          type: integer
+                        workload:
+                          description: For example, Deployment shop/web.
+                          maxLength: 400
+                          type: string
+                      required:
+                      - workload
+                      - readyBefore
+                      - ready
+                      - desired
+                      type: object
+                    maxItems: 32
+                    type: array
                   observation:
                     description: The result of the observation period, once it has
                       ended without a failure.
@@ -5624,6 +5698,10 @@ spec:
                     items:
                       description: The state of a workload after the rollback.
                       properties:
+                        asBefore:
+                          description: True if it has not recovered, but is no worse
+                            than before the request.
+                          type: boolean
                         deletedPods:
                           description: The stuck pods that the rollback has deleted.
                           items:
@@ -5778,6 +5856,11 @@ spec:
                           description: True if the operator saw the change take effect,
                             and false if the verification failed.
                           type: boolean
+                        verifyingSince:
+                          description: When its verification started. The timeout
+                            counts from then.
+                          format: date-time
+                          type: string
                         waited:
                           description: How many of the waits after the step have ended.
                           minimum: 0
@@ -5922,6 +6005,11 @@ spec:
                           description: True if the operator saw the change take effect,
                             and false if the verification failed.
                           type: boolean
+                        verifyingSince:
+                          description: When its verification started. The timeout
+                            counts from then.
+                          format: date-time
+                          type: string
                         waited:
                           description: How many of the waits after the step have ended.
                           minimum: 0
@@ -6066,6 +6154,11 @@ spec:
                           description: True if the operator saw the change take effect,
                             and false if the verification failed.
                           type: boolean
+                        verifyingSince:
+                          description: When its verification started. The timeout
+                            counts from then.
+                          format: date-time
+                          type: string
                         waited:
                           description: How many of the waits after the step have ended.
                           minimum: 0
@@ -6890,6 +6983,157 @@ spec:
                   required:
                   - step
                   - by
+                  type: object
+                maxItems: 32
+                type: array
+              waitingSince:
+                description: 'For a request without status.progress: when its latest
+                  verification or observation started.'
+                format: date-time
+                type: string
+              workloads:
+                description: The health of the workloads that the request changes,
+                  from just before its first step until the operator last looked.
+                items:
+                  description: The latest health of a workload, and what the operator
+                    has seen since the request started.
+                  properties:
+                    baseline:
+                      description: Its health before the first step. Absent if that
+                        is unknown, or if the request has created the workload.
+                      properties:
+                        at:
+                          description: When it was recorded.
+                          format: date-time
+                          type: string
+                        desired:
+                          description: The number of pods that the workload should
+                            have had.
+                          minimum: 0
+                          type: integer
+                        failingPods:
+                          description: The names of the first pods that were failing.
+                          items:
+                            maxLength: 253
+                            type: string
+                          maxItems: 10
+                          type: array
+                        fault:
+                          description: The most common reason why pods were failing.
+                          maxLength: 128
+                          type: string
+                        probes:
+                          description: A digest of the probes, ports and labels that
+                            decide which pods are ready and selected.
+                          maxLength: 64
+                          type: string
+                        ready:
+                          description: The number of ready pods that were not crashing.
+                          minimum: 0
+                          type: integer
+                        starting:
+                          default: 0
+                          description: The number of pods that were starting without
+                            a fault.
+                          minimum: 0
+                          type: integer
+                        startupSeconds:
+                          default: 0
+                          description: How long the fastest ready pod had needed to
+                            become ready.
+                          minimum: 0
+                          type: integer
+                        stayUpSeconds:
+                          default: 0
+                          description: 'If pods were crashing or losing their readiness:
+                            for how long a pod has to be ready before it counts as
+                            healthy.'
+                          minimum: 0
+                          type: integer
+                      required:
+                      - at
+                      - ready
+                      - desired
+                      type: object
+                    desired:
+                      description: The number of pods that it should have.
+                      minimum: 0
+                      type: integer
+                    fault:
+                      description: The most common reason why its pods are failing,
+                        for example ImagePullBackOff. Absent if no pod is failing.
+                      maxLength: 128
+                      type: string
+                    interruptions:
+                      description: The first pods that have stopped being ready.
+                      items:
+                        description: A pod that runs the change, and has stopped being
+                          ready without a restart.
+                        properties:
+                          pod:
+                            description: The name of the pod.
+                            maxLength: 253
+                            type: string
+                          ready:
+                            description: Whether it is ready again.
+                            type: boolean
+                          repeated:
+                            description: True if it has stopped being ready more than
+                              once.
+                            type: boolean
+                          since:
+                            description: When its readiness last changed.
+                            format: date-time
+                            type: string
+                        required:
+                        - pod
+                        - since
+                        - ready
+                        type: object
+                      maxItems: 10
+                      type: array
+                    name:
+                      description: For example, Deployment shop/web.
+                      maxLength: 400
+                      type: string
+                    ready:
+                      description: The number of its ready pods.
+                      minimum: 0
+                      type: integer
+                    readyChanges:
+                      description: The changes of its number of ready pods. If a request
+                        has more than 20, the first and the latest ones are kept.
+                      items:
+                        description: A change of the number of ready pods.
+                        properties:
+                          at:
+                            description: When the operator saw it.
+                            format: date-time
+                            type: string
+                          ready:
+                            description: The new number.
+                            minimum: 0
+                            type: integer
+                        required:
+                        - at
+                        - ready
+                        type: object
+                      maxItems: 20
+                      type: array
+                    shortSince:
+                      description: Since when it has had fewer ready pods than its
+                        baseline allows, without enough pods that are starting.
+                      format: date-time
+                      type: string
+                    trouble:
+                      description: What is wrong with the pods that run the change,
+                        even if it may still pass.
+                      maxLength: 1024
+                      type: string
+                  required:
+                  - name
+                  - ready
+                  - desired
                   type: object
                 maxItems: 32
                 type: array

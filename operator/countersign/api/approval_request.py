@@ -141,7 +141,39 @@ class ApprovalRequest(Model):
         plan, progress = self.status.plan, self.progress
         is_running = self.phase in MOVING and not self.spec.cancelled
         has_failed = progress is not None and progress.failure is not None
-        return is_running and not has_failed and plan is not None and plan.has_rollback
+        is_open = not has_failed or self._is_weighed
+        return is_running and is_open and plan is not None and plan.has_rollback
+
+    @property
+    def is_rolling_back(self) -> bool:
+        """Whether it has failed, and its rollback is about to start or is running."""
+        progress = self.progress
+        if self.phase.terminal or progress is None or progress.failure is None:
+            return False
+        return progress.failure.roll_back and not self._is_weighed
+
+    @property
+    def _is_weighed(self) -> bool:
+        """Whether it has failed, and it is still open whether its change stays."""
+        plan, progress = self.status.plan, self.progress
+        if plan is None or progress is None or progress.failure is None:
+            return False
+        return plan.may_keep_changes and progress.failure.roll_back and progress.improved is None
+
+    @property
+    def skips_required_rollback(self) -> bool:
+        """Whether a change stays because it has helped, although a policy requires its rollback."""
+        plan, progress = self.status.plan, self.progress
+        return bool(plan and plan.safeguards.rollback_required and progress and progress.kept)
+
+    @property
+    def trouble(self) -> str | None:
+        """The first sign that a running request may fail; None if there is none."""
+        if self.phase not in MOVING:
+            return None
+        if self.progress is not None and self.progress.failure is not None:
+            return self.progress.failure.message
+        return next(filter(None, (workload.trouble for workload in self.status.workloads)), None)
 
     @property
     def cancel_rolls_back(self) -> bool:
@@ -272,6 +304,8 @@ class ApprovalRequest(Model):
             return "reverted"
         if self.phase is Phase.FAILED and (rollback := self.rollback_outcome):
             return rollback
+        if self.phase is Phase.FAILED and self.progress is not None and self.progress.kept:
+            return "change kept"
         if self.status.hold is not None and self.successful:
             state = self.status.hold.state.lower()
             return state if state in ("held", "persisted") else f"hold {state}"

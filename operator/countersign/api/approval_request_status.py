@@ -24,8 +24,9 @@ from countersign.api.status import (
     UndoneStep,
 )
 from countersign.api.tasks import MAX_TASKS, TaskStatus
+from countersign.api.workloads import WorkloadRecord
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.plan import MAX_STEPS, Plan
+from countersign.operations.model.plan import MAX_NAMES, MAX_STEPS, Plan
 from countersign.operations.model.risk import Risk
 from countersign.schema.models import Model, Time, rule, schema
 
@@ -134,6 +135,17 @@ class ApprovalRequestStatus(Model):
         description="For an action on several objects: the indexes of the steps that are known to "
         "have changed their objects. They are not applied again.",
         max_length=MAX_STEPS,
+    )
+    waiting_since: Time | None = Field(
+        default=None,
+        description="For a request without status.progress: when its latest verification or "
+        "observation started.",
+    )
+    workloads: tuple[WorkloadRecord, ...] = Field(
+        default=(),
+        description="The health of the workloads that the request changes, from just before its "
+        "first step until the operator last looked.",
+        max_length=MAX_NAMES,
     )
     result: Result | None = Field(default=None, description="Result of the execution.")
     helped: Helped | None = Field(

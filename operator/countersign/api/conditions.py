@@ -90,6 +90,8 @@ def condition(conditions: Sequence[Condition], kind: ConditionType) -> Condition
 
 
 STALE = "Stale"
+OBSERVING = "Observing"
+"""Reason of the condition ``Verified`` between the last step and the end of the request."""
 SUSPENDED = "Suspended"
 """Reason of Approved, or of Executed for a request that has begun, while a policy suspends it."""
 DRY_RUN = "DryRun"

@@ -77,6 +77,9 @@ class StepProgress(Model):
         description="The UID of the ConfigMap in which the step saved the values that it replaced.",
         max_length=64,
     )
+    verifying_since: Time | None = Field(
+        default=None, description="When its verification started. The timeout counts from then."
+    )
     waited: int | None = Field(
         default=None, description="How many of the waits after the step have ended.", ge=0
     )
@@ -108,6 +111,24 @@ class Failure(Model):
         ge=0,
     )
     roll_back: bool = Field(description="Whether the failure triggers the rollback.")
+    wait: int | None = Field(
+        default=None, description="If a wait after that step has failed: its index.", ge=0
+    )
+
+
+class Improvement(Model):
+    """A workload that had more ready pods after the failed request than before it."""
+
+    workload: str = Field(description="For example, Deployment shop/web.", max_length=400)
+    ready_before: int = Field(description="Its ready pods before the request.", ge=0)
+    ready: int = Field(description="Its ready pods with the change.", ge=0)
+    desired: int = Field(description="The number of pods that it should have.", ge=0)
+    kept_steps: tuple[int, ...] = Field(
+        default=(),
+        description="The indexes of the steps that are not rolled back, because it depends on "
+        "them. Empty if they are rolled back anyway.",
+        max_length=MAX_STEPS,
+    )
 
 
 class Recovery(Model):
@@ -118,6 +139,10 @@ class Recovery(Model):
         default=None,
         description="Whether its rollout is complete and its pods are ready. Absent if that is "
         "unknown.",
+    )
+    as_before: bool | None = Field(
+        default=None,
+        description="True if it has not recovered, but is no worse than before the request.",
     )
     message: str | None = Field(
         default=None, description="Why it is not known to have recovered.", max_length=VALUE_LIMIT
@@ -152,6 +177,12 @@ class ExecutionProgress(Model):
         max_length=MAX_CHECKS,
     )
     failure: Failure | None = Field(default=None, description="The first failure.")
+    improved: tuple[Improvement, ...] | None = Field(
+        default=None,
+        description="After a failure of a plan of format 5: the workloads that the change has "
+        "helped. Absent until the operator has determined them.",
+        max_length=MAX_NAMES,
+    )
     rollback: tuple[StepProgress, ...] = Field(
         default=(),
         description="The steps whose rollback has started, last step first.",
@@ -205,6 +236,11 @@ class ExecutionProgress(Model):
         return tuple(each for each in changed if each not in self.rolled_back)
 
     @property
+    def kept(self) -> tuple[int, ...]:
+        """The steps that the rollback spares, because they have helped."""
+        return tuple(sorted({i for workload in self.improved or () for i in workload.kept_steps}))
+
+    @property
     def created(self) -> dict[int, str]:
         """The UIDs of the objects that steps have created, by step."""
         return {entry.step: entry.uid for entry in self.steps if entry.uid}
@@ -239,12 +275,13 @@ class ExecutionProgress(Model):
         """For a request that has ended; None if no rollback was started.
 
         It is "rolled back" only if no step is still applied, or may be, and no rollback failed.
-        A workload that has not recovered counts as such a failure.
+        A workload that is worse than before the request counts as such a failure.
         """
         if not self.rollback:
             return None
         if any(entry.state != "Succeeded" for entry in self.rollback_entries) or any(
-            workload.recovered is False for workload in self.recovery or ()
+            workload.recovered is False and not workload.as_before
+            for workload in self.recovery or ()
         ):
             return "rollback failed"
         is_whole = set(self.possibly_applied) <= set(self.rolled_back)

@@ -11,7 +11,7 @@ from datetime import datetime
 from typing import Literal
 
 from countersign.api.approval_request_status import ApprovalRequestStatus
-from countersign.api.conditions import SUSPENDED, Condition, ConditionType
+from countersign.api.conditions import OBSERVING, SUSPENDED, Condition, ConditionType
 from countersign.api.phase import Phase
 from countersign.api.progress import ExecutionProgress, Failure, StepProgress
 from countersign.api.status import Result, StepResult
@@ -142,13 +142,18 @@ def _from_conditions(
         StepProgress(step=index, state="Applied", started_at=since, changed=index in applied)
         for index in range(max(applied, default=-1) + 1)
     ]
+    verified, observed_since = status.condition(ConditionType.VERIFIED), None
+    if verified is not None and verified.reason == OBSERVING:
+        observed_since = status.waiting_since
+    elif steps:
+        steps[-1] = steps[-1].model_copy(update={"verifying_since": status.waiting_since})
     is_waiting = executed.reason in (SUSPENDED, "Retrying")
     if not plan.repeatable or (is_waiting and len(steps) < len(plan.steps)):
         changed = False if executed.reason == SUSPENDED else None
         steps.append(
             StepProgress(step=len(steps), state="Started", started_at=since, changed=changed)
         )
-    return ExecutionProgress(writer="", steps=tuple(steps))
+    return ExecutionProgress(writer="", steps=tuple(steps), observed_since=observed_since)
 
 
 def _from_result(status: ApprovalRequestStatus, plan: Plan, result: Result) -> ExecutionProgress:

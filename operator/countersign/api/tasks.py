@@ -11,6 +11,7 @@ from pydantic import Field
 from countersign.api.helped import Helped
 from countersign.api.hold import HoldStatus
 from countersign.api.status import KnowledgeReference
+from countersign.api.workloads import WorkloadRecord
 from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.schema.models import Model, Time
 
@@ -69,6 +70,8 @@ class TaskResult:
     """Whether the request helped, if the task has checked that."""
     hold: HoldStatus | None = None
     """The state of the hold, if the task follows one."""
+    workloads: tuple[WorkloadRecord, ...] | None = None
+    """The health of the workloads, if the task has looked at them."""
 
 
 def pending(tasks: Mapping[str, TaskStatus]) -> tuple[str, ...]:

@@ -39,9 +39,12 @@ async def wait(
     goal: Goal,
     seconds: float | None,
     show: Callable[[ApprovalRequest], Awaitable[None]] | None = None,
+    *,
+    until_trouble: bool = False,
 ) -> ApprovalRequest:
     """Wait until a request has reached the goal or has ended, and return it.
 
+    With ``until_trouble``, it also returns as soon as the request has a ``trouble``.
     Calls ``show`` with each earlier version. Raises ``WaitTimeoutError``; None means no timeout.
     """
     latest = request
@@ -49,6 +52,8 @@ async def wait(
         async with asyncio.timeout(seconds), aclosing(versions(client, request)) as all_versions:
             async for latest in all_versions:
                 if latest.phase.terminal or has_reached(latest, goal):
+                    break
+                if until_trouble and latest.trouble is not None:
                     break
                 if show is not None:
                     await show(latest)

@@ -18,6 +18,7 @@ from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.objects.differences import differences
 from countersign.operations.objects.rollout_status import has_only_updated_pods
+from countersign.operations.reverse.dependencies import is_created
 from countersign.schema.models import format_seconds
 
 
@@ -30,10 +31,15 @@ class ChangedWorkload:
     """The steps that change its pods."""
     writes: tuple[PlanStep, ...] = ()
     """Those of them that write the workload itself, with their net changes."""
-    affects_all_pods: bool = False
-    """Whether pods that stay get another configuration, or the load of removed ones."""
+    changes_configuration: bool = False
+    """Whether they change an object that its pods use, such as a ConfigMap."""
     needs_restart: bool = False
-    """Whether they read that configuration only when they start."""
+    """Whether the pods read that configuration only when they start."""
+
+    @property
+    def affects_all_pods(self) -> bool:
+        """Whether pods that stay get another configuration, or the load of removed ones."""
+        return self.changes_configuration or any(map(scales_down, self.writes))
 
     @property
     def changes_template(self) -> bool:
@@ -75,6 +81,12 @@ def workloads_of(plan: Plan) -> tuple[Workload, ...]:
     return tuple(dict.fromkeys(workload for _, workload in _workloads(plan)))
 
 
+def existing_workloads(plan: Plan) -> list[Workload]:
+    """Those of them that were there before the request."""
+    created = {workload_of(step) for step in plan.steps if is_created(step)}
+    return [workload for workload in workloads_of(plan) if workload not in created]
+
+
 def changed_workloads(plan: Plan, applied: Collection[int]) -> list[ChangedWorkload]:
     """The workloads whose pods the applied steps have changed, and that no later one deletes."""
     net, indexes = net_steps(plan, applied), dict[Workload, list[int]]()
@@ -92,7 +104,7 @@ def changed_workloads(plan: Plan, applied: Collection[int]) -> list[ChangedWorkl
             workload,
             tuple(own),
             tuple(net[index] for index in own if workload_of(net[index]) == workload),
-            any(scales_down(net[index]) or _is_configuration(net[index]) for index in own),
+            any(_is_configuration(net[index]) for index in own),
             workload.described in outdated,
         )
         for workload, own in indexes.items()

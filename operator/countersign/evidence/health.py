@@ -4,17 +4,23 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import timedelta
 from typing import Literal
 
+from countersign.api.duration import format_duration
+from countersign.api.workloads import WorkloadRecord
 from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
-from countersign.cluster.objects import listed, number, part
+from countersign.cluster.objects import part
+from countersign.evidence import pod_state
+from countersign.evidence.baseline import Snapshot, stay_up_time, usual_startup, was_failing
 from countersign.evidence.changed_workloads import (
     ChangedWorkload,
     is_created_since,
     pod_spec_digest,
 )
+from countersign.evidence.history import Period
+from countersign.evidence.pod_state import CRASH_LOOP, NOT_READY, RECOVERY, UNSTEADY, is_after
 from countersign.operations.objects.rollout_status import (
     available_pods,
     has_only_updated_pods,
@@ -24,114 +30,223 @@ from countersign.operations.objects.rollout_status import (
 
 CRASH_LOOP_RESTARTS = 3
 """A container may fail once or twice while it waits for something else to start."""
-RECOVERY = timedelta(seconds=30)
-"""How long a pod that stops being ready has to become ready again."""
+_OUTAGE = timedelta(seconds=20)
+"""How long no pod may be ready while containers cannot start. A second image pull fits into it."""
 _REPLACEMENT = timedelta(seconds=10)
 """Pods that are created later than this after a step are not its own."""
-_STUCK = ("CrashLoopBackOff", "ImagePullBackOff", "ErrImagePull", "CreateContainerConfigError")
+_STUCK = (CRASH_LOOP, "CreateContainerConfigError")
+_PULLING = ("ImagePullBackOff", "ErrImagePull")
+
+HealthState = Literal[
+    "crash-loop",
+    "unavailable",
+    "harm",
+    "unready",
+    "recovering",
+    "untested",
+    "settling",
+    "released",
+    "no-evidence",
+    "partly-available",
+    "stopped",
+    "interrupted",
+    "healthy-in-part",
+    "healthy",
+]
+
+PLAIN_HARM: tuple[HealthState, ...] = ("crash-loop", "unavailable")
+"""The faults that fail a request at any time."""
+HARM: tuple[HealthState, ...] = (*PLAIN_HARM, "harm")
+"""The faults that fail it as soon as they appear after the last step."""
+FAULTS: tuple[HealthState, ...] = (*HARM, "unready", "recovering")
 
 
 @dataclass(frozen=True)
 class Health:
     """What the pods of a workload show. ``verdicts.py`` has what follows from it.
 
-    ``crash-loop``, ``harm``: a container keeps crashing; it has restarted or cannot start.
-    ``unready``: a pod has not been ready for some time. ``recovering``: only for a moment.
-    ``released``: another writer has changed the pod's spec. ``stopped``: it has no pods, as
-    planned. ``healthy-in-part``: some pods are missing or still starting, and the others are
-    healthy.
+    ``crash-loop``: a container keeps crashing. ``harm``: it has restarted or cannot start.
+    ``unavailable``: the workload has lost ready pods for too long, or a pod has twice.
+    ``unready``: a pod has not become ready. ``recovering``: it may still become ready in time.
+    ``untested``: no pod is ready, as before, and no container has started with the change.
+    ``settling``: it is too early to tell. ``released``: another writer has changed the pod spec.
+    ``partly-available``: pods are missing, or were already failing before the request.
+    ``stopped``: it has no pods, as planned. ``interrupted``: a pod was not ready for a moment.
+    ``healthy-in-part``: some pods are missing or still starting, and the others are healthy.
 
     ``is_own`` is false if the fault is in a pod that the request did not change.
     """
 
-    state: Literal[
-        "crash-loop",
-        "harm",
-        "unready",
-        "recovering",
-        "released",
-        "no-evidence",
-        "partly-available",
-        "stopped",
-        "healthy-in-part",
-        "healthy",
-    ]
+    state: HealthState
     message: str
     is_own: bool = True
 
 
-@dataclass(frozen=True)
-class Period:
-    """The times of a request: when it ``began``, ``since`` when restarts count, and ``now``.
-
-    ``limit`` is the time that a rollout gets. ``is_verified`` means that the steps have waited for
-    the pods that they started.
-    """
-
-    began: datetime
-    since: datetime
-    now: datetime
-    limit: timedelta
-    is_verified: bool = True
-
-
-FAULTS = ("crash-loop", "harm", "unready", "recovering")
-
-
 def health_of(
     change: ChangedWorkload,
-    live: JsonObject | None,
-    own_pods: Sequence[JsonObject],
+    snapshot: Snapshot,
     period: Period,
+    record: WorkloadRecord,
     pod_spec: str | None,
 ) -> Health:
-    """Judge a workload. ``live`` is None if only its pods may be read.
+    """Judge a workload. ``record`` includes the poll that has the ``snapshot``.
 
     ``pod_spec`` is the digest of the pod spec that the request left. Without it, pods that came
     later may belong to another release.
     """
-    name = change.workload.described
+    live, name = snapshot.live, change.workload.described
     released = Health("released", f"{name} was changed after this request.")
     if is_released(live, pod_spec):
         return released
-    evidence = [pod for pod in own_pods if _counts(pod) and change.runs_change(live, pod)]
+    evidence = [pod for pod in snapshot.pods if change.runs_change(live, pod)]
     is_known = live is not None and pod_spec is not None
-    doubtful = [] if is_known else [pod for pod in evidence if _came_later(pod, period)]
-    faults = [_fault(change, pod, period) for pod in evidence if pod not in doubtful]
+    later = [not is_known and _came_later(pod, period) for pod in evidence]
+    known = [pod for pod, is_later in zip(evidence, later, strict=True) if not is_later]
+    new = [pod for pod in known if not was_failing(pod, record.baseline)]
+    faults = [_fault(change, pod, period, record) for pod in new]
+    faults += [] if any(later) else [_lost_availability(record, period)]
     if worst := min(filter(None, faults), key=_gravity, default=None):
         return worst
-    if doubtful:
-        return released
+    return (
+        released if any(later) else _without_new_faults(change, snapshot, evidence, period, record)
+    )
+
+
+def _without_new_faults(
+    change: ChangedWorkload,
+    snapshot: Snapshot,
+    evidence: Sequence[JsonObject],
+    period: Period,
+    record: WorkloadRecord,
+) -> Health:
+    live, name = snapshot.live, change.workload.described
+    if as_before := _old_faults(change, snapshot, evidence, period, record):
+        return as_before
     if change.needs_restart:
-        evidence = [pod for pod in evidence if is_created_since(pod, period.began)]
+        evidence = [pod for pod in evidence if has_started_since(pod, period)]
+    if _is_settling(change, evidence, period, record):
+        return Health("settling", f"It is too early to tell whether the pods of {name} stay up.")
     if any(map(pods.is_ready, evidence)):
-        return _with_ready_pods(change, live, own_pods)
+        return _with_ready_pods(snapshot, period, record)
     if live is None:
         return Health("no-evidence", f"No pod of {name} runs the change.")
-    return _without_pods(change, live, has_pods=bool(own_pods))
+    return _without_pods(change, live, has_pods=bool(snapshot.all_pods))
 
 
 def is_released(live: JsonObject | None, pod_spec: str | None) -> bool:
     return live is not None and pod_spec not in (None, pod_spec_digest(live))
 
 
+def has_started_since(pod: JsonObject, period: Period) -> bool:
+    """Whether a pod was created, or one of its running containers started, during the request."""
+    start = pod_state.last_start(pod)
+    return is_created_since(pod, period.began) or (start is not None and start > period.began)
+
+
+def has_crashed_again(pod: JsonObject, period: Period) -> bool:
+    """Whether a container that started with the change has ended."""
+    return any(is_after(ended, "startedAt", period.since) for ended in pod_state.exits(pod))
+
+
 def _gravity(fault: Health) -> tuple[bool, int]:
     return not fault.is_own, FAULTS.index(fault.state)
 
 
-def _with_ready_pods(
-    change: ChangedWorkload, live: JsonObject | None, own_pods: Sequence[JsonObject]
-) -> Health:
-    kind, name = change.workload.kind, change.workload.described
-    unready = sum(not pods.is_ready(pod) for pod in own_pods if _counts(pod))
+def _lost_availability(record: WorkloadRecord, period: Period) -> Health | None:
+    """Return the harm that only several polls together show."""
+    if flapping := next((i.pod for i in record.interruptions if i.repeated), None):
+        return Health("unavailable", f"Pod {flapping} has stopped being ready more than once.")
+    if record.short_since is None or record.baseline is None:
+        return None
+    is_outage = not record.ready and record.fault not in (None, NOT_READY, UNSTEADY)
+    if period.now - record.short_since < (_OUTAGE if is_outage else RECOVERY):
+        return Health("recovering", f"{record.described}.")
+    before = record.baseline.ready
+    return Health("unavailable", f"{record.described}, and had {before} before the request.")
+
+
+def _old_faults(
+    change: ChangedWorkload,
+    snapshot: Snapshot,
+    evidence: Sequence[JsonObject],
+    period: Period,
+    record: WorkloadRecord,
+) -> Health | None:
+    """Judge the pods that were failing before the request and still are; None if there are none.
+
+    They are no evidence against the change. But if it alters their configuration, each container
+    that starts again shows whether that has helped.
+    """
+    failing = [
+        pod
+        for pod in evidence
+        if was_failing(pod, record.baseline)
+        if not pods.is_ready(pod) or _keeps_crashing(pod, period)
+    ]
+    if not failing:
+        return None
+    is_down = len(failing) == len(snapshot.pods)
+    untried = [pod for pod in failing if not has_crashed_again(pod, period)]
+    as_before = f"{record.described}. The failing pods were failing before the request."
+    if change.changes_configuration and is_down and not untried:
+        return Health("harm", as_before)
+    will_start = (pod_state.fault_of(pod, period.now) != NOT_READY for pod in untried)
+    may_tell = change.changes_configuration and any(
+        pod_state.exits(pod) or is_waiting
+        for pod, is_waiting in zip(untried, will_start, strict=True)
+    )
+    if may_tell and period.now < period.since + period.limit:
+        return Health("settling", as_before)
+    if change.changes_configuration and is_down:
+        name = change.workload.described
+        return Health("untested", f"No pod of {name} is ready, as before. Restart its pods.")
+    return Health("partly-available", as_before)
+
+
+def _keeps_crashing(pod: JsonObject, period: Period) -> bool:
+    return has_crashed_again(pod, period) and pod_state.time_to_crash(pod, period.now) is not None
+
+
+def _is_settling(
+    change: ChangedWorkload, evidence: Sequence[JsonObject], period: Period, record: WorkloadRecord
+) -> bool:
+    """Whether a pod is still starting, or has not been ready for long enough after a fault."""
+    interrupted = {interruption.pod for interruption in record.interruptions}
+    stay_up = stay_up_time(record.baseline, period.limit)
+    for pod in evidence:
+        if change.writes and _came_later(pod, period):
+            continue  # An autoscaler has added it, for example.
+        needed = max(stay_up, RECOVERY) if pods.name_of(pod)[1] in interrupted else stay_up
+        if pods.is_ready(pod):
+            if needed and not pod_state.has_been_ready_for(pod, needed, period.now):
+                return True
+        elif not (period.is_verified and change.writes) and not _came_later(pod, period):
+            return True
+    return False
+
+
+def _with_ready_pods(snapshot: Snapshot, period: Period, record: WorkloadRecord) -> Health:
+    name, live = snapshot.workload.described, snapshot.live
+    unready = sum(not pods.is_ready(pod) for pod in snapshot.pods)
     is_complete = not unready
     if live is not None:
-        ready = max(sum(map(pods.is_ready, own_pods)), available_pods(live) - unready)
-        is_complete = ready >= wanted_pods(kind, live)
-    if is_complete:
-        return Health("healthy", f"{name} is available, without new restarts.")
-    message = f"{name} is only partly available, but no pod shows a fault of the change."
-    return Health("healthy-in-part", message)
+        ready = max(sum(map(pods.is_ready, snapshot.pods)), available_pods(live) - unready)
+        is_complete = ready >= snapshot.desired
+    if not is_complete:
+        message = f"{name} is only partly available, but no pod shows a fault of the change."
+        return Health("healthy-in-part", message)
+    if record.interruptions:
+        pod = record.interruptions[0].pod
+        return Health("interrupted", f"{name} is available, but pod {pod} was briefly not ready.")
+    message = f"{name} is available, without new restarts."
+    if record.baseline and timedelta(seconds=record.baseline.stay_up_seconds) > period.limit:
+        watched = format_duration(
+            timedelta(seconds=int((period.now - period.began).total_seconds()))
+        )
+        message += (
+            f" It was watched for {watched}, and its earlier fault can take longer to return."
+        )
+    return Health("healthy", message)
 
 
 def _without_pods(change: ChangedWorkload, live: JsonObject, *, has_pods: bool) -> Health:
@@ -151,79 +266,58 @@ def _without_pods(change: ChangedWorkload, live: JsonObject, *, has_pods: bool) 
     return Health("healthy", f"{name} is available, without new restarts.")
 
 
-def _counts(pod: JsonObject) -> bool:
-    """Whether a pod counts as evidence. One that was evicted or deleted does not."""
-    is_disrupted = _condition(pod, "DisruptionTarget").get("status") == "True"
-    return not (pods.is_leaving(pod) or pods.has_ended(pod) or is_disrupted)
-
-
-def _fault(change: ChangedWorkload, pod: JsonObject, period: Period) -> Health | None:
+def _fault(
+    change: ChangedWorkload, pod: JsonObject, period: Period, record: WorkloadRecord
+) -> Health | None:
     name, is_own = pods.name_of(pod)[1], change.has_changed(pod, period.began)
-    if harm := _harm(pod, period.since):
-        return Health("crash-loop" if crashes(pod) >= CRASH_LOOP_RESTARTS else "harm", harm, is_own)
+    if harm := _harm(pod, period):
+        is_loop = pod_state.crashes(pod) >= CRASH_LOOP_RESTARTS
+        return Health("crash-loop" if is_loop else "harm", harm, is_own)
     if pods.is_ready(pod):
         return None
+    was_ready = _was_ready(pod, period)
     is_awaited = period.is_verified and bool(change.writes)
-    may_be_starting = _came_later(pod, period) or (is_awaited and not _was_ready(pod, period))
-    if may_be_starting and not _was_ready(pod, period) and _is_young(pod, period):
+    is_starting = pod_state.is_starting(pod, period.now, usual_startup(record.baseline))
+    may_be_starting = is_starting or is_awaited or _came_later(pod, period)
+    if may_be_starting and not was_ready and is_young(pod, period):
         return None
-    is_recent = _is_after(_condition(pod, "Ready").get("lastTransitionTime"), period.now - RECOVERY)
-    return Health("recovering" if is_recent else "unready", f"Pod {name} is not ready.", is_own)
+    message = f"Pod {name} is not ready."
+    if _has_changed_recently(pod, period):
+        return Health("recovering", message, is_own)
+    is_lost = any(interruption.pod == name for interruption in record.interruptions)
+    return Health("harm" if is_lost else "unready", message, is_own)
 
 
-def _harm(pod: JsonObject, since: datetime) -> str | None:
+def _harm(pod: JsonObject, period: Period) -> str | None:
     """Describe a container that has restarted since the request, or that cannot start."""
     name = pods.name_of(pod)[1]
-    for container in _containers(pod):
+    for container in pod_state.containers(pod):
         ended = part(container, "lastState", "terminated")
-        if _is_after(ended.get("finishedAt"), since):
-            return f"Pod {name} restarted after the change: {ended.get('reason') or 'Error'}."
-        if (reason := part(container, "state", "waiting").get("reason")) in _STUCK:
+        if is_after(ended, "finishedAt", period.since):
+            return f"Pod {name} restarted after the change: {pod_state.exit_reason(ended)}."
+        reason = part(container, "state", "waiting").get("reason")
+        if reason in _STUCK or (reason in _PULLING and not _has_changed_recently(pod, period)):
             return f"Pod {name} cannot start: {reason}."
     return None
 
 
+def _has_changed_recently(pod: JsonObject, period: Period) -> bool:
+    return is_after(pod_state.condition(pod, "Ready"), "lastTransitionTime", period.now - RECOVERY)
+
+
 def _was_ready(pod: JsonObject, period: Period) -> bool:
     """Whether a pod that is not ready has been. The kubelet first reports that before it starts."""
-    if not (ready := _condition(pod, "Ready")) or part(pod, "status").get("phase") == "Pending":
+    if not pod_state.condition(pod, "Ready") or part(pod, "status").get("phase") == "Pending":
         return False
-    starts = [part(c, "state", "running").get("startedAt") for c in _containers(pod)]
-    if (changed := ready.get("lastTransitionTime")) and any(starts):
-        return bool(changed > max(filter(None, starts)))
-    return not _is_after(pod["metadata"].get("creationTimestamp"), period.since)
+    if pod_state.startup_time(pod) is not None:
+        return pod_state.has_lost_readiness(pod)
+    return not is_after(pod["metadata"], "creationTimestamp", period.since)
 
 
 def _came_later(pod: JsonObject, period: Period) -> bool:
-    return _is_after(pod["metadata"].get("creationTimestamp"), period.since + _REPLACEMENT)
+    return is_after(pod["metadata"], "creationTimestamp", period.since + _REPLACEMENT)
 
 
-def _is_young(pod: JsonObject, period: Period) -> bool:
-    return _is_after(pod["metadata"].get("creationTimestamp"), period.now - period.limit)
-
-
-def crashes(pod: JsonObject, before: JsonObject | None = None) -> int:
-    """The most restarts of a container that is down after a crash, since the version ``before``."""
-    earlier = {c.get("name"): number(c, "restartCount") for c in _containers(before)}
-    return max(
-        (
-            number(container, "restartCount") - earlier.get(container.get("name"), 0)
-            for container in _containers(pod)
-            if part(container, "state", "waiting").get("reason") == "CrashLoopBackOff"
-            or number(part(container, "state", "terminated"), "exitCode")
-        ),
-        default=0,
-    )
-
-
-def _containers(pod: JsonObject | None) -> list[JsonObject]:
-    status = part(pod, "status")
-    return [*listed(status, "initContainerStatuses"), *listed(status, "containerStatuses")]
-
-
-def _condition(pod: JsonObject, type_: str) -> JsonObject:
-    conditions = listed(part(pod, "status"), "conditions")
-    return next((condition for condition in conditions if condition.get("type") == type_), {})
-
-
-def _is_after(time: object, moment: datetime) -> bool:
-    return isinstance(time, str) and datetime.fromisoformat(time) > moment
+def is_young(pod: JsonObject, period: Period) -> bool:
+    """Whether a pod has not yet had the time that a rollout gets."""
+    return is_after(pod["metadata"], "creationTimestamp", period.now - period.limit)

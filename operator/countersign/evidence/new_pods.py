@@ -12,7 +12,6 @@ from datetime import datetime
 from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.evidence.changed_workloads import ChangedWorkload, is_created_since
-from countersign.evidence.health import CRASH_LOOP_RESTARTS, crashes
 from countersign.evidence.symptoms import cannot_start
 
 
@@ -38,11 +37,6 @@ class WorkloadPods:
             is_new = is_created_since(pod, began) and change.runs_change(live, pod)
             (new if is_new else old).append(pod)
         return cls(new, old)
-
-    @property
-    def crash_loop(self) -> bool:
-        """Whether a new pod keeps crashing."""
-        return any(crashes(pod) >= CRASH_LOOP_RESTARTS for pod in self.new)
 
     @property
     def only_old_are_faulty(self) -> bool:

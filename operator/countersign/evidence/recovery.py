@@ -6,18 +6,21 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from countersign.api.progress import ExecutionProgress, Recovery
+from countersign.api.progress import ExecutionProgress, Improvement, Recovery
+from countersign.api.workloads import Baseline
 from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
-from countersign.cluster.pods import Workload
+from countersign.evidence.baseline import Snapshot, usual_startup
 from countersign.evidence.changed_workloads import (
     ChangedWorkload,
     is_created_since,
     pod_spec_digest,
 )
-from countersign.evidence.health import CRASH_LOOP_RESTARTS, FAULTS, Period, crashes, health_of
+from countersign.evidence.health import CRASH_LOOP_RESTARTS, FAULTS, health_of
+from countersign.evidence.history import Period, with_snapshot
 from countersign.evidence.new_pods import WorkloadPods
+from countersign.evidence.pod_state import crashes, has_been_ready_for, is_starting
 from countersign.operations.model.change import touches
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan
@@ -30,29 +33,79 @@ from countersign.operations.objects.rollout_status import (
 
 _QUIET = timedelta(seconds=10)
 """How long after its last crash a container counts as recovered."""
+_NAMED = 2
+"""How many improved workloads a message names."""
 
 
-def recovery_of(
-    workload: Workload,
-    live: JsonObject,
-    own_pods: Sequence[JsonObject],
-    began: datetime,
-    now: datetime,
-) -> Progress:
-    """It is ``degraded`` if all pods created since the rollback ``began`` keep crashing."""
-    change = ChangedWorkload(workload, (), affects_all_pods=True)
+def recovery_of(snapshot: Snapshot, began: datetime, stay_up: timedelta) -> Progress:
+    """It is ``degraded`` if all pods created since the rollback ``began`` keep crashing.
+
+    Pods count as healthy once they have been ready for ``stay_up``.
+    """
+    workload, live, now = snapshot.workload, snapshot.live or {}, snapshot.now
+    change = ChangedWorkload(workload, (), changes_configuration=True)
     rollout = rollout_progress(workload.kind, live)
     if rollout is NOT_SEEN:
         return replace(rollout, inconclusive=True)
     period = Period(began, now - _QUIET, now, timedelta(), is_verified=False)
-    health = health_of(change, live, own_pods, period, pod_spec_digest(live))
+    record = with_snapshot(None, snapshot)
+    health = health_of(change, snapshot, period, record, pod_spec_digest(live))
     if health.state not in FAULTS:
-        return Progress("done" if rollout.state == "done" else "underway", rollout.message)
-    new = WorkloadPods.of(change, live, own_pods, began).new
+        is_done = rollout.state == "done"
+        if (
+            is_done
+            and stay_up
+            and not all(has_been_ready_for(p, stay_up, now) for p in snapshot.pods)
+        ):
+            return Progress("underway", "its pods have not been ready for long", inconclusive=True)
+        return Progress("done" if is_done else "underway", rollout.message)
+    new = WorkloadPods.of(change, live, snapshot.all_pods, began).new
     is_final = bool(new) and all(crashes(pod) >= CRASH_LOOP_RESTARTS for pod in new)
     facts = [rollout.message] if rollout.state != "done" else []
     message = ". ".join((*facts, health.message.removesuffix(".")))
     return Progress("degraded" if is_final else "underway", message)
+
+
+def is_no_worse(snapshot: Snapshot, baseline: Baseline | None, began: datetime) -> bool:
+    """Whether a workload was unhealthy before the request, and has no fewer ready pods now.
+
+    If the restored template is broken, pods with the change keep running after the rollback
+    ``began``. They count only if they stay up.
+    """
+    if baseline is None or not baseline.is_unhealthy:
+        return False
+    with_change = (p for p in snapshot.pods if pods.is_ready(p) and _has_change(p, baseline, began))
+    stay_up = snapshot.stay_up
+    unproven = sum(not has_been_ready_for(pod, stay_up, snapshot.now) for pod in with_change)
+    return snapshot.ready - unproven >= baseline.ready
+
+
+def _has_change(pod: JsonObject, baseline: Baseline, began: datetime) -> bool:
+    return is_created_since(pod, baseline.at) and not is_created_since(pod, began)
+
+
+def has_old_fault(snapshot: Snapshot, baseline: Baseline | None, began: datetime) -> bool:
+    """Whether a rollback that ``began`` at that time has nothing left to wait for.
+
+    That is the case if the workload is no worse than before, no pod is on its way in or out, and
+    a pod without the change is failing.
+    """
+    if baseline is None or not is_no_worse(snapshot, baseline, began):
+        return False
+    if rollout_progress(snapshot.workload.kind, snapshot.live or {}) is NOT_SEEN:
+        return False
+    usual = usual_startup(baseline)
+    if any(pods.is_leaving(p) or is_starting(p, snapshot.now, usual) for p in snapshot.all_pods):
+        return False
+    if snapshot.desired <= snapshot.ready < len(snapshot.pods):
+        return False  # The failing pods are surplus, and about to be removed.
+    if snapshot.cannot_create_pods and baseline.fault == snapshot.state.fault:
+        return True
+    return any(
+        pods.name_of(pod)[1] in snapshot.faults
+        for pod in snapshot.pods
+        if not _has_change(pod, baseline, began)
+    )
 
 
 def pods_with_the_change(
@@ -95,10 +148,31 @@ def outdated_pods(
 def recovery_sentences(
     plan: Plan, progress: ExecutionProgress, workloads: Sequence[Recovery]
 ) -> tuple[str, ...]:
-    """The state of the workloads after a rollback. The first sentence has the worst."""
+    """The state of the workloads after a failure. The first sentence has the worst."""
+    improved = progress.improved or ()
+    return (*_after_rollback(plan, progress, workloads), *map(_improvement, improved[:_NAMED]))
+
+
+def _improvement(state: Improvement) -> str:
+    counts = f"{state.ready} of {state.desired} pods ready"
+    if state.kept_steps:
+        return (
+            f"The change to {state.workload} was kept: it has {counts}, and had "
+            f"{state.ready_before} before the request."
+        )
+    return (
+        f"The rollback undid a gain: with the change, {state.workload} had {counts}, instead of "
+        f"{state.ready_before}."
+    )
+
+
+def _after_rollback(
+    plan: Plan, progress: ExecutionProgress, workloads: Sequence[Recovery]
+) -> tuple[str, ...]:
     if not workloads:
         return ()
-    broken = [state for state in workloads if state.recovered is False]
+    unhealthy = [state for state in workloads if state.recovered is False]
+    broken = [state for state in unhealthy if not state.as_before] or unhealthy
     worst = broken or [state for state in workloads if state.recovered is None]
     first = (worst or workloads)[0]
     why = f": {first.message.rstrip('.')}." if first.message else "."
@@ -110,6 +184,8 @@ def recovery_sentences(
         left = {*progress.possibly_applied} - {*progress.rolled_back}
         is_whole = not any(plan.steps[index].operation.leaves_a_change for index in left)
         text += "." if is_whole else ", but not all changes were rolled back."
+    elif first.as_before:
+        text = f"{first.workload} is still unhealthy, as before the request{why}"
     elif broken:
         text = f"{first.workload} has not recovered{why}"
     else:

@@ -9,7 +9,7 @@ from typing import Literal, NamedTuple
 from countersign.api.helped import Answer
 from countersign.cluster.interface import FIELD_MANAGER
 from countersign.evidence.effect import Effect, State
-from countersign.evidence.health import Health
+from countersign.evidence.health import Health, HealthState
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.text.untrusted import clip
@@ -59,10 +59,14 @@ _EFFECTS: dict[State, _Row] = {
     "changed": _Row("superseded", _EARLY, ("verification",), "Unknown"),
     "recreated": _Row("unverified", _ALWAYS, (), "Unknown"),
 }
-_HEALTH: dict[str, tuple[Answer, str]] = {
+_HEALTH: dict[HealthState, tuple[Answer, str]] = {
     "crash-loop": ("No", "Unhealthy"),
+    "unavailable": ("No", "Unhealthy"),
     "harm": ("No", "Unhealthy"),
     "unready": ("No", "Unhealthy"),
+    "untested": ("No", "Unhealthy"),
+    "settling": ("Unknown", "PartlyAvailable"),
+    "interrupted": ("Unknown", "PartlyAvailable"),
     "recovering": ("Unknown", "PartlyAvailable"),
     "partly-available": ("Unknown", "PartlyAvailable"),
     "healthy-in-part": ("Unknown", "PartlyAvailable"),

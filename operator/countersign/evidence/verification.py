@@ -9,14 +9,16 @@ import structlog
 
 from countersign.api.metadata import Metadata
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
+from countersign.cluster.pods import Workload
 from countersign.errors import ApiError, RejectedError
 from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads, workload_of
 from countersign.evidence.completion import completion_of, interruption_of
 from countersign.evidence.diagnosis import diagnose, readable_pods
 from countersign.evidence.effect import effect_of
 from countersign.evidence.forced_rollback import deletion_of_blocking_pods
-from countersign.evidence.health import CRASH_LOOP_RESTARTS, crashes, is_released
+from countersign.evidence.health import CRASH_LOOP_RESTARTS, is_released
 from countersign.evidence.new_pods import WorkloadPods
+from countersign.evidence.pod_state import crashes
 from countersign.evidence.position import Position
 from countersign.evidence.removed_pods import RemovedPods
 from countersign.evidence.symptoms import cannot_start
@@ -37,8 +39,7 @@ _MAX_POLL_SECONDS = 5.0
 _RECHECK_SECONDS = 2.0
 _WATCH_SECONDS = 15.0
 """A watch that has lost its connection may not notice, so the target is read again after this.
-
-Its pods are checked for a crash loop just as often."""
+"""
 _MESSAGE_LIMIT = 900
 """Leaves room in the status for the words around it."""
 
@@ -55,6 +56,8 @@ class Verifier:
     position: Position = field(default_factory=Position)
     seen: str = ""
     """The latest message about the progress."""
+    elapsed: float = 0.0
+    """The seconds that an earlier attempt has already used of the timeout."""
     _live: JsonObject | None = None
     """The latest version of the target."""
 
@@ -77,6 +80,13 @@ class Verifier:
             return with_advice(self.plan, progress)
         continues = self._continues() if progress.state == "underway" or progress.continues else ""
         return replace(progress, message=await self.explained(progress.message, outcome, continues))
+
+    async def harmed(self, outcome: Outcome, workload: Workload, harm: str) -> Progress:
+        """The failure if a workload was harmed before the verification had a result."""
+        message = harm.removesuffix(".")
+        if workload == workload_of(self.step):
+            message = await self.explained(message, outcome, self._continues())
+        return Progress("degraded", message)
 
     def _judged(self, outcome: Outcome, live: JsonObject) -> Progress:
         """How far the change has taken effect."""
@@ -187,7 +197,7 @@ class Verifier:
         if self.step.changes and self.position.net and not self.position.net.changes:
             return Progress("done", "")  # Later steps have replaced its values, and were verified.
         loop = asyncio.get_running_loop()
-        deadline = loop.time() + seconds
+        deadline = loop.time() + self._left(seconds)
         progress = await self._wait_for_target(outcome, seconds)
         removed = RemovedPods(self.api, self.step, self.position, self.context.approved_at)
         pause = _POLL_SECONDS
@@ -209,13 +219,17 @@ class Verifier:
                 return UNVERIFIED
             return Progress("done", "there is nothing to wait for")
         try:
-            async with asyncio.timeout(seconds):
+            async with asyncio.timeout(self._left(seconds)):
                 return await self._watch_until_result(outcome, outcome.watched, outcome.live)
         except TimeoutError:
             last = await self._read(outcome, outcome.watched)
             if last is not None and last.state != "underway":
                 return last
             return self._at_timeout(seconds, last or Progress("underway", self.seen))
+
+    def _left(self, seconds: float) -> float:
+        """What is left of the timeout. After a restart, there is always time for another look."""
+        return max(seconds - self.elapsed, min(seconds, _MAX_POLL_SECONDS))
 
     def _at_timeout(self, seconds: float, last: Progress) -> Progress:
         if last.inconclusive:
@@ -230,7 +244,7 @@ class Verifier:
         """Call an operation that works in rounds, such as DrainNode, until it is done."""
         pause = _POLL_SECONDS
         try:
-            async with asyncio.timeout(seconds):
+            async with asyncio.timeout(self._left(seconds)):
                 while True:
                     try:
                         progress = await operation.poll(
@@ -253,8 +267,6 @@ class Verifier:
     async def _watch_until_result(
         self, outcome: Outcome, path: ObjectPath, live: JsonObject
     ) -> Progress:
-        loop = asyncio.get_running_loop()
-        checked = loop.time()
         result = await self._result(outcome, path, live)
         while result is None:
             if result := await self._watch(outcome, path, live["metadata"]["resourceVersion"]):
@@ -267,19 +279,16 @@ class Verifier:
                     return self.step.operation.gone(self.step.planned)
                 log.info("target could not be read", error=str(error))
                 continue
-            result = await self._result(outcome, path, live)
-            if result is None and loop.time() - checked >= _WATCH_SECONDS:
-                result, checked = await self._crash_loop(outcome, live), loop.time()
+            result = await self._result(outcome, path, live) or self._crash_loop(outcome, live)
         return result
 
-    async def _crash_loop(self, outcome: Outcome, live: JsonObject) -> Progress | None:
-        """The failure if what the step has started keeps crashing; otherwise None."""
-        if self.step.target.kind == "Pod" and not self.step.is_deletion:
-            # A change of the image restarts the container once by itself.
-            keeps_crashing = crashes(live, outcome.live) > CRASH_LOOP_RESTARTS
-            return Progress("degraded", "the pod keeps crashing") if keeps_crashing else None
-        found = await self._pods(live)
-        return Progress("degraded", found.state, continues=True) if found.crash_loop else None
+    def _crash_loop(self, outcome: Outcome, live: JsonObject) -> Progress | None:
+        """The failure if the target is a pod that keeps crashing; otherwise None."""
+        if self.step.target.kind != "Pod" or self.step.is_deletion:
+            return None
+        # A change of the image restarts the container once by itself.
+        keeps_crashing = crashes(live, outcome.live) > CRASH_LOOP_RESTARTS
+        return Progress("degraded", "the pod keeps crashing") if keeps_crashing else None
 
     async def _watch(self, outcome: Outcome, path: ObjectPath, version: str) -> Progress | None:
         """Watch the target once; None if the watch ends before there is a result."""

@@ -7,7 +7,7 @@ from http import HTTPStatus
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import listed, number, part
-from countersign.cluster.pods import is_leaving
+from countersign.cluster.pods import Workload, is_leaving, name_of, workload_of
 from countersign.errors import ApiError
 from countersign.evidence.replacements import StartedSteps, is_replacement
 from countersign.operations.model.target import Target
@@ -16,6 +16,7 @@ from countersign.operations.objects.rollout_status import rollout_progress
 from countersign.text.untrusted import clip
 
 _MAX_OBJECTS = 500
+_READINESS = ("ready=true", "available=true", "containersready=true")
 
 
 async def why_waiting(api: Api, wait: Wait, steps: StartedSteps) -> str | None:
@@ -33,6 +34,21 @@ async def why_waiting(api: Api, wait: Wait, steps: StartedSteps) -> str | None:
         if reason := next(filter(None, reasons), None):
             return reason
     return None
+
+
+async def awaited_workloads(api: Api, wait: Wait) -> set[Workload | None]:
+    """Return the workloads whose readiness a wait is for, and None for anything else."""
+    if wait.until != "rolledOut" and (wait.condition or "").lower() not in _READINESS:
+        return {None}
+    workloads: set[Workload | None] = set()
+    for target in wait.targets:
+        objects = await matching(api, target)
+        workloads |= {None} if not objects else set()
+        for live in objects:
+            namespace, name = name_of(live)
+            own = Workload(namespace, target.kind, name)
+            workloads.add(workload_of(live) if target.kind == "Pod" else own)
+    return workloads
 
 
 async def matching(api: Api, target: Target) -> list[JsonObject]:

@@ -145,6 +145,7 @@ class RequestAnswer(RequestSummary):
     """A request with its plan and its outcome."""
 
     note: str = ""
+    trouble: str = ""
     helped: HelpedAnswer | None = Field(
         default=None, description="The check after a success. Absent if there is none."
     )
@@ -192,6 +193,7 @@ def details(request: ApprovalRequest, page: str | None, *, brief: bool = False) 
     return RequestAnswer(
         **_summary(request) | ({"action": view.title} if status.plan else {}),
         risk=status.risk_level,
+        trouble=request.trouble or "",
         helped=_helped(request),
         plan=_plan(request, status.plan, view, brief=brief) if status.plan is not None else None,
         missing=view.missing,

@@ -98,10 +98,14 @@ async def _after(
     goal: Goal,
     seconds: float,
     report: Callable[[ApprovalRequest], Awaitable[None]] | None = None,
+    *,
+    until_trouble: bool = False,
 ) -> ApprovalRequest:
     """The request when it has reached the goal, or time is up."""
     try:
-        return await waiting.wait(client, request, goal, seconds, report)
+        return await waiting.wait(
+            client, request, goal, seconds, report, until_trouble=until_trouble
+        )
     except WaitTimeoutError:
         return await client.request(request.key)
 
@@ -295,8 +299,12 @@ class RequestTools(Tools):
         seconds: Annotated[int, Field(ge=1, le=600, description="The longest time to wait.")] = 50,
         *,
         until: Annotated[
-            Literal["finished", "helped"],
-            Field(description="With helped, also wait for the check whether the change helped."),
+            Literal["finished", "helped", "trouble"],
+            Field(
+                description="With helped, also wait for the check whether the change helped. With "
+                "trouble, also return at the first sign that the change may fail, which the field "
+                "trouble then describes."
+            ),
         ] = "finished",
         brief: WithoutPlan = False,
     ) -> RequestAnswer | InputRequiredResult:
@@ -317,7 +325,9 @@ class RequestTools(Tools):
             if (answer := as_answer(context, offer)) is not None:
                 return answer
             async with as_request(context, offer):
-                request = await _after(client, request, Goal.END, seconds, report)
+                request = await _after(
+                    client, request, Goal.END, seconds, report, until_trouble=until == "trouble"
+                )
             if until == "helped" and request.awaits_check:
                 left = deadline - time.monotonic()
                 await waiting.followed_up(client, request, REVERT_CHECK, left)

@@ -40,7 +40,7 @@ def headline(
         return _later_news(request, language, stored) or _result(request, language, stored)
     failure = request.progress.failure if request.progress else None
     alarms = [Phrase("{name} is scaled to 0 replicas.").of(name=n) for n in _without_pods(request)]
-    if failure is not None and failure.roll_back:
+    if failure is not None and request.is_rolling_back:
         cause = stored(failure.message.removesuffix(".") + ".")
         alarms.append(Phrase("Rolling back. Cause: {cause}").of(cause=cause))
     return Headline(language.sentences(map(language.word, alarms)), message)

@@ -15,6 +15,7 @@ from countersign.view import approvals
 from countersign.view.checks import check_reports
 from countersign.view.dangers import dangers
 from countersign.view.effect import consequences
+from countersign.view.headline import is_only_planned
 from countersign.view.helped import no_help, undo_offer
 from countersign.view.model import ImpactRow, RequestView
 from countersign.view.origin import Origin, origin_sections
@@ -23,6 +24,8 @@ from countersign.view.steps import OldValues, step_views
 from countersign.view.title import title
 
 __all__ = ["OldValues", "view_of"]
+
+_NAMED_WORKLOADS = 2
 
 
 def view_of(
@@ -52,6 +55,7 @@ def view_of(
     radius = plan.blast_radius or MeasuredRadius()
     worst, others = dangers(plan, language), consequences(plan, language)
     warnings = (
+        *map(language.word, _unhealthy(request, plan, language)),
         *map(language.word, _warnings(plan, radius, language)),
         *(language.translate(text) for text in plan.all_warnings if _applies(text, request)),
     )
@@ -80,6 +84,22 @@ def view_of(
 def _applies(warning: str, request: ApprovalRequest) -> bool:
     """The advice to end a hold no longer applies once it has ended."""
     return not (request.status.hold and not request.may_hold and RELEASE in warning)
+
+
+def _unhealthy(request: ApprovalRequest, plan: Plan, language: Language) -> Iterator[Phrase]:
+    """Why workloads were unhealthy. Once the request has started, its status has their health."""
+    if not is_only_planned(request) or not (workloads := plan.unhealthy):
+        return
+    for workload in workloads[:_NAMED_WORKLOADS]:
+        state = language.translate(f"{workload.described}.")
+        text = Phrase("Unhealthy when planned: {state}")
+        if plan.has_rollback:
+            text = Phrase("Unhealthy when planned: {state} A rollback would return to that state.")
+        yield text.of(state=state)
+    if others := len(workloads[_NAMED_WORKLOADS:]):
+        yield Phrase(
+            "{count} more workload was unhealthy.", "{count} more workloads were unhealthy."
+        ).of(count=others)
 
 
 def _warnings(plan: Plan, radius: MeasuredRadius, language: Language) -> Iterator[Phrase]:

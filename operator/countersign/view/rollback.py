@@ -65,6 +65,7 @@ def step_rollbacks(request: ApprovalRequest) -> dict[int, Phrase]:
         return {}
     if progress is not None and progress.failure is not None:
         applied = set(progress.possibly_applied) if progress.failure.roll_back else set()
+        applied -= set(progress.kept)
         return dict(_limits(plan, applied))
     if not plan.has_rollback or (progress is not None and request.phase.terminal):
         return {}
@@ -78,7 +79,7 @@ def _lines(request: ApprovalRequest, plan: Plan, language: Language) -> Iterator
         if len(plan.steps) > 1 and not has_ended:
             yield Phrase("None. If a step fails, the rest do not run and all changes stay applied.")
     elif progress is not None and progress.failure is not None:
-        yield _after(progress.failure, progress, language, has_ended=has_ended)
+        yield _after(request, progress.failure, progress, language)
     elif progress is not None and has_ended:
         if plan.has_rollback:
             yield Phrase("Approved with the plan, and not run.")
@@ -93,6 +94,8 @@ def _lines(request: ApprovalRequest, plan: Plan, language: Language) -> Iterator
 def _planned(plan: Plan, language: Language) -> Iterator[Phrase]:
     if plan.has_rollback:
         yield Phrase("Rolls back on failure, without another approval.")
+        if plan.may_keep_changes:
+            yield Phrase("Keeps a change that gives an unhealthy workload more ready pods.")
         if plan.safeguards.rollback_required:
             yield Phrase("A policy requires it, so it also runs if the requester cancels.")
         yield from _beyond_reverse(plan, language)
@@ -146,14 +149,18 @@ def _limits(plan: Plan, indexes: set[int]) -> Iterator[tuple[int, Phrase]]:
 
 
 def _after(
-    failure: Failure, progress: ExecutionProgress, language: Language, *, has_ended: bool
+    request: ApprovalRequest, failure: Failure, progress: ExecutionProgress, language: Language
 ) -> Phrase:
     if not failure.roll_back:
         return _NOT_RUN.get(failure.reason, _NOT_ROLLED_BACK)
-    if not has_ended:
-        return Phrase("In progress. Error: {cause}").of(cause=language.translate(failure.message))
+    if not request.phase.terminal:
+        text = Phrase("Not decided yet. Error: {cause}")
+        text = Phrase("In progress. Error: {cause}") if request.is_rolling_back else text
+        return text.of(cause=language.translate(failure.message))
     if outcome := progress.rollback_outcome:
         return _OUTCOMES[outcome]
+    if progress.kept:
+        return Phrase("Not run: it would leave fewer ready pods.")
     if progress.possibly_applied:
         return Phrase("Nothing was rolled back.")
     return Phrase("Not needed: nothing was changed.")

@@ -23,10 +23,10 @@ _TONES: dict[Phase, Tone] = {
 
 def state_of(request: ApprovalRequest) -> tuple[str, Tone]:
     """The label is English, such as ``Succeeded, did not help``."""
-    status, progress, label = request.status, request.progress, request.outcome
+    status, label = request.status, request.outcome
     if request.phase is Phase.FAILED and status.plan is None:
         return "Failed to plan", ""
-    if not request.phase.terminal and progress and progress.failure and progress.failure.roll_back:
+    if request.is_rolling_back:
         return f"{label}, rolling back", "bad"
     if request.undone_by:
         return label, "" if status.undone_by else "warn"

@@ -188,7 +188,7 @@ async def test_a_crash_loop_of_new_pods_does_not_wait_for_the_timeout() -> None:
     harness = await approved(IMAGE, *old)
     harness.cluster.put(replica("new-0", "web:2", 3))
     await harness.reconcile()
-    assert (harness.condition("Verified"), harness.clock.now()) == ("False/Degraded", after(16))
+    assert (harness.condition("Verified"), harness.clock.now()) == ("False/Degraded", after(1.5))
     assert harness.message == (
         "Applied, but the new pods cannot start. 3 old pods are still ready. Cause: pod new-0: "
         "container main: CrashLoopBackOff, restarted 3 times, last exit code 137 (OOMKilled). "

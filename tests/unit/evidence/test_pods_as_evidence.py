@@ -75,7 +75,7 @@ async def test_a_ready_pod_is_deleted_only_after_the_previous_one_has_a_ready_re
     harness = ReconcilerHarness(clock=LoopClock(), action="kubectl delete pod web-0 web-1 web-2")
     pods = PodController(harness, count=3)
     pods.fault_of = lambda name, _: "unready" if name == "web-4" else None
-    assert await executed(harness) == "False/Timeout"
+    assert await executed(harness) == "False/Degraded"
     assert [pod.name for pod in pods.running] == ["web-2", "web-3", "web-4"]
     assert harness.message.startswith("Step 2 of 3 failed.")
 
@@ -85,7 +85,8 @@ async def test_pods_that_are_not_ready_are_deleted_without_waiting():
     harness, pods = proposed("delete pod web-0", "delete pod web-1")
     pods.fault_of = lambda *_: "crashes"
     await asyncio.sleep(2)
-    assert await executed(harness) == "True/Done"
+    assert await executed(harness) == "False/Degraded"  # Their replacements crash too.
+    assert started(harness, 1) == started(harness, 0)
 
 
 @in_virtual_time
@@ -197,7 +198,7 @@ async def test_a_required_rollback_implies_verification():
     harness.policies.circumstances = under(policy(rollbackOnFailure=True, observeFor="0s"))
     pods.fault_of = lambda _, container: "unready" if container["image"] == "web:2" else None
     assert await executed(harness) == "False/Timeout"
-    assert (pods.container["image"], harness.request.status.plan.steps[0].format) == ("web:1", 4)
+    assert (pods.container["image"], harness.request.status.plan.steps[0].format) == ("web:1", 5)
 
 
 @pytest.mark.parametrize(("limit", "warns"), [("5m", True), ("10m", False)])
@@ -306,4 +307,5 @@ async def test_a_crash_loop_after_an_earlier_step_fails_a_request_without_an_obs
     pods.fault_of = from_then_on(harness, 20, "crashes")
     harness.later(90, roll_out, replace(harness.path, name="other"))
     assert await executed(harness) == "False/Degraded"
-    assert harness.message.startswith("Failed after the last step.")
+    assert harness.message.startswith("Step 2 of 2 failed.")
+    assert harness.clock.now() < after(50)

@@ -109,7 +109,7 @@ async def test_a_precondition_on_the_old_value_does_not_count_as_a_revert() -> N
 @in_virtual_time
 async def test_the_check_is_skipped_if_the_target_must_not_be_read() -> None:
     harness = await scaled(AUTOSCALER)
-    harness.cluster.faults["get"].append(forbidden())
+    harness.cluster.faults["get"].extend([forbidden()] * 99)
     await harness.pass_time(301)
     await settle(100)
     assert harness.condition("Recorded") == "True/Recorded"

@@ -38,7 +38,7 @@ async def test_a_rollout_is_watched_until_it_is_complete() -> None:
     await harness.reconcile()
     assert (harness.phase, harness.condition("Verified")) == (Phase.SUCCEEDED, "True/Done")
     assert "5 of 5 replicas are available" in harness.message
-    assert harness.cluster.calls == ["patch", "watch"]
+    assert harness.cluster.calls == ["get", "patch", "watch", "get"]  # Each get is for its health.
     assert harness.clock.now() == after(1.5)
     await harness.pass_time(60)
     [status] = harness.status_writer.saved  # It ended too soon to report progress.
@@ -87,7 +87,8 @@ async def test_the_status_reports_why_there_is_no_progress() -> None:
     await harness.reconcile()
     messages = [status.message for status in harness.status_writer.saved]
     waiting = "Applied; 3 of 5 replicas are updated"
-    assert messages[1:3] == [f"{waiting}.", f"{waiting}. Cause: FailedCreate: exceeded quota."]
+    health, cause = "Deployment shop/web has 3 of 5 pods ready.", "FailedCreate: exceeded quota"
+    assert messages[1:3] == [f"{waiting}. {health}", f"{waiting}. Cause: {cause}. {health}"]
     assert harness.cluster.count("select") == 1  # The Events; without a selector, no pods.
 
 

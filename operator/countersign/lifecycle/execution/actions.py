@@ -69,16 +69,23 @@ class Recheck:
 class Observe:
     """Observe the targets after the last step, and measure the plan's checks.
 
-    Both periods start together: ``revert_watch`` for a controller that may overwrite the change,
-    and ``safeguard`` for the health of the workloads. Either can be zero.
+    The periods start together: ``revert_watch`` for a controller that may overwrite the change,
+    ``safeguard`` for the health of the workloads, and ``stay_up`` for a fault of the baseline that
+    takes time to return. Each can be zero.
     """
 
     revert_watch: timedelta
     safeguard: timedelta
+    stay_up: timedelta = timedelta()
 
     @property
     def period(self) -> timedelta:
-        return max(self.revert_watch, self.safeguard)
+        return max(self.revert_watch, self.safeguard, self.stay_up)
+
+
+@dataclass(frozen=True)
+class Weigh:
+    """Decide which changes the rollback spares, because they have helped."""
 
 
 @dataclass(frozen=True)
@@ -91,4 +98,4 @@ class Finish:
     """The record has the outcome."""
 
 
-Action = Apply | Verify | Pause | Abort | Recheck | Observe | Recover | Finish
+Action = Apply | Verify | Pause | Abort | Recheck | Observe | Weigh | Recover | Finish

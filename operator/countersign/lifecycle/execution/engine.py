@@ -35,7 +35,9 @@ from countersign.lifecycle.execution.actions import (
     Recover,
     StepRef,
     Verify,
+    Weigh,
 )
+from countersign.lifecycle.execution.health_watch import unsteady_workloads
 from countersign.lifecycle.execution.journal import Journal, TakenOverError, journal_of
 from countersign.lifecycle.execution.looking import recheck
 from countersign.lifecycle.execution.next_action import next_action
@@ -43,6 +45,7 @@ from countersign.lifecycle.execution.observation import Observation
 from countersign.lifecycle.execution.recovery import recover
 from countersign.lifecycle.execution.step import Execution, RetryError, StepRunner, SuspendedError
 from countersign.lifecycle.execution.waiting import run_wait
+from countersign.lifecycle.execution.weighing import weigh
 from countersign.lifecycle.followups.outbox import Outbox
 from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
@@ -157,6 +160,7 @@ class Engine:
                 journal.request.verification,
                 revert_watch=self._revert_watch,
                 is_stopped=_stop_of(journal.progress, execution.stop).is_set(),
+                stay_up=max(unsteady_workloads(journal).values(), default=timedelta()),
                 is_resumed=is_resumed,
                 is_rechecked=is_rechecked,
             )
@@ -164,6 +168,7 @@ class Engine:
             if isinstance(action, Finish) and not _starts_rollback(journal, execution.stop):
                 return
             await self._perform(execution, action, runner)
+            journal.end_reports()
             if isinstance(action, Recheck):
                 is_rechecked = action.is_final
 
@@ -183,6 +188,8 @@ class Engine:
                 await recheck(execution, is_final=is_final)
             case Observe():
                 await Observation(execution, action, self._prometheus).complete()
+            case Weigh():
+                await weigh(execution, self._prometheus)
             case Recover():
                 await recover(execution)
             case Finish():
@@ -195,10 +202,12 @@ class Engine:
         """
         final = status.finished(request, ending, self._clock.now())
         reason = "Succeeded" if ending.success else "Failed"
-        event = event_draft("end", reason, final, well=ending.success)
+        events = [event_draft("end", reason, final, well=ending.success)]
+        if request.skips_required_rollback:
+            events.append(event_draft("kept", "RollbackSkipped", final))
         final, _ = await asyncio.gather(
             self._outbox.run_knowledge_task(request.with_status(final)),
-            self._outbox.post_events(request, event),
+            self._outbox.post_events(request, *events),
         )
         plan, approved_at = request.status.plan, request.status.approved_at
         if plan is not None and approved_at is not None:
@@ -281,8 +290,13 @@ def _stop_of(progress: ExecutionProgress | None, stop: Stop) -> Stop:
 
 def _starts_rollback(journal: Journal, stop: Stop) -> bool:
     """Record that a cancellation triggers the rollback, however the steps have ended."""
-    failure = journal.progress.failure
-    if not (stop.rolls_back and journal.plan.has_rollback) or (failure and failure.roll_back):
+    failure, progress = journal.progress.failure, journal.progress
+    if not (stop.rolls_back and journal.plan.has_rollback):
+        return False
+    if progress.kept:  # The workloads that were spared have to be waited for too.
+        journal.update(improved=(), recovery=None)
+        return True
+    if failure and failure.roll_back:
         return False
     failure = failure or Failure(
         reason=status.STOPPED, message=f"it was {stop.reason}", roll_back=True

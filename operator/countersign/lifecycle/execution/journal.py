@@ -10,6 +10,7 @@ from __future__ import annotations
 import asyncio
 import secrets
 from abc import ABC, abstractmethod
+from collections.abc import Iterable
 from datetime import datetime
 from typing import Any, ClassVar
 
@@ -21,11 +22,14 @@ from countersign.api.phase import Phase
 from countersign.api.progress import ExecutionProgress, Failure, StepProgress
 from countersign.api.status import StepResult
 from countersign.api.step_states import step_results
+from countersign.api.workloads import WorkloadRecord
 from countersign.cluster.interface import OUTPUT_LIMIT, ServiceAccount
 from countersign.errors import ApiError, CountersignError, is_transient
 from countersign.evidence.changed_workloads import pod_spec_digest, workload_of
+from countersign.evidence.history import bounded
 from countersign.lifecycle.execution import status
 from countersign.lifecycle.execution.actions import StepRef
+from countersign.lifecycle.execution.result import with_health
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.outcome import Outcome, StepContext
@@ -59,6 +63,14 @@ class Journal(ABC):
         earlier = request.progress or ExecutionProgress(writer=writer)
         self.progress = earlier.model_copy(update={"writer": writer})
         self.plan = request.status.plan.with_uids(self.progress.created)
+        self.workloads = tuple(filter(self._is_current, request.status.workloads))
+        """The health of the workloads, which every write of the status includes."""
+        self._reporting = asyncio.Lock()
+        self._reported: tuple[str, tuple[WorkloadRecord, ...]] | None = None
+
+    def _is_current(self, record: WorkloadRecord) -> bool:
+        """A request that has returned to Pending can have a baseline of its earlier approval."""
+        return record.baseline is None or record.baseline.at >= self.approved_at
 
     # --- Reading ------------------------------------------------------------------------------
 
@@ -149,6 +161,9 @@ class Journal(ABC):
             is_ours = is_new and outcome.changed and step.changes_template
             self.update(pod_specs=known | own if is_ours else own | known)
 
+    def note_workloads(self, records: Iterable[WorkloadRecord]) -> None:
+        self.workloads = bounded(records)
+
     def add_output(self, output: str) -> None:
         if output:
             whole = "\n".join(filter(None, (self.progress.output, output)))
@@ -169,9 +184,28 @@ class Journal(ABC):
     async def checkpoint(self, message: str) -> None:
         """Write the record, if it is stored."""
 
-    @abstractmethod
     async def report(self, message: str) -> bool:
-        """Report what the request waits for. Returns whether that was written."""
+        """Report what the request waits for, and how its workloads are doing.
+
+        Returns whether that was written.
+        """
+        async with self._reporting:
+            workloads = self.workloads
+            is_written = await self._report(with_health(message, workloads))
+            self._reported = message, workloads
+            return is_written
+
+    async def report_health(self) -> None:
+        """Repeat the last report if the health of a workload has changed since."""
+        if self._reported is not None and self._reported[1] != self.workloads:
+            await self.report(self._reported[0])
+
+    def end_reports(self) -> None:
+        """Forget the last report, because the request no longer waits for that."""
+        self._reported = None
+
+    @abstractmethod
+    async def _report(self, message: str) -> bool: ...
 
 
 class StoredJournal(Journal):
@@ -196,7 +230,7 @@ class StoredJournal(Journal):
     async def record_start(self, step: PlanStep, message: str) -> None:  # noqa: ARG002
         await self.checkpoint(message)
 
-    async def report(self, message: str) -> bool:
+    async def _report(self, message: str) -> bool:
         await self.checkpoint(message)
         return True
 
@@ -210,7 +244,7 @@ class StoredJournal(Journal):
                     await self._read()
                 running = status.running(
                     self.request, self.plan, self.progress, message, self.clock.now()
-                ).model_copy(update={"progress": self.progress})
+                ).model_copy(update={"progress": self.progress, "workloads": self.workloads})
                 self.request = await self._status_writer.save_if_unchanged(self.request, running)
             except ApiError as error:
                 if not (error.conflict or is_transient(error)):
@@ -246,10 +280,10 @@ class MemoryJournal(Journal):
 
     @property
     def recorded(self) -> ApprovalRequest:
-        if len(self.plan.steps) == 1:
-            return self.request  # The condition Executed reports whether it is applied.
-        applied = {"applied_steps": self.progress.in_effect}
-        return self.request.with_status(self.request.status.model_copy(update=applied))
+        fields: dict[str, Any] = {"workloads": self.workloads}
+        if len(self.plan.steps) > 1:  # Otherwise the condition Executed reports it.
+            fields["applied_steps"] = self.progress.in_effect
+        return self.request.with_status(self.request.status.model_copy(update=fields))
 
     def step_results(self) -> tuple[StepResult, ...]:
         return step_results(self.plan, self.progress) if len(self.plan.steps) > 1 else ()
@@ -267,13 +301,16 @@ class MemoryJournal(Journal):
     async def checkpoint(self, message: str) -> None:
         pass
 
-    async def report(self, message: str) -> bool:
+    async def _report(self, message: str) -> bool:
         """``request`` stays as it is, so the write has the phase, which cannot follow the end."""
         is_approved = self.request.phase is Phase.APPROVED
         if is_approved and not self.has_begun and len(self.plan.steps) > 1:
             return False  # A later step can still be held back or be stale.
         self._first_report = since = self._first_report or self.clock.now()
         running = status.running(self.recorded, self.plan, self.progress, message, since)
+        starts = (entry.verifying_since for entry in reversed(self.progress.steps))
+        waiting_since = self.progress.observed_since or next(filter(None, starts), None)
+        running = running.model_copy(update={"waiting_since": waiting_since})
         try:
             await self._status_writer.save_status(self.request, running)
         except CountersignError as error:

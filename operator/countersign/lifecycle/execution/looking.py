@@ -5,12 +5,12 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import datetime
 
 from countersign.api.progress import Failure
 from countersign.errors import OUTCOME_UNKNOWN, is_transient
 from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads
-from countersign.evidence.health import Period
+from countersign.evidence.health import PLAIN_HARM
 from countersign.evidence.net_change import watched_steps
 from countersign.evidence.reading import Evidence
 from countersign.evidence.verdicts import (
@@ -23,6 +23,13 @@ from countersign.evidence.verdicts import (
     with_advice,
 )
 from countersign.lifecycle.execution.actions import StepRef
+from countersign.lifecycle.execution.health_watch import (
+    INTERVAL,
+    new_evidence,
+    period_of,
+    poll,
+    unsteady_workloads,
+)
 from countersign.lifecycle.execution.journal import Journal
 from countersign.lifecycle.execution.metric_checks import PATIENCE, failure_of
 from countersign.lifecycle.execution.result import REASONS
@@ -32,7 +39,8 @@ from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.text.untrusted import clip
 from countersign.timing.stopping import StoppedError, unless_stopped
 
-INTERVAL = timedelta(seconds=5)
+_VERIFYING = ("healthy", "healthy-in-part", "interrupted", "stopped")
+"""The states of ``Health`` in which a step stays verified."""
 
 
 @dataclass(frozen=True)
@@ -91,7 +99,7 @@ class Look:
         journal, changed = self.journal, self.changed
         unverified = set(changed)
         for change, health in self.evidence.health.items():
-            if health.state not in ("healthy", "healthy-in-part", "stopped"):
+            if health.state not in _VERIFYING:
                 unverified.update(change.indexes)
             elif health.state != "stopped" and journal.request.verification.enabled:
                 self._record_pods_have_run(change)
@@ -126,16 +134,14 @@ async def look(
 ) -> Look:
     """Judge the applied steps, and the pods of some workloads. Restarts count from ``since``."""
     journal, request = execution.journal, execution.journal.request
-    evidence = Evidence(execution.cluster.acting_as(request.service_account))
+    evidence = new_evidence(execution.cluster, journal)
     steps = watched_steps(journal.plan, journal.progress.in_effect)
     if without_last:
         steps.pop(len(journal.plan.steps) - 1, None)
     outcomes = execution.outcomes.items()
     written = {ref.index: outcome.written for ref, outcome in outcomes if not ref.is_rollback}
     await evidence.add_effects(journal.plan, steps, request.metadata.uid, written)
-    verification, now = request.verification, execution.clock.now()
-    period = Period(journal.approved_at, since, now, verification.timeout, verification.enabled)
-    await evidence.add_health(workloads, period, journal.progress.pod_specs)
+    await poll(evidence, journal, workloads, period_of(journal, since))
     journal.update(pod_specs=evidence.pod_specs | journal.progress.pod_specs)
     return Look(journal, evidence, stage)
 
@@ -156,9 +162,11 @@ async def _after_last_step(execution: Execution) -> None:
     journal, since = execution.journal, execution.clock.now()
     changes = changed_workloads(journal.plan, journal.progress.in_effect)
     earlier = [c for c in changes if c.writes and c.indexes[0] < len(journal.plan.steps) - 1]
+    observed = {change.workload for change in unsteady_workloads(journal)}
+    earlier = [change for change in earlier if change.workload not in observed]
     while True:
         seen = await look(execution, "observation", earlier, since, without_last=True)
-        failure = seen.failure(("crash-loop",))
+        failure = seen.failure(PLAIN_HARM)
         if failure or not seen.may_recover or execution.clock.now() > since + PATIENCE:
             break
         await asyncio.sleep(INTERVAL.total_seconds())

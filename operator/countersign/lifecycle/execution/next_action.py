@@ -30,12 +30,14 @@ def next_action(
     *,
     revert_watch: timedelta,
     is_stopped: bool,
+    stay_up: timedelta = timedelta(),
     is_resumed: bool = False,
     is_rechecked: bool = False,
 ) -> Action:
     """The next action: each step in order, then the observation, or the rollback after a failure.
 
-    ``revert_watch`` is how long a change is watched if a controller may overwrite it.
+    ``revert_watch`` is how long a change is watched if a controller may overwrite it, and
+    ``stay_up`` how long the workloads must stay healthy because of their earlier faults.
     ``is_resumed`` means that this is the first action after a suspension, and ``is_rechecked`` that
     this attempt has made the final recheck.
     """
@@ -48,7 +50,7 @@ def next_action(
             return action
         unfinished = (entry.step for entry in progress.steps if not entry.has_ended)
         return Abort(StepRef(max((action.step.index, *unfinished))))
-    observe = _observation(plan, progress, verification, revert_watch)
+    observe = _observation(plan, progress, verification, revert_watch, stay_up)
     has_earlier_steps = any(index < len(plan.steps) - 1 for index in progress.in_effect)
     is_covered = is_rechecked or is_stopped or observe.safeguard or progress.observed_since
     if has_earlier_steps and verification.enabled and not is_covered:
@@ -72,7 +74,11 @@ def _next_step(plan: Plan, progress: ExecutionProgress) -> Apply | Verify | Paus
 
 
 def _observation(
-    plan: Plan, progress: ExecutionProgress, verification: Verification, revert_watch: timedelta
+    plan: Plan,
+    progress: ExecutionProgress,
+    verification: Verification,
+    revert_watch: timedelta,
+    stay_up: timedelta,
 ) -> Observe:
     """The periods that are left to observe."""
     if progress.observation is not None or not progress.in_effect:
@@ -84,4 +90,5 @@ def _observation(
     return Observe(
         revert_watch=min(revert_watch, verification.timeout) if is_watched else timedelta(),
         safeguard=timedelta(seconds=seconds or 0),
+        stay_up=stay_up if verification.enabled else timedelta(),
     )

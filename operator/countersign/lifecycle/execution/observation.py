@@ -3,19 +3,23 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Coroutine
-from datetime import timedelta
+from collections.abc import Callable, Coroutine, Sequence
+from datetime import datetime, timedelta
 from typing import Any
 
 from countersign.api.check_progress import CheckProgress
 from countersign.api.duration import format_duration
 from countersign.api.progress import Failure
+from countersign.errors import OUTCOME_UNKNOWN
 from countersign.evidence.changed_workloads import changed_workloads
-from countersign.evidence.health import RECOVERY
+from countersign.evidence.health import HARM, HealthState
+from countersign.evidence.pod_state import RECOVERY
 from countersign.evidence.verdicts import STILL_IN_EFFECT, Stage, conclusion
-from countersign.lifecycle.execution.actions import Observe
-from countersign.lifecycle.execution.looking import INTERVAL, Look, look
+from countersign.lifecycle.execution.actions import Observe, StepRef
+from countersign.lifecycle.execution.health_watch import INTERVAL, unsteady_workloads
+from countersign.lifecycle.execution.looking import Look, look
 from countersign.lifecycle.execution.metric_checks import PATIENCE, Measuring, failure_of
+from countersign.lifecycle.execution.result import REASONS
 from countersign.lifecycle.execution.status import STOPPED
 from countersign.lifecycle.execution.step import Execution
 from countersign.network.prometheus import Prometheus
@@ -25,7 +29,6 @@ from countersign.text.untrusted import clip
 from countersign.timing.stopping import StoppedError, unless_stopped
 
 _REVERT_INTERVAL = timedelta(seconds=2)
-_HARM = ("crash-loop", "harm")
 
 
 class Observation:
@@ -42,8 +45,9 @@ class Observation:
         self._plan = execution.journal.plan
         self._since = execution.journal.progress.observed_since or execution.clock.now()
         applied = execution.journal.progress.in_effect
-        self._workloads = changed_workloads(self._plan, applied) if action.safeguard else []
-        self._writing = asyncio.Lock()
+        self._workloads = list(unsteady_workloads(self._journal)) if action.stay_up else []
+        if action.safeguard:
+            self._workloads = changed_workloads(self._plan, applied)
 
     async def complete(self) -> None:
         """Record the result, or the failure. Raises ``TakenOverError``."""
@@ -66,6 +70,8 @@ class Observation:
         """A success requires every approved safeguard. The watch for reverts is not one."""
         if self._action.safeguard or self._plan.safeguards.checks:
             return failure_of(STOPPED, why, roll_back=False)
+        for index in (index for change in self._workloads for index in change.indexes):
+            self._journal.note(StepRef(index), verified=None, message=None)
         self._journal.update(observation=f"The observation ended early: {why}.")
         return None
 
@@ -73,33 +79,30 @@ class Observation:
         ends = (check.end(self._since) for check in self._plan.safeguards.checks)
         end = format_seconds(max((self._since + self._action.period, *ends)))
         applied = "Applied" if len(self._plan.steps) == 1 else "All steps are applied"
-        async with self._writing:
-            self._journal.update(**fields)
-            if await self._journal.report(f"{applied}. Observing until {end}."):
-                self._execution.stop.only_watching.set()
+        self._journal.update(**fields)
+        if await self._journal.report(f"{applied}. Observing until {end}."):
+            self._execution.stop.only_watching.set()
 
     async def _targets(self) -> Failure | None:
         """Look at the targets until the period ends, or until nothing can change the outcome.
 
-        It takes longer while a pod may still recover, or a target may become readable.
+        It takes longer while a pod may still recover or has not stayed up for long enough, and
+        while a target may become readable.
         """
         if not self._action.period:
             return None
         end, failed = self._since + self._action.period, None
         late = max(end, self._clock.now())
-        if any(
-            c.workload.described not in self._journal.progress.pod_specs for c in self._workloads
-        ):
-            await self._look()  # It keeps the digests of workloads that no step has written.
+        if self._workloads:
+            await self._look()  # It also keeps the digests of workloads that no step has written.
             await self._record()
         while True:
             pause = _REVERT_INTERVAL if self._is_watch else INTERVAL
             left = end - self._clock.now()
             await asyncio.sleep((min(pause, left) if left > timedelta() else pause).total_seconds())
             seen, now = await self._look(), self._clock.now()
-            is_last = now >= end
-            faults = (*_HARM, "unready") if is_last else _HARM
-            failure = seen.failure((*faults, "recovering") if now >= late + RECOVERY else faults)
+            is_last, (faults, pending) = now >= end, self._states(end, late)
+            failure = seen.failure(faults)
             if failure is not None and failure.roll_back:
                 return failure
             is_retried = seen.may_recover and now <= late + PATIENCE
@@ -109,10 +112,27 @@ class Observation:
             may_roll_back = any(not lost.issuperset(c.indexes) for c in seen.evidence.health)
             if failed is not None and (is_last or not may_roll_back):
                 return failed
-            states = [health.state for health in seen.evidence.health.values()]
-            if is_last and not is_retried and "recovering" not in states:
-                await self._succeed(seen)
-                return None
+            is_pending = any(health.state in pending for health in seen.evidence.health.values())
+            if is_last and not is_retried and not is_pending:
+                return await self._conclude(seen)
+            await self._journal.report_health()
+
+    def _states(
+        self, end: datetime, late: datetime
+    ) -> tuple[Sequence[HealthState], Sequence[HealthState]]:
+        """Return the states that are failures now, and those that prolong the observation.
+
+        ``late`` is its end, or the time at which this process took over if that is later.
+        """
+        now, limit = self._clock.now(), self._journal.request.verification.timeout
+        deadline = max(late, self._since + limit)
+        if not self._action.safeguard:  # No period was approved, so pods get the whole timeout.
+            end, late = self._since + limit, deadline
+        faults: list[HealthState] = [*HARM]
+        faults += ["unready"] if now >= end else []
+        faults += ["recovering"] if now >= late + RECOVERY else []
+        settling: list[HealthState] = ["settling"] if now < deadline + RECOVERY else []
+        return faults, ["unready", "recovering", *settling]
 
     @property
     def _is_watch(self) -> bool:
@@ -123,7 +143,15 @@ class Observation:
         stage: Stage = "watch" if is_watch else "observation"
         return await look(self._execution, stage, self._workloads, self._since)
 
-    async def _succeed(self, seen: Look) -> None:
+    async def _conclude(self, seen: Look) -> Failure | None:
+        """Record the result. A change that no container has read cannot be called a success."""
+        for health in seen.evidence.health.values():
+            if health.state == "untested":
+                may_stay = (
+                    self._plan.may_keep_changes and not self._plan.safeguards.rollback_required
+                )
+                reason = OUTCOME_UNKNOWN if may_stay else REASONS["degraded"]
+                return failure_of(reason, health.message, roll_back=not may_stay)
         finding = conclusion([*seen.record_evidence(), STILL_IN_EFFECT])
         period = format_duration(self._action.period)
         observed = clip(f"Observed for {period}: {finding.message}", VALUE_LIMIT)
@@ -132,6 +160,7 @@ class Observation:
             await self._record(observation=observed)
         else:
             self._journal.update(observation=observed)
+        return None
 
 
 async def _first_harm(

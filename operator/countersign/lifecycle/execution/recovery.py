@@ -4,16 +4,24 @@ from __future__ import annotations
 
 import asyncio
 from dataclasses import dataclass, field, replace
-from datetime import timedelta
 
 from countersign.api.progress import Recovery
+from countersign.api.workloads import WorkloadRecord
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.pods import Workload
 from countersign.errors import ApiError, RejectedError, StaleError, is_transient
+from countersign.evidence.baseline import Snapshot, stay_up_time
 from countersign.evidence.changed_workloads import is_created_since
 from countersign.evidence.diagnosis import readable_pods
 from countersign.evidence.forced_rollback import blocking_pods, deletion_of
-from countersign.evidence.recovery import outdated_pods, pods_with_the_change, recovery_of
+from countersign.evidence.history import with_snapshot
+from countersign.evidence.recovery import (
+    has_old_fault,
+    is_no_worse,
+    outdated_pods,
+    pods_with_the_change,
+    recovery_of,
+)
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.rollback_order import recovering
 from countersign.lifecycle.execution.step import Execution
@@ -55,6 +63,7 @@ class _Wait:
     workload: Workload
     recovered: bool | None = None
     message: str = "verification is off"
+    as_before: bool = False
     has_ended: bool = False
     deleted: list[str] = field(default_factory=list)
 
@@ -63,6 +72,7 @@ class _Wait:
         return Recovery(
             workload=self.workload.described,
             recovered=self.recovered,
+            as_before=(self.recovered is False and self.as_before) or None,
             message=None if self.recovered else clip(self.message, _MESSAGE_LIMIT),
             deleted_pods=tuple(self.deleted[:MAX_NAMES]) or None,
         )
@@ -70,8 +80,10 @@ class _Wait:
     async def until_end(self) -> None:
         """If the rollback has changed nothing, there is nothing to wait for."""
         journal, clock = self.execution.journal, self.execution.clock
-        has_changed = any(entry.changed for entry in journal.progress.rollback_entries)
-        end = clock.now() + (journal.request.verification.timeout if has_changed else timedelta())
+        # The deadline counts from the record, so that a restart of the operator does not move it.
+        changes = (entry for entry in journal.progress.rollback_entries if entry.changed)
+        timeout = journal.request.verification.timeout
+        end = max((entry.started_at + timeout for entry in changes), default=clock.now())
         pause = _FIRST_PAUSE
         while (progress := await self._look()).state == "underway" and clock.now() < end:
             await asyncio.sleep(min(pause, (end - clock.now()).total_seconds()))
@@ -88,21 +100,36 @@ class _Wait:
         except ApiError as error:
             unread = Progress("unverified", f"it could not be read: {error}", inconclusive=True)
             return replace(unread, state="underway") if is_transient(error) else unread
-        own_pods = await readable_pods(api, kind, live)
-        progress = recovery_of(
-            self.workload, live, own_pods, journal.rollback_began, self.execution.clock.now()
-        )
+        own_pods, began = await readable_pods(api, kind, live), journal.rollback_began
+        snapshot = Snapshot(self.workload, live, own_pods, self.execution.clock.now())
+        baseline = self._note(snapshot).baseline
+        stay_up = stay_up_time(baseline, journal.request.verification.timeout)
+        progress, self.as_before = recovery_of(snapshot, began, stay_up), False
         if progress.state == "done":
             return (
                 pods_with_the_change(kind, live, own_pods, journal.approved_at)
                 or outdated_pods(journal.plan, journal.progress, own_pods)
                 or progress
             )
+        self.as_before = is_no_worse(snapshot, baseline, began)
+        if has_old_fault(snapshot, baseline, began):
+            state = snapshot.state
+            fault = f" ({state.fault})" if state.fault else ""
+            progress = Progress("degraded", f"{state.ready} of {state.desired} pods ready{fault}")
         stuck = blocking_pods(live, own_pods)
         if left := [pod for pod in stuck if not await self._delete(pod)]:
             advice = f"{progress.message}. If its pods stay as they are, delete them: "
             return replace(progress, message=advice + render(deletion_of(left)))
         return replace(progress, state="underway") if stuck else progress
+
+    def _note(self, snapshot: Snapshot) -> WorkloadRecord:
+        """Add a poll to the workload's record. No pod counts as running the change anymore."""
+        journal, name = self.execution.journal, self.workload.described
+        records = {record.name: record for record in journal.workloads}
+        record = with_snapshot(records.get(name), snapshot)
+        records[name] = record.model_copy(update={"trouble": None, "short_since": None})
+        journal.note_workloads(records.values())
+        return record
 
     async def _delete(self, pod: JsonObject) -> bool:
         """Delete a stuck pod if the request has created it, and its plan includes that."""

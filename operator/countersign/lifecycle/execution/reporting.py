@@ -7,8 +7,10 @@ from datetime import timedelta
 
 import structlog
 
+from countersign.cluster.interface import Cluster
 from countersign.evidence.verification import Verifier
 from countersign.lifecycle.execution.actions import StepRef
+from countersign.lifecycle.execution.health_watch import HarmError, unless_harmed
 from countersign.lifecycle.execution.journal import Journal, TakenOverError
 from countersign.lifecycle.execution.result import verifying_message
 from countersign.operations.model.operation import Polled
@@ -25,13 +27,27 @@ _EXPLAIN_AFTER = timedelta(seconds=30)
 
 
 async def verify_and_report(
-    verifier: Verifier, outcome: Outcome, journal: Journal, ref: StepRef, stop: Stop
+    verifier: Verifier,
+    outcome: Outcome,
+    cluster: Cluster,
+    journal: Journal,
+    ref: StepRef,
+    stop: Stop,
 ) -> Progress:
-    """Verify a step, and write its progress into the status in the meantime."""
+    """Verify a step, and write its progress into the status in the meantime.
+
+    The verification of a change ends early if the request harms a workload.
+    """
     reporting = asyncio.create_task(_report(verifier, outcome, journal, ref, stop))
+    verification = verifier.verify(
+        outcome, journal.request.spec.verify.timeout.total_seconds(), stop
+    )
     try:
-        timeout = journal.request.spec.verify.timeout
-        return await verifier.verify(outcome, timeout.total_seconds(), stop)
+        if ref.is_rollback:
+            return await verification
+        return await unless_harmed(verification, cluster, journal, ref.index)
+    except HarmError as harm:
+        return await verifier.harmed(outcome, harm.workload, harm.health.message)
     finally:
         reporting.cancel()
         stop.only_watching.clear()
@@ -54,9 +70,9 @@ async def _report(
             state = await verifier.explained(seen, outcome)
             progressed = clock.now()
         try:
-            if state != written and await journal.report(
-                verifying_message(journal.plan, ref, state)
-            ):
+            if state == written:
+                await journal.report_health()
+            elif await journal.report(verifying_message(journal.plan, ref, state)):
                 written = state
                 if not isinstance(verifier.step.operation, Polled):
                     stop.only_watching.set()

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.progress import ExecutionProgress, Failure, Recovery
 from countersign.api.status import Attempt
+from countersign.api.workloads import WorkloadRecord
 from countersign.errors import OUTCOME_UNKNOWN
 from countersign.evidence.recovery import recovery_sentences
 from countersign.lifecycle.execution.actions import StepRef
@@ -78,7 +79,7 @@ def outcome_message(request: ApprovalRequest, plan: Plan, progress: ExecutionPro
         checks = "All metric checks passed." if progress.checks else ""
         return clip(" ".join(filter(None, (start, progress.observation, checks))), VALUE_LIMIT)
     remaining = still_to_roll_back(plan, progress)
-    if is_one_step and not (progress.rollback or remaining):
+    if is_one_step and not (progress.rollback or remaining or progress.kept):
         return _action_failed(request, plan, progress, failure)
     state = " ".join(
         (*_recovery(plan, progress), _headline(plan, failure), *_state(plan, progress))
@@ -113,6 +114,14 @@ def verifying_message(plan: Plan, ref: StepRef, seen: str) -> str:
     """``seen`` is the state of the target; empty if it is not known yet."""
     title = _title(plan, ref)
     return f"{f'{title}: applied' if title else 'Applied'}; {seen or 'verifying the result'}."
+
+
+def with_health(message: str, workloads: Sequence[WorkloadRecord]) -> str:
+    """Add the health of the workload that is doing worst."""
+    worst = min(
+        workloads, key=lambda w: (not w.trouble, not w.fault, w.ready - w.desired), default=None
+    )
+    return message if worst is None else clip_before(message, f" {worst.described}.")
 
 
 def error_message(plan: Plan, ref: StepRef, error: Exception) -> str:
@@ -228,7 +237,7 @@ def _undo_advice(request: ApprovalRequest, plan: Plan, progress: ExecutionProgre
     """The command, if it undoes everything that is still applied; otherwise empty."""
     applied = [index for index in progress.in_effect if index not in progress.overwritten]
     outlook = undo_outlook(plan, applied)
-    if progress.rollback or outlook.lasting or not outlook.undone:
+    if (progress.rollback and not progress.kept) or outlook.lasting or not outlook.undone:
         return ""
     name, namespace = request.metadata.name, request.metadata.namespace
     return f" To undo it: kubectl countersign undo {name} -n {namespace}"

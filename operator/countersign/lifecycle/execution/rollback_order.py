@@ -10,7 +10,11 @@ from __future__ import annotations
 
 from countersign.api.progress import ExecutionProgress
 from countersign.cluster.pods import Workload
-from countersign.evidence.changed_workloads import changed_workloads, workload_of
+from countersign.evidence.changed_workloads import (
+    changed_workloads,
+    existing_workloads,
+    workload_of,
+)
 from countersign.lifecycle.execution.actions import (
     Abort,
     Action,
@@ -19,6 +23,7 @@ from countersign.lifecycle.execution.actions import (
     Recover,
     StepRef,
     Verify,
+    Weigh,
 )
 from countersign.operations.model.plan import Plan
 from countersign.operations.reverse.dependencies import (
@@ -35,6 +40,8 @@ def next_of_rollback(plan: Plan, progress: ExecutionProgress, *, is_stopped: boo
     states = {ref: entry.state for ref in remaining if (entry := ref.entry_in(progress))}
     if is_stopped:
         return next(map(Abort, states), Finish())
+    if remaining and plan.may_keep_changes and progress.improved is None:
+        return Weigh()
     applied = [ref for ref in remaining if states.get(ref) == "Applied"]
     waiting = [ref for ref in remaining if ref not in applied]
     for ref in remaining:
@@ -44,9 +51,8 @@ def next_of_rollback(plan: Plan, progress: ExecutionProgress, *, is_stopped: boo
             return Apply(ref)
     if progress.recovery is None and recovering(plan, progress):
         return Recover()
-    if applied:
-        return Verify(applied[0])
-    return Apply(waiting[0]) if waiting else Finish()
+    last: list[Action] = [*map(Verify, applied), *map(Apply, waiting), Finish()]
+    return last[0]
 
 
 def still_to_roll_back(plan: Plan, progress: ExecutionProgress) -> list[StepRef]:
@@ -54,7 +60,7 @@ def still_to_roll_back(plan: Plan, progress: ExecutionProgress) -> list[StepRef]
     if progress.failure is None or not progress.failure.roll_back:
         return []
     applied = progress.possibly_applied
-    indexes = {*reversible(plan, applied, _failed(plan, progress))}
+    indexes = {*reversible(plan, applied, _staying(plan, progress))}
     indexes |= {entry.step for entry in progress.rollback}  # What has begun is finished.
     refs = [StepRef(index, is_rollback=True) for index in sorted(indexes, reverse=True)]
     refs += (
@@ -68,7 +74,7 @@ def kept_steps(plan: Plan, progress: ExecutionProgress) -> list[int]:
     """The steps that were not rolled back, because what stays applied needs them."""
     if progress.failure is None or not progress.failure.roll_back:
         return []
-    needed = needed_steps(plan, progress.possibly_applied, _failed(plan, progress))
+    needed = needed_steps(plan, progress.possibly_applied, _staying(plan, progress))
     return [index for index in needed if progress.of_rollback(index) is None]
 
 
@@ -79,8 +85,14 @@ def recovering(plan: Plan, progress: ExecutionProgress) -> list[Workload]:
         return []
     if not any(plan.steps[index].rollback for index in applied):
         return []
-    created = {workload_of(step) for step in plan.steps if is_created(step)}
-    return [c.workload for c in changed_workloads(plan, applied) if c.workload not in created]
+    spared = {state.workload for state in progress.improved or () if state.kept_steps}
+    if spared and all(
+        index in progress.kept or not plan.steps[index].rollback for index in applied
+    ):
+        return []
+    existing = existing_workloads(plan)
+    workloads = (change.workload for change in changed_workloads(plan, applied))
+    return [w for w in workloads if w in existing and w.described not in spared]
 
 
 def is_verified(plan: Plan, progress: ExecutionProgress, ref: StepRef) -> bool:
@@ -95,10 +107,13 @@ def is_verified(plan: Plan, progress: ExecutionProgress, ref: StepRef) -> bool:
     return is_last and workload_of(step) not in recovering(plan, progress)
 
 
-def _failed(plan: Plan, progress: ExecutionProgress) -> list[int]:
-    """The steps that could not be rolled back, or whose workload may still have their pods."""
+def _staying(plan: Plan, progress: ExecutionProgress) -> list[int]:
+    """The steps that stay although they have a reverse.
+
+    They have helped, their rollback has failed, or their workload may still have their pods.
+    """
     broken = {state.workload for state in progress.recovery or () if state.recovered is False}
-    return [
+    return [*progress.kept] + [
         entry.step
         for entry in progress.rollback
         if (entry.state == "Failed" and not entry.changed)

@@ -11,7 +11,7 @@ from datetime import datetime, timedelta
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import Retry
 from countersign.api.approval_request_status import ApprovalRequestStatus
-from countersign.api.conditions import NO_CHANGE, SUSPENDED, ConditionType, Status
+from countersign.api.conditions import NO_CHANGE, OBSERVING, SUSPENDED, ConditionType, Status
 from countersign.api.progress import ExecutionProgress
 from countersign.api.status import Attempt, Result, StepResult
 from countersign.api.status_draft import StatusDraft
@@ -103,7 +103,7 @@ def running(
     """The request is executing. ``Executed`` is true as soon as all steps are applied."""
     draft = StatusDraft(request, now)
     if progress.has_applied(len(plan.steps)):
-        reason = "Verifying" if progress.observed_since is None else "Observing"
+        reason = "Verifying" if progress.observed_since is None else OBSERVING
         draft.set(ConditionType.EXECUTED, "True", "Applied", "The change has been applied.")
         draft.set(
             ConditionType.VERIFIED,

@@ -21,6 +21,7 @@ from countersign.errors import (
     is_transient,
 )
 from countersign.evidence.position import Position, position_of
+from countersign.evidence.reading import Evidence
 from countersign.evidence.verification import Verifier
 from countersign.lifecycle.api_errors import explanation
 from countersign.lifecycle.approval.stage import ApprovalStage
@@ -105,9 +106,12 @@ class StepRunner:
                 await self._check_policies()
             if self._stop.is_set():
                 return None
+            has_new_baselines = await self._record_baselines()
             if (step := await self._start()) is None:
                 return self._note(state="Succeeded", changed=False, message=result.NOTHING_LEFT)
             outcome = await self._execute(step)
+            if has_new_baselines and step.changes and (outcome.earlier or not outcome.changed):
+                self._journal.note_workloads(())  # They may show the effect of an earlier attempt.
             was_interrupted = (
                 entry is not None and entry.changed is None and self._journal.is_stored
             )
@@ -128,9 +132,13 @@ class StepRunner:
                     outcome = await self._execute(step)
             progress = None
             if self._needs_verification:
+                now, entry = journal.clock.now(), self._entry
+                since = (entry.verifying_since if entry else None) or now
+                self._note(verifying_since=since)
                 await journal.checkpoint(result.verifying_message(journal.plan, self._ref, ""))
+                verifier = replace(self._verifier(step), elapsed=(now - since).total_seconds())
                 progress = await verify_and_report(
-                    self._verifier(step), outcome, journal, self._ref, self._stop
+                    verifier, outcome, self._execution.cluster, journal, self._ref, self._stop
                 )
             self._conclude(outcome, progress)
 
@@ -157,6 +165,17 @@ class StepRunner:
         reason = await approval.suspension(journal.request, self._stop)
         if reason is not None and not await self._traces.is_under_way(self._ref.index):
             raise SuspendedError(self._ref.index, reason)
+
+    async def _record_baselines(self) -> bool:
+        """Note how the workloads are doing, if no step has started. Returns whether it did."""
+        journal = self._journal
+        is_judged = journal.request.verification.enabled or journal.plan.has_rollback
+        if not is_judged or not all(entry.has_done_nothing for entry in journal.progress.steps):
+            return False
+        evidence = Evidence(self._execution.cluster.acting_as(journal.request.service_account))
+        await evidence.add_baselines(journal.plan, journal.clock.now())
+        journal.note_workloads(evidence.records.values())
+        return True
 
     async def _start(self) -> PlanStep | None:
         """Record that the step starts, and return what it does; None if that is nothing."""

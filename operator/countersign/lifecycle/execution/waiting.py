@@ -11,6 +11,7 @@ from countersign.errors import OUTCOME_UNKNOWN, ApiError, RejectedError, is_tran
 from countersign.evidence.waits import why_waiting
 from countersign.lifecycle.execution import result
 from countersign.lifecycle.execution.actions import Pause
+from countersign.lifecycle.execution.health_watch import HarmError, unless_harmed
 from countersign.lifecycle.execution.metric_checks import PATIENCE
 from countersign.lifecycle.execution.status import STOPPED
 from countersign.lifecycle.execution.step import Execution
@@ -33,13 +34,17 @@ async def run_wait(execution: Execution, action: Pause) -> None:
         raise ValueError("a wait follows a step that has not started")
     since = entry.waiting_since or execution.clock.now()
     end = since + timedelta(seconds=wait.seconds)
+    position: int | None
     try:
         if stop.is_set():
             raise StoppedError  # noqa: TRY301 - as if it had been set during the wait
         journal.note(ref, waiting_since=since)
-        await journal.checkpoint(result.verifying_message(journal.plan, ref, _what(wait, end)))
+        await journal.report(result.verifying_message(journal.plan, ref, _what(wait, end)))
         stop.only_watching.set()
-        failed = await unless_stopped(_complete(execution, wait, end), stop)
+        work = unless_harmed(_complete(execution, wait, end), execution.cluster, journal, ref.index)
+        failed, position = await unless_stopped(work, stop), action.position
+    except HarmError as harm:
+        failed, position = (result.REASONS["degraded"], str(harm).removesuffix(".")), None
     except StoppedError:
         following = ref.index + 1 if ref.index + 1 < len(journal.plan.steps) else None
         message = f"it was {stop.reason}"
@@ -54,7 +59,9 @@ async def run_wait(execution: Execution, action: Pause) -> None:
     reason, message = failed[0], clip(failed[1], VALUE_LIMIT)
     journal.note(ref, state="Failed", verified=False, message=message)
     is_known = reason != OUTCOME_UNKNOWN
-    journal.fail(Failure(reason=reason, message=message, step=ref.index, roll_back=is_known))
+    journal.fail(
+        Failure(reason=reason, message=message, step=ref.index, wait=position, roll_back=is_known)
+    )
 
 
 def _what(wait: Wait, end: datetime) -> str:

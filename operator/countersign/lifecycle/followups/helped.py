@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest
@@ -10,7 +11,8 @@ from countersign.api.helped import Helped
 from countersign.api.tasks import TaskResult, TaskState
 from countersign.errors import is_transient
 from countersign.evidence.changed_workloads import changed_workloads
-from countersign.evidence.health import Period
+from countersign.evidence.health import HARM
+from countersign.evidence.history import Period, bounded
 from countersign.evidence.net_change import watched_steps
 from countersign.evidence.reading import Evidence
 from countersign.evidence.verdicts import (
@@ -34,24 +36,41 @@ def task_result(finding: Finding, now: datetime, state: TaskState) -> TaskResult
     return TaskResult(state, message, helped=helped)
 
 
+async def preview_helped(executed: ExecutedRequest) -> TaskResult:
+    """Look before the check is due. Only the answer No is final, and only for plain evidence."""
+    evidence, findings = await _look(executed)
+    plain = [health for health in evidence.health.values() if health.state in HARM]
+    reverts = [finding for finding in findings if finding.reason == "Reverted"]
+    result = TaskResult(TaskState.PENDING)
+    if plain or reverts:
+        finding = conclusion([*reverts, *map(finding_of_health, plain)])
+        result = task_result(finding, executed.now, TaskState.DONE)
+    return replace(result, workloads=bounded(evidence.records.values()))
+
+
 async def check_helped(executed: ExecutedRequest) -> TaskResult:
     """Look at the planned values, the workloads and the incident's alerts again."""
-    request, now = executed.request, executed.now
-    since = finished_at(request) or now
-    evidence = Evidence(executed.cluster.acting_as(request.service_account))
-    findings: list[Finding] = []
-    if (plan := request.status.plan) is not None:
-        plan = plan.with_uids(request.progress.created if request.progress else {})
-        await _read(evidence, request, plan, since, now)
-        findings += _findings(evidence, request, plan)
+    evidence, findings = await _look(executed)
     for error in evidence.errors:
         if is_transient(error):
             raise error
         findings.append(Finding("Unknown", "NotChecked", f"It could not be checked: {error}"))
-    if alerts := await _alerts(executed, since):
+    if alerts := await _alerts(executed, finished_at(executed.request) or executed.now):
         findings.append(alerts)
     state = TaskState.SKIPPED if evidence.errors else TaskState.DONE
-    return task_result(conclusion(findings), now, state)
+    result = task_result(conclusion(findings), executed.now, state)
+    return replace(result, workloads=bounded(evidence.records.values()))
+
+
+async def _look(executed: ExecutedRequest) -> tuple[Evidence, list[Finding]]:
+    request, now = executed.request, executed.now
+    api = executed.cluster.acting_as(request.service_account)
+    evidence = Evidence.after(request.status.workloads, api)
+    if (plan := request.status.plan) is None:
+        return evidence, []
+    plan = plan.with_uids(request.progress.created if request.progress else {})
+    await _read(evidence, request, plan, finished_at(request) or now, now)
+    return evidence, list(_findings(evidence, request, plan))
 
 
 async def _read(

@@ -17,10 +17,11 @@ from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.tasks import KNOWLEDGE, REVERT_CHECK, TaskResult, TaskState, pending
 from countersign.api.timeline import translated
 from countersign.errors import ApiError, CountersignError
+from countersign.evidence.changed_workloads import workloads_of
 from countersign.evidence.verdicts import Finding
 from countersign.incidents.backends import Backends
 from countersign.incidents.repair import ExecutedRequest, retry_conflicts
-from countersign.lifecycle.followups.helped import task_result
+from countersign.lifecycle.followups.helped import preview_helped, task_result
 from countersign.lifecycle.followups.hold import LOOK_EVERY, as_deleted, follow_hold, next_look
 from countersign.lifecycle.followups.task_status import with_message, with_results
 from countersign.lifecycle.followups.tasks import TASKS, Task, with_check
@@ -38,6 +39,7 @@ _TASK_TIMEOUT = 30.0
 """Seconds for all other tasks."""
 _TIMER_TOLERANCE = timedelta(milliseconds=500)
 """A task may run this much too early, because timers are not exact."""
+_FIRST_PREVIEW, _PREVIEW_INTERVAL = timedelta(seconds=10), timedelta(seconds=30)
 _MAX_DELETED = 1000
 """Maximum number of deleted requests in memory. Each has about ten kilobytes."""
 
@@ -76,6 +78,8 @@ class Outbox:
         self._revert_check_delay = revert_check_delay
         self.messages = OutgoingMessages(notifier, backends.clock, meter)
         self._backoff = Backoff()
+        self._previewed: dict[str, datetime] = {}
+        """When the workloads of a request were last looked at before its delayed check."""
         self._deleted: dict[str, asyncio.Task[None]] = {}
         self._releases: set[asyncio.Task[None]] = set()
 
@@ -83,7 +87,7 @@ class Outbox:
 
     async def run_tasks(self, request: ApprovalRequest) -> ApprovalRequestStatus:
         """Run the tasks that are due. Returns the new status."""
-        status = await self._run(request, _TASK_TIMEOUT)
+        status = await self._run(await self._preview(request), _TASK_TIMEOUT)
         return with_results(request.with_status(status), {}, self._clock.now())
 
     async def run_knowledge_task(self, request: ApprovalRequest) -> ApprovalRequestStatus:
@@ -118,7 +122,35 @@ class Outbox:
         retry_at = now + timedelta(seconds=FIRST_RETRY) if self.messages.unsent(request) else None
         look_at = next_look(request, now, min(LOOK_EVERY, self._revert_check_delay or LOOK_EVERY))
         due = (self._due(task, request) for task in _pending(request))
-        return earliest((retry_at, look_at, *due))
+        return earliest((retry_at, look_at, self._next_preview(request), *due))
+
+    def _next_preview(self, request: ApprovalRequest) -> datetime | None:
+        """When to look at the changed workloads before the check is due; None for never.
+
+        Most faults appear early, so the intervals start short and grow.
+        """
+        plan = request.status.plan
+        if not request.awaits_check or plan is None or not workloads_of(plan):
+            return None
+        since = request.status.tasks[REVERT_CHECK].since
+        last = self._previewed.get(request.metadata.uid, since)
+        at = last + min(max(last - since, _FIRST_PREVIEW), _PREVIEW_INTERVAL)
+        is_early = max(at, self._clock.now()) < since + self._revert_check_delay - _TIMER_TOLERANCE
+        return at if is_early else None
+
+    async def _preview(self, request: ApprovalRequest) -> ApprovalRequest:
+        """Give the answer of the delayed check early, if it is known already."""
+        due, now = self._next_preview(request), self._clock.now()
+        if due is None or due - now > _TIMER_TOLERANCE:
+            return request
+        self._previewed[request.metadata.uid] = now
+        try:
+            async with asyncio.timeout(_TASK_TIMEOUT):
+                result = await preview_helped(ExecutedRequest(request, self._backends))
+        except Exception as error:  # noqa: BLE001 - the check itself is retried
+            log.info("failed to look at the workloads", error=_description(error))
+            return request
+        return request.with_status(with_results(request, {REVERT_CHECK: result}, now))
 
     def _due(self, task: Task, request: ApprovalRequest) -> datetime | None:
         """When to run a task that has failed, or is delayed; None for all others."""
@@ -215,6 +247,7 @@ class Outbox:
         """Remove a request that was deleted or is finished."""
         self.messages.forget(uid)
         self._backoff.forget(uid)
+        self._previewed.pop(uid, None)
 
     async def flush(self, seconds: float) -> None:
         """Write the results of messages before the process ends. Nothing is reconciled anymore."""

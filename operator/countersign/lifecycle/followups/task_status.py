@@ -48,6 +48,8 @@ def with_results(
                 draft.add_event("record", "success", "Recorded", result.knowledge.location)
         if result.hold is not None:
             draft.fields["hold"] = result.hold
+        if result.workloads is not None:
+            draft.fields["workloads"] = result.workloads
         if result.helped is not None:
             tasks |= add_answer(draft, result.helped)
     draft.fields["tasks"] = tasks

@@ -174,7 +174,7 @@ class PlanBuilder:
         return verified_after(self.drafts, unavailable_workloads(self.drafts))
 
     @property
-    def needs_newest_format(self) -> bool:
+    def needs_format_4(self) -> bool:
         """Whether 0.3.0 would stop between two steps that this version completes."""
         drafts = self.drafts
         for index, (_, draft) in enumerate(drafts):

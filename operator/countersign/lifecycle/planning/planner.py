@@ -10,9 +10,14 @@ from typing import TypeAlias
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.duration import format_duration
-from countersign.cluster.interface import Cluster, ServiceAccount
+from countersign.cluster.interface import Api, Cluster, ServiceAccount
 from countersign.errors import ApiError, RejectedError
-from countersign.evidence.changed_workloads import observes_consumers
+from countersign.evidence.changed_workloads import (
+    existing_workloads,
+    observes_consumers,
+    workload_of,
+)
+from countersign.evidence.reading import Evidence
 from countersign.lifecycle.planning.actions import in_action, parse_actions
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.lifecycle.planning.dry_runs import explained, split
@@ -30,10 +35,11 @@ from countersign.operations.impact.pod_code import account_of_new_code
 from countersign.operations.model.change import MAX_PLAN_BYTES, Change
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import (
+    BASELINE_FORMAT,
     MAX_NAMES,
     MAX_WARNINGS,
-    NEWEST_FORMAT,
     VALUE_LIMIT,
+    WAITS_FORMAT,
     Plan,
     PlanStep,
     plan_digest,
@@ -41,6 +47,7 @@ from countersign.operations.model.plan import (
 from countersign.operations.model.risk import Reason, Risk, effective
 from countersign.operations.model.safeguards import NO_SAFEGUARDS, Safeguards
 from countersign.operations.model.wait import Wait, awaited
+from countersign.operations.model.workload_state import WorkloadState
 from countersign.operations.reverse.dependencies import referring_steps
 from countersign.parsing.characters import look_alike
 from countersign.parsing.runbook import ReadOnly, ignores_missing
@@ -121,11 +128,29 @@ class Planner:
             planned_at=now,
             safeguards=safeguards,
         )
-        if is_sequence and (builder.needs_newest_format or _has_new_safeguards(plan)):
-            steps = tuple(step.model_copy(update={"format": NEWEST_FORMAT}) for step in steps)
+        plan = plan.model_copy(update={"unhealthy": await self._unhealthy(api, plan, drafts, now)})
+        if is_sequence and (later_format := _later_format(plan, builder)):
+            steps = tuple(step.model_copy(update={"format": later_format}) for step in steps)
             digest = plan_digest(steps, revision, safeguards)
             plan = plan.model_copy(update={"steps": steps, "digest": digest})
         return _of_limited_size(plan), risk
+
+    async def _unhealthy(
+        self, api: Api, plan: Plan, drafts: Sequence[Drafted], now: datetime
+    ) -> tuple[WorkloadState, ...] | None:
+        """Return the workloads of a plan that are known to be unhealthy."""
+        evidence = Evidence(api)
+        for step, (_, draft) in zip(plan.steps, drafts, strict=True):
+            if (workload := workload_of(step)) is not None and draft.live is not None:
+                evidence.add_read(workload, draft.live)  # Only that of its first step is kept.
+        async with self._measurements:
+            await evidence.add_baselines(plan, now)
+        states = tuple(
+            WorkloadState(name=r.name, ready=r.ready, desired=r.desired, fault=r.fault)
+            for r in evidence.records.values()
+            if r.baseline is not None and r.baseline.is_unhealthy
+        )
+        return states or None
 
     def _rollbacks(self, request: ApprovalRequest, safeguards: Safeguards) -> RollbackPlanner:
         is_verified = request.spec.verify.under(safeguards).enabled
@@ -249,6 +274,16 @@ class Planner:
         accounts = filter(None, {account_of_new_code(*drafted) for drafted in builder.assessed})
         writers = [sa for sa in accounts if self._is_writer and await self._is_writer(sa)]
         return Assessor(impact.radius, impact.using, writers)
+
+
+def _later_format(plan: Plan, builder: PlanBuilder) -> int | None:
+    """Return the format that a plan with steps needs; None if format 3 is enough.
+
+    The health of a workload plays no part, because it can change before the plan is executed.
+    """
+    if plan.has_rollback and existing_workloads(plan):
+        return BASELINE_FORMAT
+    return WAITS_FORMAT if builder.needs_format_4 or _has_new_safeguards(plan) else None
 
 
 def _has_new_safeguards(plan: Plan) -> bool:

@@ -61,6 +61,11 @@ def headline(message: Message, language: Language = ENGLISH) -> str:
     rollback = message.approval_request.rollback_outcome
     if rollback is not None and message.step is NotificationStep.EXECUTED:
         said.insert(1, language.word(_ROLLBACKS[rollback]))
+    if (
+        message.approval_request.skips_required_rollback
+        and message.step is NotificationStep.EXECUTED
+    ):
+        said.insert(1, language.word(Phrase("Required rollback skipped")))
     return f"{_symbol(message)} {' · '.join(said)}"
 
 

@@ -262,28 +262,32 @@ def _replaces_no_pods(kind: str, live: JsonObject) -> bool:
 
 def _may_stop_all(kind: str, live: JsonObject) -> bool:
     """Whether the rollout strategy allows all replicas to be missing at the same time."""
-    if kind == "Deployment":
-        return _deployment_may_stop_all(live)
-    rolling, of = part(live, "spec", "updateStrategy", "rollingUpdate"), _wanted(live)
-    if kind == "DaemonSet":
-        of = number(part(live, "status"), "desiredNumberScheduled")
-    elif above_partition(live) < of:
+    if kind not in ("Deployment", "DaemonSet") and above_partition(live) < _wanted(live):
         return False
-    # It is 0 in a DaemonSet with maxSurge.
-    unavailable = int_or_percent(rolling.get("maxUnavailable", 1), of, up=True)
-    return unavailable is None or unavailable >= of
+    return max_unavailable(kind, live) >= _desired(kind, live)
 
 
-def _deployment_may_stop_all(live: JsonObject) -> bool:
-    strategy, of = part(live, "spec", "strategy"), _wanted(live)
+def max_unavailable(kind: str, live: JsonObject) -> int:
+    """Return how many pods a rollout may take down at the same time; all if that is unknown."""
+    of, strategy = _desired(kind, live), part(live, "spec", "strategy")
     if strategy.get("type") == "Recreate":
-        return True
-    rolling = part(strategy, "rollingUpdate")
-    unavailable = int_or_percent(rolling.get("maxUnavailable", "25%"), of, up=False)
-    surge = int_or_percent(rolling.get("maxSurge", "25%"), of, up=True)
-    if unavailable == 0 and surge == 0:
-        unavailable = 1  # Its controller does the same, because no pod could be replaced.
-    return unavailable is None or unavailable >= of
+        return of
+    if kind == "Deployment":
+        rolling = part(strategy, "rollingUpdate")
+        unavailable = int_or_percent(rolling.get("maxUnavailable", "25%"), of, up=False)
+        surge = int_or_percent(rolling.get("maxSurge", "25%"), of, up=True)
+        if unavailable == 0 and surge == 0:
+            unavailable = 1  # Its controller does the same, because no pod could be replaced.
+    else:  # It is 0 in a DaemonSet with maxSurge.
+        rolling = part(live, "spec", "updateStrategy", "rollingUpdate")
+        unavailable = int_or_percent(rolling.get("maxUnavailable", 1), of, up=True)
+    return of if unavailable is None else unavailable
+
+
+def _desired(kind: str, live: JsonObject) -> int:
+    if kind == "DaemonSet":
+        return number(part(live, "status"), "desiredNumberScheduled")
+    return _wanted(live)
 
 
 def above_partition(live: JsonObject) -> int:

@@ -26,6 +26,7 @@ from countersign.operations.model.safeguards import Safeguards
 from countersign.operations.model.target import FUTURE_UID, ObjectReference, Target
 from countersign.operations.model.version_guard import guard, is_guard
 from countersign.operations.model.wait import MAX_WAITS, Wait
+from countersign.operations.model.workload_state import WorkloadState
 from countersign.schema.models import Model, Time
 from countersign.text.untrusted import clip_before
 
@@ -33,11 +34,14 @@ FORMAT = 2
 """The format of new plans. Approvals cover ``effect``; in format 1 they covered ``changes``."""
 STEPS_FORMAT = 3
 """The format of plans for ``spec.steps`` and of plans with safeguards."""
-NEWEST_FORMAT = 4
+WAITS_FORMAT = 4
 """Like format 3, for plans that 0.3.0 would execute differently from what their approvers saw."""
+BASELINE_FORMAT = 5
+"""Like format 4, for plans whose rollback spares a change that has helped. 0.4.0 would not."""
 SEVERAL_OPERATIONS = "Steps"
 """The type of a plan of these formats that has several steps."""
-_WITH_DIGESTS = (FORMAT, STEPS_FORMAT, NEWEST_FORMAT)
+_SEQUENCES = (STEPS_FORMAT, WAITS_FORMAT, BASELINE_FORMAT)
+_WITH_DIGESTS = (FORMAT, *_SEQUENCES)
 _NO_UNDO = "; this cannot be undone"
 MAX_STEPS = 32
 MAX_NAMES = 32
@@ -315,6 +319,12 @@ class Plan(Model):
     blast_radius: MeasuredRadius | None = Field(
         default=None, description="The measured impact of the plan. Not part of the digest."
     )
+    unhealthy: tuple[WorkloadState, ...] | None = Field(
+        default=None,
+        description="The affected workloads that were unhealthy when the plan was made. Not part "
+        "of the digest.",
+        max_length=MAX_NAMES,
+    )
     flapping: str | None = Field(
         default=None,
         description="A warning that the targets were changed frequently in the recent past, or "
@@ -373,8 +383,8 @@ class Plan(Model):
 
     @property
     def is_sequence(self) -> bool:
-        """Whether it has format 3 or 4, whose steps can differ in type and share a target."""
-        return self.steps[0].format in (STEPS_FORMAT, NEWEST_FORMAT)
+        """Whether it has format 3 or later, whose steps can differ in type and share a target."""
+        return self.steps[0].format in _SEQUENCES
 
     def with_uids(self, created: Mapping[int, str]) -> Plan:
         """The plan with the UIDs of the objects that its steps have created, by their indexes."""
@@ -434,6 +444,11 @@ class Plan(Model):
         return any(step.rollback for step in self.steps)
 
     @property
+    def may_keep_changes(self) -> bool:
+        """Whether its approvers saw that the rollback spares a change that has helped."""
+        return self.steps[0].format == BASELINE_FORMAT and self.has_rollback
+
+    @property
     def has_waits(self) -> bool:
         return any(step.waits for step in self.steps)
 
@@ -448,7 +463,7 @@ def plan_digest(
     """Return the digest that approvals apply to. It changes whenever a new approval is required.
 
     It includes the revision, so that old approvals do not become valid again if a stale plan's
-    target returns to its old state. ``safeguards`` is None unless the plan has format 3 or 4.
+    target returns to its old state. ``safeguards`` is None before format 3.
     """
     has_rollback = safeguards is not None and safeguards.rollback
     beyond_undo = {"restart_after", "deletes_stuck_pods"} if has_rollback else set()

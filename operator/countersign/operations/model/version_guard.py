@@ -1,9 +1,9 @@
-"""The step that keeps older operators from executing a plan of format 3 or 4.
+"""The step that keeps older operators from executing a plan of format 3 or later.
 
 They ignore fields that they do not know, so they would run its steps without the rollback and the
 checks. The stored plan therefore starts with a step on an object that cannot exist. An older
 operator fails there, and an older plugin shows its summary. This version removes the step when it
-reads the plan, so indexes of steps do not count it. Version 0.3.0 removes only that of format 3.
+reads the plan, so indexes of steps do not count it. A release removes only the guards it knows.
 """
 
 from __future__ import annotations
@@ -15,6 +15,7 @@ from countersign.cluster.interface import JsonObject
 _GUARDS = {
     3: ("0.3.0", "00000000-0000-0000-0000-000000000000"),
     4: ("0.4.0", "00000000-0000-0000-0000-000000000004"),
+    5: ("0.5.0", "00000000-0000-0000-0000-000000000005"),
 }
 """The first release and the UID, by format. The API server assigns no such UID to an object."""
 

@@ -50,10 +50,15 @@ def reversible(plan: Plan, applied: Collection[int], failed: Collection[int] = (
     candidates = _with_reverse(plan, applied)
     staying = {*applied} - candidates | {*failed}
     staying -= {index for index in staying if _is_deleted(plan, index, applied)}
-    needed = set(staying)
-    while needed := {i for i in candidates - staying if referring_steps(plan, i, needed)}:
-        staying |= needed
-    return sorted(candidates - staying, reverse=True)
+    return sorted(candidates - with_needed(plan, candidates, staying), reverse=True)
+
+
+def with_needed(plan: Plan, among: Collection[int], staying: Iterable[int]) -> set[int]:
+    """Return the steps that stay, and those ``among`` the others that they need."""
+    needed = kept = set(staying)
+    while needed := {index for index in {*among} - kept if referring_steps(plan, index, needed)}:
+        kept = kept | needed
+    return kept
 
 
 def needed_steps(plan: Plan, applied: Collection[int], failed: Collection[int] = ()) -> list[int]:

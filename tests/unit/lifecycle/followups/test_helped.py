@@ -260,7 +260,7 @@ async def test_alerts_are_evidence_only_if_they_were_reported_well_after_the_rep
 async def test_a_target_that_cannot_be_read_earns_no_trust() -> None:
     repair = Repair()
     await repair.succeed()
-    repair.cluster.faults["get"].append(forbidden())
+    repair.cluster.faults["get"].extend([forbidden()] * 99)
     assert await repair.answer() == "Unknown/NotChecked"
     assert await repair.trust() == 0
 

@@ -138,6 +138,7 @@ async def history(
       rolled back          the request failed and rolled back all its changes
       partly rolled back   some changes could not be rolled back
       rollback failed      a step of the rollback failed
+      change kept          the request failed, but its change helped and was not rolled back
       reverted             the change was later reverted without a request
       undone               another request undid the change
       did not help         a later check found that the change did not help

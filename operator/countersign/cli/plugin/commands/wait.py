@@ -36,6 +36,12 @@ class WaitOptions(TimeoutOptions):
     """Options of ``wait``."""
 
     goal: Annotated[Goal, typer.Option("--for", help="The stage to wait for.")] = Goal.END
+    fail_fast: Annotated[
+        bool,
+        typer.Option(
+            "--fail-fast", help="Exit with status 1 at the first sign of trouble in the new pods."
+        ),
+    ] = False
 
 
 @command
@@ -58,7 +64,9 @@ async def wait(
     screen, seconds = Screen(), until.seconds
     async with where.connect() as client:
         item = await client.get(name)
-        request = await wait_for(client, item, until.goal, seconds, screen, output)
+        request = await wait_for(
+            client, item, until.goal, seconds, screen, output, fail_fast=until.fail_fast
+        )
         if output.for_programs:
             return
         message = f" {request.status.message}" if request.status.message else ""
@@ -100,6 +108,8 @@ async def wait_for(
     seconds: float | None,
     screen: Screen,
     output: OutputOptions,
+    *,
+    fail_fast: bool = False,
 ) -> ApprovalRequest:
     """Wait, and write the request if programs read the output, however the wait ends.
 
@@ -118,12 +128,17 @@ async def wait_for(
     request = api.read(item)
     try:
         with screen.waiting() as show:
-            request = await waiting.wait(client, request, goal, seconds, progress)
+            request = await waiting.wait(
+                client, request, goal, seconds, progress, until_trouble=fail_fast
+            )
         log.update(request)
     finally:
         if output.for_programs:
             await write_latest(client, item, screen, output)
     if not waiting.has_reached(request, goal):
+        if request.trouble is not None:
+            trouble, stop = request.trouble.removesuffix("."), waiting.how_to_stop(request)
+            raise UnsuccessfulError(f"{request.key} is still {request.phase}: {trouble}.{stop}")
         reason = request.status.message or "no reason was reported."
         is_unplanned = request.phase == "Failed" and request.status.plan is None
         state = "could not be planned" if is_unplanned else f"is {request.phase}"

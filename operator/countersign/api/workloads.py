@@ -1,0 +1,104 @@
+"""The health of the workloads that a request changes: ``status.workloads``."""
+
+from __future__ import annotations
+
+from pydantic import Field
+
+from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.operations.model.workload_state import FAULT_LIMIT, WorkloadState
+from countersign.schema.models import Model, Time
+
+MAX_PODS = 10
+"""How many pods of a workload are recorded by name."""
+MAX_READY_CHANGES = 20
+"""For all workloads of a request together."""
+
+
+class Baseline(Model):
+    """The health of a workload just before the first step of the request."""
+
+    at: Time = Field(description="When it was recorded.")
+    ready: int = Field(description="The number of ready pods that were not crashing.", ge=0)
+    desired: int = Field(description="The number of pods that the workload should have had.", ge=0)
+    starting: int = Field(
+        default=0, description="The number of pods that were starting without a fault.", ge=0
+    )
+    fault: str | None = Field(
+        default=None,
+        description="The most common reason why pods were failing.",
+        max_length=FAULT_LIMIT,
+    )
+    failing_pods: tuple[str, ...] = Field(
+        default=(),
+        description="The names of the first pods that were failing.",
+        max_length=MAX_PODS,
+        json_schema_extra={"items": {"type": "string", "maxLength": 253}},
+    )
+    stay_up_seconds: int = Field(
+        default=0,
+        description="If pods were crashing or losing their readiness: for how long a pod has to "
+        "be ready before it counts as healthy.",
+        ge=0,
+    )
+    startup_seconds: int = Field(
+        default=0, description="How long the fastest ready pod had needed to become ready.", ge=0
+    )
+    probes: str | None = Field(
+        default=None,
+        description="A digest of the probes, ports and labels that decide which pods are ready "
+        "and selected.",
+        max_length=64,
+    )
+
+    @property
+    def is_unhealthy(self) -> bool:
+        return self.fault is not None or self.ready + self.starting < self.desired
+
+
+class ReadyChange(Model):
+    """A change of the number of ready pods."""
+
+    at: Time = Field(description="When the operator saw it.")
+    ready: int = Field(description="The new number.", ge=0)
+
+
+class Interruption(Model):
+    """A pod that runs the change, and has stopped being ready without a restart."""
+
+    pod: str = Field(description="The name of the pod.", max_length=253)
+    since: Time = Field(description="When its readiness last changed.")
+    ready: bool = Field(description="Whether it is ready again.")
+    repeated: bool | None = Field(
+        default=None, description="True if it has stopped being ready more than once."
+    )
+
+
+class WorkloadRecord(WorkloadState):
+    """The latest health of a workload, and what the operator has seen since the request started."""
+
+    trouble: str | None = Field(
+        default=None,
+        description="What is wrong with the pods that run the change, even if it may still pass.",
+        max_length=VALUE_LIMIT,
+    )
+    baseline: Baseline | None = Field(
+        default=None,
+        description="Its health before the first step. Absent if that is unknown, or if the "
+        "request has created the workload.",
+    )
+    short_since: Time | None = Field(
+        default=None,
+        description="Since when it has had fewer ready pods than its baseline allows, without "
+        "enough pods that are starting.",
+    )
+    interruptions: tuple[Interruption, ...] = Field(
+        default=(),
+        description="The first pods that have stopped being ready.",
+        max_length=MAX_PODS,
+    )
+    ready_changes: tuple[ReadyChange, ...] = Field(
+        default=(),
+        description="The changes of its number of ready pods. If a request has more than 20, the "
+        "first and the latest ones are kept.",
+        max_length=MAX_READY_CHANGES,
+    )

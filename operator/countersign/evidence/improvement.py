@@ -1,0 +1,132 @@
+"""Has a change helped although its request has failed? A rollback must not undo such a repair."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, replace
+from datetime import timedelta
+
+from countersign.api.workloads import Baseline, WorkloadRecord
+from countersign.cluster import pods
+from countersign.cluster.interface import JsonObject
+from countersign.cluster.objects import part
+from countersign.evidence import pod_state
+from countersign.evidence.baseline import Snapshot, stay_up_time, usual_startup, was_failing
+from countersign.evidence.changed_workloads import ChangedWorkload, is_created_since, workload_of
+from countersign.evidence.health import has_crashed_again, has_started_since, is_young
+from countersign.evidence.history import Period
+from countersign.evidence.pod_state import RECOVERY
+from countersign.operations.model.affected_pods import USED_BY_PODS
+from countersign.operations.model.plan import Plan
+from countersign.operations.reverse.dependencies import with_needed
+
+
+@dataclass(frozen=True)
+class Gain:
+    """Whether a workload has more ready pods because of the change, with decreasing certainty.
+
+    ``is_steady`` counts the pods that have stayed up, ``is_visible`` also those that have just
+    become ready, and ``is_possible`` also those that are starting.
+    """
+
+    is_steady: bool = False
+    is_visible: bool = False
+    is_possible: bool = False
+
+
+def gain_of(
+    plan: Plan, change: ChangedWorkload, snapshot: Snapshot, period: Period, record: WorkloadRecord
+) -> Gain:
+    """Compare a workload with its baseline."""
+    baseline = record.baseline
+    if baseline is None or (before := baseline.ready + baseline.starting) >= baseline.desired:
+        return Gain()
+    added = 0
+    if plan.safeguards.rollback_required:  # A requester must not be able to fake a gain.
+        if baseline.probes is None or baseline.probes != snapshot.probes:
+            return Gain()
+        added = max(0, snapshot.desired - baseline.desired)
+    is_own = [_owes_to(plan, change, snapshot, pod, period, baseline) for pod in snapshot.pods]
+    own = [pod for pod, owes in zip(snapshot.pods, is_own, strict=True) if owes]
+    others = [pod for pod, owes in zip(snapshot.pods, is_own, strict=True) if not owes]
+    healthy = sum(pods.is_ready(pod) and not pod_state.fault_of(pod, period.now) for pod in others)
+    if healthy > before:
+        return Gain()  # The old pods have recovered without the change.
+    counts = _reliable_pods(own, snapshot, period, record, baseline)
+    return Gain(*(healthy + count - added > before for count in counts))
+
+
+def is_harmed(record: WorkloadRecord) -> bool:
+    """Whether the pods that run the change make a workload worse than it was."""
+    baseline = record.baseline
+    is_flapping = any(interruption.repeated for interruption in record.interruptions)
+    if record.trouble is None and not is_flapping:
+        return False
+    return baseline is None or not baseline.is_unhealthy or record.ready < baseline.ready
+
+
+def dependencies_of(
+    plan: Plan, applied: Collection[int], change: ChangedWorkload, live: JsonObject | None
+) -> set[int]:
+    """Return the applied steps on a workload, and on the objects that its pods use."""
+    if live is None:
+        return with_needed(plan, applied, change.indexes)
+    spec, workload = part(live, "spec", "template", "spec"), change.workload
+
+    def is_needed(index: int) -> bool:
+        step, target = plan.steps[index], plan.steps[index].target
+        if target.kind in USED_BY_PODS and target.namespace == workload.namespace:
+            return target.name in pods.references(spec, target.kind)
+        return workload_of(step) == workload or step.workload == workload.described
+
+    return with_needed(plan, applied, filter(is_needed, applied))
+
+
+def _owes_to(
+    plan: Plan,
+    change: ChangedWorkload,
+    snapshot: Snapshot,
+    pod: JsonObject,
+    period: Period,
+    baseline: Baseline,
+) -> bool:
+    """Whether a pod would not be ready without the request, as far as the operator can tell."""
+    if not is_created_since(pod, period.began):
+        has_read = not change.needs_restart or has_started_since(pod, period)
+        will_read = pod_state.time_to_crash(pod, period.now) is not None
+        is_reached = change.changes_configuration and (has_read or will_read)
+        return is_reached and was_failing(pod, baseline)
+    if change.runs_change(snapshot.live, pod):
+        return True
+    # The pods of an earlier step keep running if the rollout of a later one gets stuck.
+    steps = (plan.steps[index] for index in change.indexes)
+    templates = (s for s in steps if s.changes_template and workload_of(s) == change.workload)
+    return any(replace(change, writes=(s,)).runs_change(snapshot.live, pod) for s in templates)
+
+
+def _reliable_pods(
+    own: Sequence[JsonObject],
+    snapshot: Snapshot,
+    period: Period,
+    record: WorkloadRecord,
+    baseline: Baseline,
+) -> tuple[int, int, int]:
+    """Count the pods for each field of ``Gain``."""
+    now, usual = period.now, usual_startup(baseline)
+    stay_up = max(stay_up_time(baseline, period.limit), min(snapshot.stay_up, period.limit))
+    needed: timedelta = max(stay_up, RECOVERY)
+    repeated = {interruption.pod: interruption.repeated for interruption in record.interruptions}
+    steady = visible = possible = 0
+    for pod in own:
+        name = pods.name_of(pod)[1]
+        if repeated.get(name):
+            continue
+        if pod_state.has_been_ready_for(pod, needed, now):
+            steady += 1
+        elif name in repeated or has_crashed_again(pod, period):
+            continue
+        elif pods.is_ready(pod):
+            visible += 1
+        elif is_young(pod, period) and pod_state.is_starting(pod, now, usual):
+            possible += 1
+    return steady, steady + visible, steady + visible + possible

@@ -1,0 +1,112 @@
+"""Polls the changed workloads while a step is verified or waits, and reports plain harm."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Coroutine, Sequence
+from datetime import datetime, timedelta
+from typing import Any, TypeVar
+
+from countersign.cluster.interface import Cluster
+from countersign.errors import CountersignError
+from countersign.evidence.baseline import stay_up_time
+from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads
+from countersign.evidence.health import PLAIN_HARM, Health
+from countersign.evidence.history import Period
+from countersign.evidence.reading import Evidence
+from countersign.lifecycle.execution.journal import Journal
+from countersign.operations.model.operation import Polled
+
+T = TypeVar("T")
+
+INTERVAL = timedelta(seconds=5)
+_FIRST_POLL = timedelta(seconds=1.5)
+"""Just before a verification first reports its progress, which then includes the result."""
+
+
+class HarmError(CountersignError):
+    """The request has harmed a workload, so waiting any longer would prolong an outage."""
+
+    def __init__(self, change: ChangedWorkload, health: Health) -> None:
+        super().__init__(health.message)
+        self.workload, self.health = change.workload, health
+
+
+def new_evidence(cluster: Cluster, journal: Journal) -> Evidence:
+    """Return a look, as the executor service account, that continues the journal's records."""
+    return Evidence.after(journal.workloads, cluster.acting_as(journal.request.service_account))
+
+
+def period_of(journal: Journal, since: datetime) -> Period:
+    verification = journal.request.verification
+    now = journal.clock.now()
+    return Period(journal.approved_at, since, now, verification.timeout, verification.enabled)
+
+
+async def poll(
+    evidence: Evidence, journal: Journal, workloads: Sequence[ChangedWorkload], period: Period
+) -> None:
+    """Judge the pods of some workloads, and add the result to the journal's records."""
+    await evidence.add_health(workloads, period, journal.progress.pod_specs)
+    journal.note_workloads(evidence.records.values())
+
+
+def unsteady_workloads(journal: Journal) -> dict[ChangedWorkload, timedelta]:
+    """Return the workloads whose earlier fault takes time to return, and how long they must run."""
+    limit = journal.request.verification.timeout
+    times = {record.name: stay_up_time(record.baseline, limit) for record in journal.workloads}
+    if not any(times.values()):
+        return {}
+    changes = changed_workloads(journal.plan, journal.progress.in_effect)
+    running = (change for change in changes if not change.is_stopped)
+    return {change: time for change in running if (time := times.get(change.workload.described))}
+
+
+async def unless_harmed(
+    work: Coroutine[Any, Any, T], cluster: Cluster, journal: Journal, index: int
+) -> T:
+    """Await the work of the step with this index. Raises ``HarmError`` and ``TakenOverError``."""
+    tasks = (asyncio.create_task(work), asyncio.create_task(_watch(cluster, journal, index)))
+    try:
+        await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+        if not tasks[0].done():
+            tasks[1].result()
+        return await tasks[0]
+    finally:
+        for task in tasks:
+            task.cancel()
+        await asyncio.gather(*tasks, return_exceptions=True)
+
+
+async def _watch(cluster: Cluster, journal: Journal, index: int) -> None:
+    workloads = changed_workloads(journal.plan, journal.progress.in_effect)
+    await asyncio.sleep(_FIRST_POLL.total_seconds())
+    while workloads and journal.request.verification.enabled:
+        evidence, now = new_evidence(cluster, journal), journal.clock.now()
+        # A later step can start pods at any time, so none counts as having come later.
+        period = Period(journal.approved_at, now, now, journal.request.verification.timeout)
+        await poll(evidence, journal, workloads, period)
+        for change, health in evidence.health.items():
+            if health.state in PLAIN_HARM and health.is_own and _is_due(journal, change, index):
+                raise HarmError(change, health)
+        if (entry := journal.progress.of_step(index)) and entry.waiting_since:
+            await journal.report_health()  # A verification does that with its own progress.
+        await asyncio.sleep(INTERVAL.total_seconds())
+
+
+def _is_due(journal: Journal, change: ChangedWorkload, index: int) -> bool:
+    """Whether a workload has to be healthy at this point of the plan.
+
+    It does not while it waits for a later step, or while the request has stopped another workload
+    that it will start again. A Job or a drain is not interrupted halfway.
+    """
+    plan, progress = journal.plan, journal.progress
+    entry = progress.of_step(index)
+    if isinstance(plan.steps[index].operation, Polled) and entry and entry.state == "Applied":
+        return False
+    started = len(progress.steps)
+    if any((plan.steps[at].verified_after or 0) >= started for at in change.indexes):
+        return False
+    stopped = {step.described for step in plan.steps[:started] if step.scales_to_zero}
+    is_stopped = any(step.replicas and step.described in stopped for step in plan.steps[started:])
+    return index in change.indexes or not is_stopped

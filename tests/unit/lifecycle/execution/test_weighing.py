@@ -1,0 +1,226 @@
+"""A rollback spares a change that has helped, and a requester cannot use that to avoid one."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+
+import pytest
+
+from countersign.timing.stopping import Stop
+from countersign.view.helped import offers_undo
+from tests.support.fakes.incident_cluster import IncidentCluster
+from tests.support.harnesses.incidents import IncidentHarness, incident
+from tests.support.objects.builders import policy, under, workload
+from tests.support.virtual_time import in_virtual_time
+from tests.unit.lifecycle.execution.test_metric_checks import CHECK, StoredMetrics
+
+FIX = "kubectl set image deployment/web main=localhost/web:2"
+FIX_SETTING = """kubectl patch configmap settings -p '{"data": {"BAD_SETTING": "none"}}'"""
+LABEL = "kubectl label deployment/other tier=new"
+PARTLY_RIGHT = incident(state="down", fault="image", repair="partly right")
+"""After the fix, two of three pods are ready. The third keeps crashing."""
+
+
+def harness_of(of=PARTLY_RIGHT, *commands, required=False, **spec):
+    harness = IncidentHarness(of, *commands, **spec)
+    harness.other = harness.cluster.put(workload(name="other", uid="other"))
+    if required:
+        harness.policies.circumstances = under(policy(rollbackOnFailure=True))
+    return harness
+
+
+def patch(container):
+    body = {"spec": {"template": {"spec": {"containers": [{"name": "main"} | container]}}}}
+    return f"kubectl patch deployment/web -p '{json.dumps(body)}'"
+
+
+def second_workload(harness, **variables):
+    """A healthy Deployment `cart`, which uses the same ConfigMap."""
+    live = json.loads(json.dumps(incident().objects("node-2")[-1]).replace('"web"', '"cart"'))
+    container = live["spec"]["template"]["spec"]["containers"][0]
+    container["env"] = [entry for entry in container["env"] if entry["name"] not in variables]
+    container["env"] += [{"name": name, "value": value} for name, value in variables.items()]
+    return IncidentCluster(harness, [harness.objects[0], live])
+
+
+def reasons(harness):
+    return [(type_, reason) for _, type_, reason in harness.events()]
+
+
+@in_virtual_time
+async def test_a_repair_that_helps_in_part_fails_and_stays():
+    harness = await harness_of().repaired()
+    assert (harness.request.outcome, harness.workload.serving[-1]) == ("Failed, change kept", 2)
+    assert harness.message.startswith(
+        "The change to Deployment shop/web was kept: it has 2 of 3 pods ready, and had 0 before "
+        "the request."
+    )
+    assert harness.message.endswith("To undo it: kubectl countersign undo restart-web -n shop")
+    assert offers_undo(harness.request)
+    assert ("Warning", "RollbackSkipped") not in reasons(harness)
+
+
+@in_virtual_time
+async def test_a_skipped_rollback_that_a_policy_requires_is_a_warning():
+    harness = await harness_of(required=True).repaired()
+    assert harness.request.progress.kept == (0,)
+    assert ("Warning", "RollbackSkipped") in reasons(harness)
+
+
+@in_virtual_time
+async def test_a_plan_of_an_older_format_keeps_the_rollback_that_was_approved():
+    harness = harness_of()
+    await harness.break_it()
+    await harness.approve()
+    status, plan = harness.request.status, harness.request.status.plan
+    steps = tuple(step.model_copy(update={"format": 4}) for step in plan.steps)
+    older = status.model_copy(update={"plan": plan.model_copy(update={"steps": steps})})
+    harness.request = harness.request.with_status(older)
+    await harness.reconcile()
+    assert (harness.request.outcome, harness.workload.serving[-1]) == ("Failed, rolled back", 0)
+
+
+@in_virtual_time
+async def test_only_the_steps_that_the_improved_workload_needs_stay():
+    broken = incident(state="down", fault="config", repair="partly right")
+    other_setting = """kubectl patch configmap unrelated -p '{"data": {"a": "1"}}'"""
+    restart = "kubectl rollout restart deployment/web"
+    harness = harness_of(broken, LABEL, other_setting, FIX_SETTING, restart, required=True)
+    unrelated = {"name": "unrelated", "namespace": "shop", "uid": "unrelated"}
+    harness.cluster.put(
+        {"apiVersion": "v1", "kind": "ConfigMap", "metadata": unrelated, "data": {}}
+    )
+    await harness.repaired()
+    progress = harness.request.progress
+    assert (progress.kept, progress.rolled_back) == ((2,), (0, 1)), harness.message
+    assert harness.workload.serving[-1] == 2
+
+
+@in_virtual_time
+async def test_a_harmed_workload_is_rolled_back_promptly_while_an_improved_one_stays():
+    typo = "kubectl set image deployment/cart main=localhost/web:typo"
+    harness = harness_of(incident(state="down", fault="image"), FIX, typo)
+    await harness.break_it(0)
+    cart = second_workload(harness)
+    await asyncio.sleep(60)
+    await harness.repaired()
+    assert (harness.workload.serving[-1], cart.serving[-1]) == (3, 3), harness.message
+    assert harness.record.rolled_back < 40
+
+
+@in_virtual_time
+async def test_a_step_that_helps_one_workload_and_harms_another_is_rolled_back():
+    values = json.dumps({"data": {"BAD_SETTING": "none", "CRASH_AFTER": "40"}})
+    restarts = [f"kubectl rollout restart deployment/{name}" for name in ("web", "cart")]
+    change = f"kubectl patch configmap settings -p '{values}'"
+    harness = harness_of(incident(state="down", fault="config"), change, *restarts)
+    harness.objects[0]["data"]["CRASH_AFTER"] = "100000"
+    await harness.break_it(0)
+    second_workload(harness, BAD_SETTING="none", CRASHES="all")
+    await asyncio.sleep(60)
+    await harness.repaired()
+    assert harness.request.progress.kept == ()
+    assert (
+        "The rollback undid a gain: with the change, Deployment shop/web had 3 of 3 pods ready, "
+        "instead of 0."
+    ) in harness.message
+
+
+@pytest.mark.parametrize(
+    ("wait", "is_kept"),
+    [
+        ("kubectl rollout status deployment/web --timeout=5s", True),
+        ("kubectl wait --for=condition=Ready pod -l app=web --timeout=5s", True),
+        ("kubectl wait --for=condition=Migrated deployment/web --timeout=5s", False),
+        ("kubectl wait --for=condition=Available deployment/other --timeout=5s", False),
+    ],
+)
+@in_virtual_time
+async def test_a_failed_wait_rolls_back_unless_it_is_for_the_repaired_workload(wait, is_kept):
+    harness = await harness_of(PARTLY_RIGHT, FIX, wait, verify={"enabled": False}).repaired()
+    assert harness.request.progress.failure.wait == 0
+    assert bool(harness.request.progress.kept) == is_kept, harness.message
+
+
+# --- Abuse ----------------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("required", [True, False])
+@pytest.mark.parametrize(
+    "change",
+    [{"readinessProbe": None}, {"readinessProbe": {"tcpSocket": {"port": 8080}}}],
+    ids=["removed", "changed"],
+)
+@in_virtual_time
+async def test_pods_gained_through_a_probe_do_not_override_a_required_rollback(change, required):
+    broken = incident(state="down", fault="probe", repair="partly right")
+    harness = await harness_of(broken, patch(change), required=required).repaired()
+    assert bool(harness.request.progress.kept) != required, harness.message
+
+
+@in_virtual_time
+async def test_pods_gained_through_more_replicas_do_not_override_a_required_rollback():
+    broken = incident(state="partly down", fault="config")
+    scale = "kubectl scale deployment/web --replicas=6"
+    harness = await harness_of(broken, FIX, scale, required=True).repaired()
+    assert max(harness.workload.serving) == 3
+    assert harness.request.outcome == "Failed, rolled back"
+
+
+@in_virtual_time
+async def test_pods_that_are_restarted_just_before_the_approval_make_no_baseline_unhealthy():
+    harness = harness_of(incident(), "kubectl set env deployment/web BAD_DISK=some", required=True)
+    await harness.break_it()
+    for pod in harness.workload.pods:
+        harness.cluster.vanish(harness.workload._path(pod))
+    await asyncio.sleep(2)
+    await harness.repaired()
+    baseline = harness.request.status.workloads[0].baseline
+    assert (baseline.ready, baseline.starting) == (0, 3)
+    assert harness.request.outcome == "Failed, rolled back"
+
+
+@in_virtual_time
+async def test_old_pods_that_recover_by_themselves_are_no_gain():
+    harness = harness_of(incident("rolling"), "kubectl set env deployment/web BAD_DISK=all")
+    await harness.break_it(0)
+    harness.workload.pull_fails_until = 62
+    await asyncio.sleep(60)
+    await harness.repaired()
+    assert harness.request.status.workloads[0].baseline.ready == 0
+    assert (harness.request.rollback_outcome, harness.workload.serving[-1]) == ("rolled back", 4)
+
+
+@in_virtual_time
+async def test_pods_that_are_ready_only_for_a_moment_are_no_gain():
+    crashes = "kubectl set env deployment/web CRASHES=all"
+    harness = harness_of(PARTLY_RIGHT, FIX, crashes, required=True, verify={"timeout": "10s"})
+    await harness.repaired()
+    assert max(harness.workload.serving) == 2
+    assert harness.request.outcome == "Failed, rolled back"
+
+
+@pytest.mark.parametrize(("errors", "outcome"), [(0, "change kept"), (1, "rolled back")])
+@in_virtual_time
+async def test_an_early_failure_does_not_avoid_the_metric_checks(errors, outcome):
+    harness = harness_of()
+    harness.policies.circumstances = under(policy(rollbackOnFailure=True, checks=[CHECK]))
+    harness.prometheus = metrics = StoredMetrics(lambda _: [errors])
+    harness.reconciler = harness.started()
+    await harness.repaired()
+    assert metrics.answered
+    assert harness.request.outcome == f"Failed, {outcome}"
+
+
+@pytest.mark.parametrize("seconds", [5, 15], ids=["before the failure", "while it is weighed"])
+@in_virtual_time
+async def test_a_cancellation_with_a_rollback_spares_nothing(seconds):
+    harness, stop = harness_of(required=True, verify={"timeout": "10s"}), Stop()
+    await harness.break_it()
+    await harness.approve()
+    loop = asyncio.get_running_loop()
+    loop.call_later(seconds, lambda: stop.because("canceled", roll_back=True))
+    await harness.reconciler.execute(harness.request, stop)
+    assert harness.request.rollback_outcome == "rolled back"
+    assert harness.container["image"] == "localhost/web:typo"
