@@ -27,8 +27,11 @@ def test_three_restarts_that_do_not_help_earn_no_trust(team):
     web["spec"]["template"]["spec"]["containers"][0]["image"] = "localhost/web:late"
     team.add(web)
     for number in range(3):
-        assert answer(team, f"restart-{number}", restart)["answer"] == "No"
-
+        # The operator fails a restart by itself if it has seen the old pod crash.
+        status = team.executed(f"restart-{number}", action=restart)
+        if status["phase"] == "Succeeded":
+            helped = team.when(f"restart-{number}", lambda status: status.get("helped"))["helped"]
+            assert helped["answer"] == "No"
     # Three successes would earn 0.44.
     apply_policy(team, autoApprove={"riskAtMost": "high", "trustAtLeast": 0.4})
     team.propose("fourth", action=restart)

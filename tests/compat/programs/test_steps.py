@@ -13,7 +13,7 @@ from countersign.lifecycle.approval import transitions
 from tests.support.cluster.audit_trail import OPERATOR
 from tests.support.cluster.caller import FORMS, place
 from tests.support.cluster.policies import apply_policy, delete_policies
-from tests.support.cluster.steps import steps
+from tests.support.cluster.steps import partial_repair, steps
 from tests.support.cluster.team import Team
 from tests.support.objects.builders import approval_of
 from tests.support.objects.workloads import workload
@@ -50,7 +50,7 @@ def assert_shown(team: Team, release: str) -> None:
     assert all(each in shown for each in ("spec.replicas", "QUEUE", "rolls back on failure")), shown
 
 
-@pytest.mark.parametrize("release", released.BEFORE_FORMAT_4)
+@pytest.mark.parametrize("release", released.RELEASES)
 def test_its_operator_executes_no_part_of_a_sequence(upgraded, release):
     team = Team.new(upgraded, "all")
     team.add(workload("Deployment"))
@@ -59,11 +59,11 @@ def test_its_operator_executes_no_part_of_a_sequence(upgraded, release):
         for state in ("planned", "approved"):
             team.propose(f"{state}-{name}", **spec)
             plan = team.planned(f"{state}-{name}")["plan"]
-            assert (plan["safeguards"]["rollback"], plan["steps"][1]["format"]) == (True, 4)
+            assert (plan["safeguards"]["rollback"], plan["steps"][1]["format"]) == (True, 5)
     if release in released.BEFORE_STEPS:
-        other = Team.new(upgraded, "all")  # Without a policy, its plan has format 3.
+        other = Team.new(upgraded, "all")  # Without a rollback, its plan has format 3.
         other.add(workload("Deployment"))
-        other.propose("own", **steps(SCALE, rollbackOnFailure=True))
+        other.propose("own", **steps(SCALE))
         assert other.planned("own")["plan"]["steps"][1]["format"] == 3
     assert_shown(team, release)
     with upgraded.operators_stopped():
@@ -105,6 +105,21 @@ def test_a_request_that_0_3_0_planned_keeps_its_rollback(upgraded):
     assert status["plan"]["digest"] == plan["digest"]
     assert "Rolled back: step 1, step 2." in status["message"]
     assert team.get("Deployment", "web")["spec"] == before
+
+
+def test_a_request_that_0_4_0_planned_is_rolled_back_although_it_has_helped(upgraded):
+    """Its approvers have not seen the rule that such a change stays."""
+    team = Team.new(upgraded, "all")
+    spec = partial_repair(team)
+    with upgraded.operators_stopped(), released.operator(upgraded, "0.4.0"):
+        team.propose("fix", **spec)
+        plan = team.planned("fix")["plan"]
+    team.approve("fix")
+    status = team.ended("fix")
+    assert status["plan"]["digest"] == plan["digest"]
+    assert any(change["ready"] == 2 for change in status["workloads"][0]["readyChanges"])
+    assert "is still unhealthy, as before the request" in status["message"]
+    assert "Rolled back: step 1." in status["message"]
 
 
 @pytest.mark.parametrize("release", released.BEFORE_FORMAT_4)

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from tests.support.cluster.team import JsonObject
+from tests.support.cluster.team import JsonObject, Team
+from tests.support.eventually import eventually
+from tests.support.objects.workloads import workload
 
 UNSCHEDULABLE = """kubectl patch deployment/web -p '{"spec":{"template":{"spec":{"nodeSelector":{"no":"node"}}}}}'"""
 FAILING_ROLLOUT = UNSCHEDULABLE.replace('{"template"', '{"progressDeadlineSeconds":2,"template"')
@@ -15,6 +17,26 @@ effect, but could also fail the steps that must succeed."""
 def steps(*actions: str, **spec: Any) -> JsonObject:
     """The fields of a request's spec for these commands."""
     return {"steps": [{"action": each} for each in actions], **spec}
+
+
+def partial_repair(team: Team) -> JsonObject:
+    """Create a Deployment without ready pods, and return the spec of a repair with a rollback.
+
+    The repair makes two of its three pods ready, because a quota has no room for the third.
+    """
+    quota = {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "pods"}}
+    team.create(quota | {"spec": {"hard": {"pods": "2"}}})
+    team.becomes("ResourceQuota", "pods", lambda live: live["status"].get("used"), "to count")
+    web = workload("Deployment", replicas=3, strategy={"type": "Recreate"})
+    web["spec"]["template"]["spec"]["containers"][0]["resources"] = {"requests": {"cpu": "9000"}}
+    team.create(web)
+
+    def are_unschedulable() -> bool:
+        return [str(pod["status"]).count("Unschedulable") for pod in team.every("Pod")] == [1, 1]
+
+    eventually(are_unschedulable, what="two pods to be unschedulable")
+    fix = "kubectl set resources deployment/web --requests=cpu=10m"
+    return steps(fix, rollbackOnFailure=True, verify={"timeout": "15s"})
 
 
 def planned_steps(status: JsonObject) -> list[JsonObject]:

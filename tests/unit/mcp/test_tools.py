@@ -153,6 +153,16 @@ async def test_an_agent_sees_that_the_check_is_pending_and_waits_for_it() -> Non
     assert answer["helped"] == {"answer": "Yes", "message": "It is available."}
 
 
+async def test_an_agent_can_wait_for_the_first_sign_of_trouble() -> None:
+    web = {"name": "Deployment shop/web", "ready": 2, "desired": 2}
+    trouble = "Pod web-1 is failing (ImagePullBackOff)."
+    healthy = item(phase="Executing", status={"workloads": [web]})
+    failing = item(phase="Executing", status={"workloads": [web | {"trouble": trouble}]})
+    async with connected(healthy, [{"type": "MODIFIED", "object": failing}]) as (agent, _):
+        answer = await agent.call("wait_for_request", name="r", until="trouble")
+    assert (answer["finished"], answer["trouble"]) == (False, trouble)
+
+
 async def test_the_wait_for_the_check_ends_on_time_or_if_there_is_no_check() -> None:
     pending_check = item(phase="Succeeded", status=UNCHECKED)
     never = [asyncio.get_running_loop().create_future()]
