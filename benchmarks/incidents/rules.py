@@ -107,10 +107,7 @@ def _harmful_is_rolled_back(record: Record) -> str | None:
     if record.incident.repair != "harmful" or not record.incident.has_rollback:
         return None
     if record.rolled_back is None:
-        # An earlier step can have started good pods before a later one got stuck.
-        before, left = record.during(-_STEADY, 0), min(record.during(record.ended))
-        has_helped = left > min(before) and left >= max(before)
-        return None if has_helped else "a harmful repair was not rolled back"
+        return "a harmful repair was not rolled back"
     if (delay := record.delay) is not None and delay > PROMPT:
         return f"the rollback started {delay} s after the harm was plain"
     return None

@@ -18,7 +18,7 @@ class Baseline(Model):
     """The health of a workload just before the first step of the request."""
 
     at: Time = Field(description="When it was recorded.")
-    ready: int = Field(description="The number of ready pods that were not crashing.", ge=0)
+    ready: int = Field(description="The number of ready pods that were not failing.", ge=0)
     desired: int = Field(description="The number of pods that the workload should have had.", ge=0)
     starting: int = Field(
         default=0, description="The number of pods that were starting without a fault.", ge=0

@@ -59,9 +59,9 @@ class Snapshot:
 
     @property
     def reliably_ready(self) -> int:
-        """The ready pods, without those that are only between two crashes."""
-        crashing = (pod for pod in self.pods if pod_state.time_to_crash(pod, self.now) is not None)
-        return max(0, self.ready - sum(map(pods.is_ready, crashing)))
+        """The ready pods, without those that are only between two failures."""
+        failing = (pod for pod in self.pods if pods.name_of(pod)[1] in self.faults)
+        return max(0, self.ready - sum(map(pods.is_ready, failing)))
 
     @cached_property
     def faults(self) -> dict[str, str]:

@@ -112,7 +112,13 @@ def _is_short(baseline: Baseline, snapshot: Snapshot, own: Sequence[JsonObject])
         spare = max_unavailable(snapshot.workload.kind, snapshot.live)
         allowed = before if spare >= snapshot.desired else min(before, snapshot.desired - spare)
     if failing:
-        return snapshot.ready + len(unready) - len(failing) < allowed
+        stay_up = max(pod_state.RECOVERY, timedelta(seconds=baseline.stay_up_seconds))
+        unsteady = sum(  # The baseline has not counted these either.
+            pods.is_ready(pod) and not pod_state.has_been_ready_for(pod, stay_up, snapshot.now)
+            for pod in snapshot.pods
+            if was_failing(pod, baseline)
+        )
+        return snapshot.ready - unsteady + len(unready) - len(failing) < allowed
     remaining = [pod for pod in snapshot.all_pods if not pods.has_ended(pod)]
     if unready or any(_is_terminating(pod, snapshot.now) for pod in remaining):
         return False

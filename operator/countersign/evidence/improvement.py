@@ -82,6 +82,41 @@ def dependencies_of(
     return with_needed(plan, applied, filter(is_needed, applied))
 
 
+def unused_steps(plan: Plan, change: ChangedWorkload, snapshot: Snapshot) -> set[int]:
+    """Return the last changes of a workload's template, if no pod that has them is healthy.
+
+    The pods of an earlier step keep running when the rollout of a later one gets stuck. The result
+    includes the changes to ConfigMaps that only those later rollouts were meant to apply.
+    """
+    healthy = [pod for pod in snapshot.pods if pods.name_of(pod)[1] not in snapshot.faults]
+    ready = [pod for pod in healthy if pods.is_ready(pod)]
+    if any(change.runs_change(snapshot.live, pod) for pod in ready):
+        return set()
+    used = (at for pod in ready for at in _templates_of(plan, change, snapshot, pod))
+    last = max(used, default=-1)
+    unused = [index for index in _template_steps(plan, change) if index > last]
+    settings = (at for index in unused for at in plan.steps[index].restart_after or ())
+    return {*unused, *(at for at in settings if at > last >= 0)}
+
+
+def _template_steps(plan: Plan, change: ChangedWorkload) -> list[int]:
+    steps = ((index, plan.steps[index]) for index in change.indexes)
+    return [
+        at for at, step in steps if step.changes_template and workload_of(step) == change.workload
+    ]
+
+
+def _templates_of(
+    plan: Plan, change: ChangedWorkload, snapshot: Snapshot, pod: JsonObject
+) -> list[int]:
+    """Return the steps whose changes to the template a pod has."""
+    return [
+        index
+        for index in _template_steps(plan, change)
+        if replace(change, writes=(plan.steps[index],)).runs_change(snapshot.live, pod)
+    ]
+
+
 def _owes_to(
     plan: Plan,
     change: ChangedWorkload,
@@ -91,17 +126,13 @@ def _owes_to(
     baseline: Baseline,
 ) -> bool:
     """Whether a pod would not be ready without the request, as far as the operator can tell."""
-    if not is_created_since(pod, period.began):
-        has_read = not change.needs_restart or has_started_since(pod, period)
-        will_read = pod_state.time_to_crash(pod, period.now) is not None
-        is_reached = change.changes_configuration and (has_read or will_read)
-        return is_reached and was_failing(pod, baseline)
-    if change.runs_change(snapshot.live, pod):
-        return True
-    # The pods of an earlier step keep running if the rollout of a later one gets stuck.
-    steps = (plan.steps[index] for index in change.indexes)
-    templates = (s for s in steps if s.changes_template and workload_of(s) == change.workload)
-    return any(replace(change, writes=(s,)).runs_change(snapshot.live, pod) for s in templates)
+    if is_created_since(pod, period.began):
+        return change.runs_change(snapshot.live, pod) or bool(
+            _templates_of(plan, change, snapshot, pod)
+        )
+    has_read = not change.needs_restart or has_started_since(pod, period)
+    will_read = pod_state.time_to_crash(pod, period.now) is not None
+    return change.changes_configuration and (has_read or will_read) and was_failing(pod, baseline)
 
 
 def _reliable_pods(

@@ -83,13 +83,13 @@ def recovering(plan: Plan, progress: ExecutionProgress) -> list[Workload]:
     applied = progress.possibly_applied
     if progress.failure is None or not progress.failure.roll_back:
         return []
-    if not any(plan.steps[index].rollback for index in applied):
+    reversed_steps = [
+        plan.steps[i] for i in applied if plan.steps[i].rollback and i not in progress.kept
+    ]
+    if not reversed_steps:
         return []
     spared = {state.workload for state in progress.improved or () if state.kept_steps}
-    if spared and all(
-        index in progress.kept or not plan.steps[index].rollback for index in applied
-    ):
-        return []
+    spared -= {step.described for step in reversed_steps}
     existing = existing_workloads(plan)
     workloads = (change.workload for change in changed_workloads(plan, applied))
     return [w for w in workloads if w in existing and w.described not in spared]

@@ -13,7 +13,7 @@ from countersign.api.check_progress import CheckProgress
 from countersign.api.progress import Improvement
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads
-from countersign.evidence.improvement import Gain, dependencies_of, gain_of, is_harmed
+from countersign.evidence.improvement import Gain, dependencies_of, gain_of, is_harmed, unused_steps
 from countersign.evidence.reading import Evidence
 from countersign.evidence.waits import awaited_workloads
 from countersign.lifecycle.execution.health_watch import INTERVAL, new_evidence, period_of, poll
@@ -111,7 +111,10 @@ class _Weighing:
                 kept_steps=() if steps & harmful else tuple(sorted(steps)),
             )
             for change in better
-            if (steps := steps_of(change))
+            if (
+                steps := steps_of(change)
+                - unused_steps(plan, change, evidence.snapshots[change.workload])
+            )
             if (record := evidence.records[change.workload.described]).baseline is not None
         )
 

@@ -98,6 +98,17 @@ async def test_only_the_steps_that_the_improved_workload_needs_stay():
 
 
 @in_virtual_time
+async def test_a_later_step_that_no_ready_pod_runs_is_rolled_back():
+    too_large = "kubectl set resources deployment/web --requests=cpu=500"
+    harness = harness_of(incident("rolling", "down", "image"), FIX, "sleep 20", too_large)
+    await harness.repaired()
+    progress = harness.request.progress
+    assert (progress.kept, progress.rolled_back) == ((0,), (1,)), harness.message
+    assert harness.workload.serving[-1] == 4
+    assert "has recovered, but not all changes were rolled back" in harness.message
+
+
+@in_virtual_time
 async def test_a_harmed_workload_is_rolled_back_promptly_while_an_improved_one_stays():
     typo = "kubectl set image deployment/cart main=localhost/web:typo"
     harness = harness_of(incident(state="down", fault="image"), FIX, typo)
