@@ -4766,7 +4766,7 @@ spec:
                           format: date-time
                         ready:
                           type: integer
-                          description: The number of ready pods that were not crashing.
+                          description: The number of ready pods that were not failing.
                           minimum: 0
                         desired:
                           type: integer

@@ -7028,7 +7028,7 @@ spec:
                           maxLength: 64
                           type: string
                         ready:
-                          description: The number of ready pods that were not crashing.
+                          description: The number of ready pods that were not failing.
                           minimum: 0
                           type: integer
                         starting:

@@ -55,10 +55,11 @@ LEARNED_LATER = {
     "completedOn": "2026-01-02",
     "helped": {"answer": "No", "reason": "Undone", "message": "It was undone.", "at": LATER},
     "hold": {"state": "Expired", "message": "The hold has expired.", "until": LATER},
+    "workloads": [{"name": "Deployment shop/web", "ready": 0, "desired": 1}],
     "undoneBy": "undo-fix",
     "undoneSteps": [{"step": 0, "by": "undo-fix"}],
 }
-ONLY_WHILE_OPEN = {"missingSignatures", "approvers", "nextAttemptAt"}
+ONLY_WHILE_OPEN = {"missingSignatures", "approvers", "nextAttemptAt", "waitingSince"}
 WITH_OWN_RULES = {"uid", "phase", "conditions"}
 
 

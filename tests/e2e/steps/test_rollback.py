@@ -280,7 +280,7 @@ def test_the_requester_cannot_avoid_a_required_rollback_by_canceling(team, user,
     assert (
         status["plan"]["safeguards"]["rollbackRequired"],
         planned_steps(status)[0]["format"],
-    ) == (True, 4)
+    ) == (True, 5)
     assert People(team).run(user, "cancel", "fix").status == 0
     team.ended("fix")
     delete_policies(team)

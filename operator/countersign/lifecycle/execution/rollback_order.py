@@ -89,7 +89,8 @@ def recovering(plan: Plan, progress: ExecutionProgress) -> list[Workload]:
     if not reversed_steps:
         return []
     spared = {state.workload for state in progress.improved or () if state.kept_steps}
-    spared -= {step.described for step in reversed_steps}
+    restarted = (plan.steps[entry.step] for entry in progress.restarts or ())
+    spared -= {step.workload or step.described for step in (*reversed_steps, *restarted)}
     existing = existing_workloads(plan)
     workloads = (change.workload for change in changed_workloads(plan, applied))
     return [w for w in workloads if w in existing and w.described not in spared]
