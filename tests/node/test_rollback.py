@@ -1,10 +1,13 @@
-"""A release that becomes ready, crashes 30 seconds later, and is rolled back."""
+"""Releases that fail in ways that only a real kubelet shows, and their rollback."""
 
 from __future__ import annotations
+
+import json
 
 from tests.node.workloads import deployment
 from tests.support.cluster.steps import states, steps
 from tests.support.cluster.team import Team
+from tests.support.eventually import eventually
 from tests.support.objects.workloads import is_ready
 
 
@@ -23,3 +26,28 @@ def test_a_release_that_crashes_after_it_is_ready_is_rolled_back(team: Team) -> 
     [pod] = [each for each in team.every("Pod") if "deletionTimestamp" not in each["metadata"]]
     assert pod["spec"]["containers"][0]["image"] == "localhost/web:1"
     assert is_ready(pod)  # Its readiness probe connects to its port.
+
+
+def test_a_mistyped_volume_is_rolled_back_long_before_the_timeout(team: Team) -> None:
+    """Only an Event of the kubelet shows that the pod is not simply starting."""
+    web = deployment()
+    web["spec"]["strategy"] = {"type": "Recreate"}
+    team.add(web)
+    container = {"name": "main", "volumeMounts": [{"name": "c", "mountPath": "/c"}]}
+    pod = {"containers": [container], "volumes": [{"name": "c", "configMap": {"name": "setings"}}]}
+    patch = f"kubectl patch deployment/web -p '{json.dumps({'spec': {'template': {'spec': pod}}})}'"
+    status = team.executed("typo", **steps(patch, rollbackOnFailure=True))
+    assert status["progress"]["failure"]["reason"] == "Degraded", status["message"]
+    assert "has recovered" in status["message"]
+    assert "FailedMount" in status["message"]
+
+
+def test_the_plan_names_the_probe_that_keeps_restarting_a_container(team: Team) -> None:
+    web = deployment()
+    probe = {"tcpSocket": {"port": 1}, "periodSeconds": 2}
+    web["spec"]["template"]["spec"]["containers"][0]["livenessProbe"] = probe
+    team.create(web)
+    eventually(lambda: "CrashLoopBackOff" in str(team.every("Pod")), what="a crash loop")
+    team.propose("restart", action="kubectl rollout restart deployment/web")
+    [state] = team.planned("restart")["plan"]["unhealthy"]
+    assert state["fault"] == "crashing: liveness probe failed"

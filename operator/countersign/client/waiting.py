@@ -203,10 +203,16 @@ async def changes(
 
 
 def how_to_stop(request: ApprovalRequest) -> str:
-    """A sentence with the command that stops an execution; empty if there is none to stop."""
-    if request.phase not in MOVING or request.spec.cancelled:
+    """A sentence with the command that stops an execution; empty if there is none to suggest.
+
+    A plain cancellation would also stop the rollback, and so leave a harmful change in place.
+    """
+    if request.phase not in MOVING or request.spec.cancelled or request.is_rolling_back:
         return ""
-    return f" To stop it: kubectl countersign cancel {command_name(request)}."
+    command = f"kubectl countersign cancel {command_name(request)}"
+    if request.can_roll_back:
+        return f" To stop it and roll it back: {command} --roll-back."
+    return f" To stop it: {command}."
 
 
 def _deleted(request: ApprovalRequest) -> NotFoundError:

@@ -22,9 +22,8 @@ from countersign.evidence import pod_state
 from countersign.evidence.changed_workloads import is_created_since
 from countersign.evidence.pod_state import RECOVERY, UNSTEADY
 from countersign.operations.model.change import digest_of
-from countersign.operations.model.workload_state import FAULT_LIMIT, WorkloadState
+from countersign.operations.model.workload_state import WorkloadState
 from countersign.operations.objects.rollout_status import available_pods, wanted_pods
-from countersign.text.untrusted import clip
 
 LISTED_PODS = 500
 """The most pods of a workload that are read."""
@@ -81,7 +80,7 @@ class Snapshot:
             name=self.workload.described,
             ready=self.ready,
             desired=self.desired,
-            fault=fault and clip(fault, FAULT_LIMIT),
+            fault=fault,
         )
 
     @property

@@ -30,6 +30,8 @@ from countersign.operations.objects.rollout_status import (
 
 CRASH_LOOP_RESTARTS = 3
 """A container may fail once or twice while it waits for something else to start."""
+MOUNT_DELAY = timedelta(minutes=2)
+"""How long pods need to react to a mounted file. The kubelet updates it every 60 to 90 seconds."""
 _OUTAGE = timedelta(seconds=20)
 """How long no pod may be ready while containers cannot start. A second image pull fits into it."""
 _REPLACEMENT = timedelta(seconds=10)
@@ -190,17 +192,20 @@ def _old_faults(
     as_before = f"{record.described}. The failing pods were failing before the request."
     if change.changes_configuration and is_down and not untried:
         return Health("harm", as_before)
-    will_start = (pod_state.fault_of(pod, period.now) != NOT_READY for pod in untried)
-    may_tell = change.changes_configuration and any(
-        pod_state.exits(pod) or is_waiting
-        for pod, is_waiting in zip(untried, will_start, strict=True)
-    )
-    if may_tell and period.now < period.since + period.limit:
+    if change.changes_configuration and any(_may_read(change, pod, period) for pod in untried):
         return Health("settling", as_before)
     if change.changes_configuration and is_down:
         name = change.workload.described
         return Health("untested", f"No pod of {name} is ready, as before. Restart its pods.")
     return Health("partly-available", as_before)
+
+
+def _may_read(change: ChangedWorkload, pod: JsonObject, period: Period) -> bool:
+    """Whether a failing pod may still read a changed configuration in time, without any help."""
+    waited = period.now - period.since
+    if pod_state.exits(pod) or pod_state.fault_of(pod, period.now) != NOT_READY:
+        return waited < period.limit  # The kubelet tries to start its containers again.
+    return not change.needs_restart and waited < min(MOUNT_DELAY, period.limit)
 
 
 def _keeps_crashing(pod: JsonObject, period: Period) -> bool:

@@ -32,6 +32,8 @@ class Gain:
     is_steady: bool = False
     is_visible: bool = False
     is_possible: bool = False
+    is_earned: bool = True
+    """False if it can be due to changed probes or more replicas, as a requester could arrange."""
 
 
 def gain_of(
@@ -41,11 +43,6 @@ def gain_of(
     baseline = record.baseline
     if baseline is None or (before := baseline.ready + baseline.starting) >= baseline.desired:
         return Gain()
-    added = 0
-    if plan.safeguards.rollback_required:  # A requester must not be able to fake a gain.
-        if baseline.probes is None or baseline.probes != snapshot.probes:
-            return Gain()
-        added = max(0, snapshot.desired - baseline.desired)
     is_own = [_owes_to(plan, change, snapshot, pod, period, baseline) for pod in snapshot.pods]
     own = [pod for pod, owes in zip(snapshot.pods, is_own, strict=True) if owes]
     others = [pod for pod, owes in zip(snapshot.pods, is_own, strict=True) if not owes]
@@ -53,7 +50,10 @@ def gain_of(
     if healthy > before:
         return Gain()  # The old pods have recovered without the change.
     counts = _reliable_pods(own, snapshot, period, record, baseline)
-    return Gain(*(healthy + count - added > before for count in counts))
+    steady, visible, possible = (healthy + count - before for count in counts)
+    has_same_probes = baseline.probes is not None and baseline.probes == snapshot.probes
+    is_earned = has_same_probes and steady > snapshot.desired - baseline.desired
+    return Gain(steady > 0, visible > 0, possible > 0, is_earned)
 
 
 def is_harmed(record: WorkloadRecord) -> bool:

@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, number, part
+from countersign.text.untrusted import clip
 
 RECOVERY = timedelta(seconds=30)
 """How long a pod that stops being ready has to become ready again."""
@@ -18,6 +19,7 @@ UNSCHEDULABLE = "Unschedulable"
 
 _RECENT_CRASH = timedelta(minutes=10)
 """The kubelet also forgets the crashes of a container that has run for this long."""
+_REASON_LIMIT = 64
 _NORMAL_WAITS = (None, "ContainerCreating", "PodInitializing")
 
 
@@ -164,7 +166,7 @@ def exits(pod: JsonObject) -> list[JsonObject]:
 
 
 def exit_reason(ended: JsonObject) -> str:
-    reason = str(ended.get("reason") or "Error")
+    reason = clip(str(ended.get("reason") or "Error"), _REASON_LIMIT)
     return f"exit code {number(ended, 'exitCode')}" if reason in ("Error", "Completed") else reason
 
 
@@ -187,7 +189,7 @@ def _obstacle(pod: JsonObject) -> str | None:
     for container in containers(pod):
         reason = part(container, "state", "waiting").get("reason")
         if reason not in _NORMAL_WAITS:
-            return IMAGE_PULL if reason == "ErrImagePull" else str(reason)
+            return IMAGE_PULL if reason == "ErrImagePull" else clip(str(reason), _REASON_LIMIT)
         if number(part(container, "state", "terminated"), "exitCode"):
             return CRASH_LOOP
     scheduled = condition(pod, "PodScheduled")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime
 from http import HTTPStatus
@@ -22,8 +23,11 @@ from countersign.evidence.changed_workloads import (
 from countersign.evidence.effect import Effect, effect_of
 from countersign.evidence.health import Health, health_of
 from countersign.evidence.history import Period, with_poll
+from countersign.evidence.symptoms import reasons_to_look_up, with_causes
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.model.plan import MAX_NAMES, Plan, PlanStep
+
+_EVENTS = 500
 
 
 @dataclass
@@ -122,7 +126,25 @@ class Evidence:
             if error.code != HTTPStatus.FORBIDDEN or not may_be_forbidden:
                 raise
             live = None  # An account that only deletes pods cannot read their workload.
-        return Snapshot(workload, live, await pods_of(self.api, workload, live), now)
+        own_pods = await pods_of(self.api, workload, live)
+        return Snapshot(workload, live, await self._with_causes(workload, own_pods, now), now)
+
+    async def _with_causes(
+        self, workload: Workload, own_pods: list[JsonObject], now: datetime
+    ) -> list[JsonObject]:
+        """Add what Events report about pods. Events are read only if a pod gives reason to."""
+        reasons = {pod["metadata"].get("uid"): reasons_to_look_up(pod, now) for pod in own_pods}
+        events: dict[str | None, list[JsonObject]] = {}
+        for reason in sorted(set[str]().union(*reasons.values())):
+            path = ObjectPath("v1", "events", workload.namespace)
+            with suppress(ApiError):
+                for event in await self.api.select(path, fields=f"reason={reason}", limit=_EVENTS):
+                    if reason in reasons.get(uid := part(event, "involvedObject").get("uid"), ()):
+                        events.setdefault(uid, []).append(event)
+        return [
+            with_causes(pod, events[uid]) if (uid := pod["metadata"].get("uid")) in events else pod
+            for pod in own_pods
+        ]
 
     async def _read(self, path: ObjectPath) -> JsonObject | None:
         if path not in self._objects:

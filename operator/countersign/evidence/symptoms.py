@@ -5,13 +5,17 @@ Texts that a program has written are left out, because they may contain secrets.
 
 from __future__ import annotations
 
+import copy
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
+from datetime import datetime, timedelta
 
 from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, number, part
+from countersign.evidence import pod_state
 from countersign.operations.objects.secrets import without_secrets
+from countersign.schema.models import format_seconds
 from countersign.text.untrusted import one_line
 
 _MESSAGE_LIMIT = 150
@@ -23,6 +27,11 @@ _PROBE_RESULT = re.compile(
 )
 """What the kubelet reports about HTTP, TCP and gRPC probes. Only these words are kept."""
 _REPEATS_STATUS = re.compile(r"Back-off (?:restarting|pulling) .*|Error: \w+", re.DOTALL)
+_FAILED_MOUNT, _KILLING = "FailedMount", "Killing"
+_CREATING = {"ContainerCreating", "PodInitializing"}
+_USUAL_MOUNT = timedelta(seconds=3)
+_MISSING_SOURCE = re.compile(r'(?:configmap|secret) "[^"]*" not found|non-existent \w+ key')
+_KILLED_BY_PROBE = re.compile(r"Container (?P<name>\S+) failed (?P<probe>liveness|startup) probe")
 
 
 def describe_pod(pod: JsonObject, warnings: Iterable[JsonObject]) -> str:
@@ -38,6 +47,42 @@ def describe_pod(pod: JsonObject, warnings: Iterable[JsonObject]) -> str:
     return ", ".join(filter(None, (status, describe_event(latest))))
 
 
+def reasons_to_look_up(pod: JsonObject, now: datetime) -> set[str]:
+    """Return the reasons of the Events that can explain more than the status of a pod does."""
+    if not pod_state.is_evidence(pod):
+        return set()
+    sandbox = pod_state.condition(pod, "PodReadyToStartContainers").get("status")
+    waits = (part(c, "state", "waiting").get("reason") for c in pod_state.containers(pod))
+    is_new = pod_state.is_after(pod["metadata"], "creationTimestamp", now - _USUAL_MOUNT)
+    if sandbox == "False" and not is_new and {*waits} <= _CREATING:
+        return {_FAILED_MOUNT}
+    probes = {name for container in listed(part(pod, "spec"), "containers") for name in container}
+    may_be_killed = not probes.isdisjoint(("livenessProbe", "startupProbe"))
+    return {_KILLING} if may_be_killed and pod_state.time_to_crash(pod, now) is not None else set()
+
+
+def with_causes(pod: JsonObject, events: Sequence[JsonObject]) -> JsonObject:
+    """Return a pod whose container statuses have the causes that only its Events report.
+
+    A pod that refers to a missing ConfigMap or Secret looks as if it were starting, and a container
+    that a probe has stopped looks as if it had exited.
+    """
+    pod = copy.deepcopy(pod)
+    for event in events:
+        message = str(event.get("message"))
+        killed = _KILLED_BY_PROBE.match(message) if event.get("reason") == _KILLING else None
+        is_missing = event.get("reason") == _FAILED_MOUNT and _MISSING_SOURCE.search(message)
+        for container in pod_state.containers(pod):
+            state = part(container, "state")
+            ended = part(state, "terminated") or part(container, "lastState", "terminated")
+            if is_missing and part(state, "waiting").get("reason") in _CREATING:
+                state["waiting"]["reason"] = _FAILED_MOUNT
+            is_last_run = ended and last_seen(event) >= str(ended.get("startedAt"))
+            if killed and killed["name"] == container.get("name") and is_last_run:
+                ended["reason"] = f"{killed['probe']} probe failed"
+    return pod
+
+
 def cannot_start(pod: JsonObject) -> bool:
     """Whether the status of a pod that is not ready shows a failure, rather than a slow start."""
     status = part(pod, "status")
@@ -50,7 +95,10 @@ def symptom(pod: JsonObject) -> str:
     """What its status reports about a pod that is not ready; may be empty."""
     if pods.is_leaving(pod):
         metadata = part(pod, "metadata")
-        since = f"it has been terminating since {metadata.get('deletionTimestamp')}"
+        start = metadata.get("deletionTimestamp")  # It is the end of the grace period.
+        if grace := number(metadata, "deletionGracePeriodSeconds"):
+            start = format_seconds(datetime.fromisoformat(str(start)) - timedelta(seconds=grace))
+        since = f"it has been terminating since {start}"
         finalizers = ", ".join(map(str, metadata.get("finalizers") or ()))
         return f"{since}, held by finalizers {finalizers}" if finalizers else since
     status = part(pod, "status")

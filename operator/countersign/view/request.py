@@ -6,6 +6,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.duration import format_duration
+from countersign.evidence.changed_workloads import changed_workloads
+from countersign.evidence.health import MOUNT_DELAY
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.plan import MeasuredRadius, Plan
@@ -114,6 +117,23 @@ def _warnings(plan: Plan, radius: MeasuredRadius, language: Language) -> Iterato
     if stale := [each.name for each in radius.affected if each.needs_restart]:
         restart = Phrase("The pods of {names} see this change only after a restart.")
         yield restart.of(names=language.listed(stale))
+    if mounting := _observed_too_briefly(plan):
+        yield Phrase(
+            "The pods of {names} can need {delay} to see a change to a mounted file, which is "
+            "longer than they are observed."
+        ).of(names=language.listed(mounting), delay=format_duration(MOUNT_DELAY))
+
+
+def _observed_too_briefly(plan: Plan) -> list[str]:
+    """Return the workloads that get a changed ConfigMap or Secret without a restart."""
+    seconds = plan.safeguards.observe_seconds
+    if seconds is None or seconds >= MOUNT_DELAY.total_seconds():
+        return []
+    return [
+        change.workload.described
+        for change in changed_workloads(plan, range(len(plan.steps)))
+        if change.changes_configuration and not (change.needs_restart or change.changes_template)
+    ]
 
 
 def _unknown(plan: Plan, language: Language) -> Iterator[Phrase]:

@@ -24,6 +24,11 @@ _OUTCOMES: dict[RollbackOutcome, Phrase] = {
 _ROLLED_BACK = Phrase("Is rolled back on failure.")
 _NOT_ROLLED_BACK = Phrase("Not run: a canceled request or an unknown outcome is not rolled back.")
 _OTHER_PODS = Phrase("Not run: the fault is in pods that the request did not change.")
+_KEEPS = Phrase("Keeps a change that gives an unhealthy workload more ready pods.")
+_KEEPS_IF_EARNED = Phrase(
+    "Keeps a change that gives an unhealthy workload more ready pods, unless it does so through "
+    "probes or replicas."
+)
 _LASTING = {
     "no-reverse": Phrase("Cannot be rolled back."),
     "blocked": Phrase("Cannot be rolled back once step {later} has run."),
@@ -95,7 +100,7 @@ def _planned(plan: Plan, language: Language) -> Iterator[Phrase]:
     if plan.has_rollback:
         yield Phrase("Rolls back on failure, without another approval.")
         if plan.may_keep_changes:
-            yield Phrase("Keeps a change that gives an unhealthy workload more ready pods.")
+            yield _KEEPS_IF_EARNED if plan.safeguards.rollback_required else _KEEPS
         if plan.safeguards.rollback_required:
             yield Phrase("A policy requires it, so it also runs if the requester cancels.")
         yield from _beyond_reverse(plan, language)

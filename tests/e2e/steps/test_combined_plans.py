@@ -115,7 +115,7 @@ def test_the_pods_that_use_a_config_map_are_observed(team):
     team.add(config_map(), web)
     patch = """patch configmap/settings -p '{"data": {"new": "1"}}'"""
     team.propose("repair", **kubectl(patch, rollbackOnFailure=True))
-    assert planned_steps(team.planned("repair"))[0]["format"] == 4
+    assert planned_steps(team.planned("repair"))[0]["format"] == 5
     team.approve("repair")
     team.when("repair", lambda status: status.get("progress", {}).get("observedSince"))
     state = {"waiting": {"reason": "CrashLoopBackOff"}}

@@ -37,5 +37,7 @@ def test_wait_can_return_at_the_first_sign_of_trouble(team):
     team.approve("release")
     said = People(team).run("agent", "wait", "release", "--fail-fast")
     assert said.status == 1
-    assert "is failing (Unschedulable). To stop it:" in " ".join(said.err.split())
+    error = " ".join(said.err.split())
+    assert "is failing (Unschedulable). To stop it and roll it back:" in error
+    assert error.endswith("--roll-back.")
     assert team.request("release")["status"]["phase"] == "Executing"

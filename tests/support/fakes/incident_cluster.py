@@ -186,7 +186,11 @@ class IncidentCluster:
     # --- Kubelets ---------------------------------------------------------------------------------
 
     def _is_pulled(self, pod):
-        return "typo" not in pod.container["image"] and self._now >= self.pull_fails_until
+        return (
+            not pod.template["spec"].get("volumes")
+            and "typo" not in pod.container["image"]
+            and self._now >= self.pull_fails_until
+        )
 
     def _run(self, pod):
         now = self._now
@@ -223,6 +227,8 @@ class IncidentCluster:
     def _container_status(self, pod):
         status = {"name": "main", "ready": pod.is_ready, "restartCount": max(0, len(pod.runs) - 1)}
         if not pod.runs:
+            if pod.template["spec"].get("volumes"):  # They are never mounted.
+                return status | {"state": {"waiting": {"reason": "ContainerCreating"}}}
             has_failed = self._now >= pod.next_start and not self._is_pulled(pod)
             reason = "ImagePullBackOff" if has_failed else "ContainerCreating"
             return status | {"state": {"waiting": {"reason": reason}}}
@@ -249,6 +255,10 @@ class IncidentCluster:
             status["conditions"] = [unscheduled]
         else:
             status["containerStatuses"] = [self._container_status(pod)]
+            has_sandbox = not pod.template["spec"].get("volumes")
+            status["conditions"] += [
+                {"type": "PodReadyToStartContainers", "status": str(has_sandbox)}
+            ]
         stored = self._cluster.objects.get(self._path(pod))
         if stored and stored["status"] == status and pod.gone_at is None:
             return

@@ -7,6 +7,8 @@ from dataclasses import replace
 
 import pytest
 
+from countersign.client.waiting import how_to_stop
+from countersign.schema.models import format_seconds
 from countersign.view.request import view_of
 from tests.support.harnesses.incidents import IncidentHarness, incident
 from tests.support.virtual_time import in_virtual_time
@@ -27,6 +29,22 @@ def rollback_at(harness):
 
 def later(seconds, call, *arguments):
     asyncio.get_running_loop().call_later(seconds, call, *arguments)
+
+
+def report(harness, reason, message):
+    """The kubelet posts an Event about each pod."""
+    for pod in harness.workload.pods:
+        event = {"apiVersion": "v1", "kind": "Event", "reason": reason, "message": message}
+        about = {"kind": "Pod", "name": pod.name, "uid": f"{pod.name}-{pod.created}"}
+        event |= {"involvedObject": about, "lastTimestamp": format_seconds(harness.clock.now())}
+        harness.cluster.put(event | {"metadata": {"name": pod.name, "namespace": "shop"}})
+
+
+def mounting(harness):
+    """Its pods get the ConfigMap in a way that needs no restart."""
+    harness.container["envFrom"] = []
+    harness.objects[-1]["spec"]["template"]["spec"]["x-configMap"] = {"name": "settings"}
+    return harness
 
 
 # --- Faults from before ---------------------------------------------------------------------------
@@ -155,6 +173,20 @@ async def test_harm_does_not_wait_for_the_timeout_or_the_observation(workload, f
     await harness.repaired()
     assert rollback_at(harness) < seconds
     assert "has recovered" in harness.message
+
+
+@pytest.mark.parametrize(
+    ("message", "seconds"),
+    [('configmap "setings" not found', 30), ("timed out waiting for the condition", 150)],
+)
+@in_virtual_time
+async def test_a_volume_is_waited_for_unless_its_source_is_missing(message, seconds):
+    volumes = '{"spec": {"template": {"spec": {"volumes": [{"name": "c"}]}}}}'
+    harness = IncidentHarness(incident(), f"kubectl patch deployment/web -p '{volumes}'")
+    await harness.break_it()
+    later(8, report, harness, "FailedMount", f'MountVolume.SetUp failed for volume "c" : {message}')
+    await harness.repaired()
+    assert seconds - 5 <= rollback_at(harness) <= seconds + 5
 
 
 @in_virtual_time
@@ -300,6 +332,50 @@ async def test_the_plan_says_why_a_workload_is_unhealthy_and_states_the_rule(com
     )
     rule = "Keeps a change that gives an unhealthy workload more ready pods."
     assert rule in view.sections[0].lines
+
+
+@in_virtual_time
+async def test_the_plan_names_the_probe_that_keeps_restarting_a_container():
+    harness = IncidentHarness(incident(state="down", fault="late crash"))
+    harness.container["livenessProbe"] = {"tcpSocket": {"port": 1}}
+    await harness.break_it()
+    report(harness, "Killing", "Container main failed liveness probe, will be restarted")
+    await harness.reconcile()
+    assert harness.request.status.plan.unhealthy[0].fault == "crashing: liveness probe failed"
+
+
+@pytest.mark.parametrize(("period", "warns"), [("30s", True), ("2m", False)])
+@in_virtual_time
+async def test_the_plan_warns_if_a_mounted_file_can_arrive_after_the_observation(period, warns):
+    harness = mounting(IncidentHarness(incident(), OTHER_SETTING, observeFor=period))
+    await harness.break_it()
+    await harness.reconcile()
+    assert any("mounted file" in text for text in view_of(harness.request).warnings) == warns
+
+
+@in_virtual_time
+async def test_failing_pods_get_the_time_that_a_mounted_file_needs():
+    broken = incident(state="down", fault="probe")
+    harness = mounting(IncidentHarness(broken, OTHER_SETTING, observeFor="30s"))
+    await harness.break_it()
+
+    def read_the_file():
+        for pod in harness.workload.pods:
+            pod.container["readinessProbe"]["tcpSocket"]["port"] = 8080
+
+    later(85, read_the_file)
+    await harness.repaired()
+    assert harness.phase == "Succeeded", harness.message
+    assert any("Observing for longer" in status.message for status in harness.status_writer.saved)
+
+
+@in_virtual_time
+async def test_no_advice_would_stop_a_rollback():
+    harness = await IncidentHarness(incident(), TYPO).repaired()
+    requests = [harness.request.with_status(status) for status in harness.status_writer.saved]
+    advice = {(request.is_rolling_back, how_to_stop(request)) for request in requests[:-1]}
+    cancel = "kubectl countersign cancel restart-web -n shop --roll-back"
+    assert advice == {(False, f" To stop it and roll it back: {cancel}."), (True, "")}
 
 
 @in_virtual_time

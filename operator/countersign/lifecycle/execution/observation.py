@@ -48,6 +48,7 @@ class Observation:
         self._workloads = list(unsteady_workloads(self._journal)) if action.stay_up else []
         if action.safeguard:
             self._workloads = changed_workloads(self._plan, applied)
+        self._is_prolonged = False
 
     async def complete(self) -> None:
         """Record the result, or the failure. Raises ``TakenOverError``."""
@@ -80,7 +81,10 @@ class Observation:
         end = format_seconds(max((self._since + self._action.period, *ends)))
         applied = "Applied" if len(self._plan.steps) == 1 else "All steps are applied"
         self._journal.update(**fields)
-        if await self._journal.report(f"{applied}. Observing until {end}."):
+        state = f"Observing until {end}"
+        if self._is_prolonged and not self._journal.progress.observation:
+            state = "Observing for longer, until the pods show whether they stay ready"
+        if await self._journal.report(f"{applied}. {state}."):
             self._execution.stop.only_watching.set()
 
     async def _targets(self) -> Failure | None:
@@ -115,6 +119,9 @@ class Observation:
             is_pending = any(health.state in pending for health in seen.evidence.health.values())
             if is_last and not is_retried and not is_pending:
                 return await self._conclude(seen)
+            if is_last and is_pending and not self._is_prolonged:
+                self._is_prolonged = True
+                await self._record()
             await self._journal.report_health()
 
     def _states(
@@ -139,7 +146,7 @@ class Observation:
         return self._clock.now() < self._since + self._action.revert_watch
 
     async def _look(self) -> Look:
-        is_watch = self._is_watch or not self._action.safeguard
+        is_watch = self._is_watch or not self._workloads
         stage: Stage = "watch" if is_watch else "observation"
         return await look(self._execution, stage, self._workloads, self._since)
 
@@ -147,9 +154,8 @@ class Observation:
         """Record the result. A change that no container has read cannot be called a success."""
         for health in seen.evidence.health.values():
             if health.state == "untested":
-                may_stay = (
-                    self._plan.may_keep_changes and not self._plan.safeguards.rollback_required
-                )
+                is_required = self._plan.safeguards.rollback_required
+                may_stay = self._plan.may_keep_changes and not is_required
                 reason = OUTCOME_UNKNOWN if may_stay else REASONS["degraded"]
                 return failure_of(reason, health.message, roll_back=not may_stay)
         finding = conclusion([*seen.record_evidence(), STILL_IN_EFFECT])

@@ -6,6 +6,7 @@ Only a plan that states this rule gets here. See decision 26 for what a requeste
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
@@ -14,12 +15,14 @@ from countersign.api.progress import Improvement
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads
 from countersign.evidence.improvement import Gain, dependencies_of, gain_of, is_harmed, unused_steps
+from countersign.evidence.pod_state import RECOVERY
 from countersign.evidence.reading import Evidence
 from countersign.evidence.waits import awaited_workloads
 from countersign.lifecycle.execution.health_watch import INTERVAL, new_evidence, period_of, poll
 from countersign.lifecycle.execution.metric_checks import CHECK_FAILED, PATIENCE, Measuring
 from countersign.lifecycle.execution.step import Execution
 from countersign.network.prometheus import Prometheus
+from countersign.operations.model.plan import Plan
 from countersign.timing.stopping import StoppedError, unless_stopped
 
 _MESSAGE = "A failure has occurred. Checking whether the change has helped before rolling it back."
@@ -46,77 +49,110 @@ async def weigh(execution: Execution, prometheus: Prometheus | None) -> None:
 
 
 @dataclass(frozen=True)
+class _Comparison:
+    """One poll of the changed workloads, compared with their baselines."""
+
+    plan: Plan
+    applied: tuple[int, ...]
+    evidence: Evidence
+    gains: dict[ChangedWorkload, Gain]
+
+    @property
+    def is_urgent(self) -> bool:
+        """Whether a workload is short of pods, so that its rollback must not wait."""
+        return any(record.short_since for record in self.evidence.records.values())
+
+    @property
+    def is_open(self) -> bool:
+        return any(gain.is_possible and not gain.is_steady for gain in self.gains.values())
+
+    def improvements(self) -> Iterator[Improvement]:
+        """A workload keeps its steps only if none of them is involved in harm to another.
+
+        If there is no time to see whether its new pods stay up, they count as they are, but not
+        against a rollback that a policy requires.
+        """
+        harmful = {at for c in self.gains if self._is_harmed(c) for at in self._steps_of(c)}
+        is_required = self.plan.safeguards.rollback_required
+        for change, gain in (item for item in self.gains.items() if item[1].is_visible):
+            record = self.evidence.records[change.workload.described]
+            snapshot = self.evidence.snapshots[change.workload]
+            steps = self._steps_of(change) - unused_steps(self.plan, change, snapshot)
+            counts = (
+                gain.is_steady and gain.is_earned
+                if is_required
+                else gain.is_steady or self.is_urgent
+            )
+            is_kept = counts and not steps & harmful
+            if steps and record.baseline is not None:
+                yield Improvement(
+                    workload=record.name,
+                    ready_before=record.baseline.ready,
+                    ready=record.ready,
+                    desired=record.desired,
+                    kept_steps=tuple(sorted(steps)) if is_kept else (),
+                )
+
+    def _is_harmed(self, change: ChangedWorkload) -> bool:
+        """A workload that cannot be read counts as harmed."""
+        if change not in self.evidence.health:
+            return True
+        record = self.evidence.records.get(change.workload.described)
+        return record is not None and not self.gains[change].is_visible and is_harmed(record)
+
+    def _steps_of(self, change: ChangedWorkload) -> set[int]:
+        snapshot = self.evidence.snapshots.get(change.workload)
+        needed = dependencies_of(
+            self.plan, self.applied, change, snapshot.live if snapshot else None
+        )
+        return {index for index in needed if self.plan.steps[index].rollback}
+
+
+@dataclass(frozen=True)
 class _Weighing:
     execution: Execution
     prometheus: Prometheus | None
 
     async def result(self) -> tuple[Improvement, ...]:
-        improved = await self._improvements()
+        comparison = await self._settled()
+        improved = tuple(comparison.improvements())
         if not any(workload.kept_steps for workload in improved):
             return improved
         if not await self._is_wait_about({workload.workload for workload in improved}):
             return _not_kept(improved)
         if not self.execution.journal.plan.safeguards.checks:
             return improved
-        return await self._improvements() if await self._pass_checks() else _not_kept(improved)
+        if comparison.is_urgent or not await self._pass_checks():
+            return _not_kept(improved)
+        return tuple((await self._settled()).improvements())
 
-    async def _improvements(self) -> tuple[Improvement, ...]:
+    async def _settled(self) -> _Comparison:
         """Poll until the gain of each workload is steady or gone, unless waiting does harm."""
-        journal, clock = self.execution.journal, self.execution.clock
-        plan, start = journal.plan, clock.now()
-        changes = changed_workloads(plan, journal.progress.in_effect)
-        since = max((entry.started_at for entry in journal.progress.steps), default=start)
+        clock, start = self.execution.clock, self.execution.clock.now()
+        end = start + self.execution.journal.request.verification.timeout + RECOVERY
         while True:
-            evidence, period = (
-                new_evidence(self.execution.cluster, journal),
-                period_of(journal, since),
+            comparison, now = await self._compare(), clock.now()
+            is_unread = (
+                any(map(is_transient, comparison.evidence.errors)) and now < start + PATIENCE
             )
-            await poll(evidence, journal, changes, period)
-            gains = {
-                change: gain_of(plan, change, snapshot, period, evidence.records[name])
-                for change in changes
-                if (snapshot := evidence.snapshots.get(change.workload)) is not None
-                if evidence.health[change].state != "released"
-                if (name := change.workload.described)
-            }
-            harmed = [c for c in changes if _is_harmed(evidence, c, gains.get(c, Gain()))]
-            is_urgent = any(record.short_since for record in evidence.records.values())
-            is_open = any(gain.is_possible and not gain.is_steady for gain in gains.values())
-            is_open = is_open and clock.now() < start + period.limit
-            is_unread = any(map(is_transient, evidence.errors)) and clock.now() < start + PATIENCE
-            if is_urgent or not (is_open or is_unread):
-                better = [c for c, gain in gains.items() if gain.is_visible]
-                return self._with_steps(evidence, better, harmed)
+            if comparison.is_urgent or not (is_unread or (comparison.is_open and now < end)):
+                return comparison
             await self._record()
             await asyncio.sleep(INTERVAL.total_seconds())
 
-    def _with_steps(
-        self, evidence: Evidence, better: list[ChangedWorkload], harmed: list[ChangedWorkload]
-    ) -> tuple[Improvement, ...]:
-        """A workload keeps its steps only if none of them is involved in harm to another."""
-        plan, applied = self.execution.journal.plan, self.execution.journal.progress.in_effect
-
-        def steps_of(change: ChangedWorkload) -> set[int]:
-            snapshot = evidence.snapshots.get(change.workload)
-            needed = dependencies_of(plan, applied, change, snapshot.live if snapshot else None)
-            return {index for index in needed if plan.steps[index].rollback}
-
-        harmful = {index for change in harmed for index in steps_of(change)}
-        return tuple(
-            Improvement(
-                workload=record.name,
-                ready_before=record.baseline.ready,
-                ready=record.ready,
-                desired=record.desired,
-                kept_steps=() if steps & harmful else tuple(sorted(steps)),
-            )
-            for change in better
-            if (
-                steps := steps_of(change)
-                - unused_steps(plan, change, evidence.snapshots[change.workload])
-            )
-            if (record := evidence.records[change.workload.described]).baseline is not None
-        )
+    async def _compare(self) -> _Comparison:
+        journal = self.execution.journal
+        plan, applied = journal.plan, journal.progress.in_effect
+        gains = dict.fromkeys(changed_workloads(plan, applied), Gain())
+        period = period_of(journal, journal.progress.steps[-1].started_at)
+        evidence = new_evidence(self.execution.cluster, journal)
+        await poll(evidence, journal, list(gains), period)
+        for change, health in evidence.health.items():
+            if health.state != "released":
+                snapshot = evidence.snapshots[change.workload]
+                record = evidence.records[change.workload.described]
+                gains[change] = gain_of(plan, change, snapshot, period, record)
+        return _Comparison(plan, applied, evidence, gains)
 
     async def _is_wait_about(self, improved: set[str]) -> bool:
         """Whether a wait that has failed, if any, was for the readiness of improved workloads."""
@@ -147,14 +183,6 @@ class _Weighing:
         self.execution.journal.update(**fields)
         await self.execution.journal.report(_MESSAGE)
         self.execution.stop.only_watching.set()
-
-
-def _is_harmed(evidence: Evidence, change: ChangedWorkload, gain: Gain) -> bool:
-    """A workload that cannot be read counts as harmed."""
-    if change not in evidence.health:
-        return True
-    record = evidence.records.get(change.workload.described)
-    return record is not None and not gain.is_visible and is_harmed(record)
 
 
 def _not_kept(improved: tuple[Improvement, ...]) -> tuple[Improvement, ...]:

@@ -39,7 +39,9 @@ def task_result(finding: Finding, now: datetime, state: TaskState) -> TaskResult
 async def preview_helped(executed: ExecutedRequest) -> TaskResult:
     """Look before the check is due. Only the answer No is final, and only for plain evidence."""
     evidence, findings = await _look(executed)
-    plain = [health for health in evidence.health.values() if health.state in HARM]
+    plain = [
+        health for health in evidence.health.values() if health.state in HARM and health.is_own
+    ]
     reverts = [finding for finding in findings if finding.reason == "Reverted"]
     result = TaskResult(TaskState.PENDING)
     if plain or reverts:

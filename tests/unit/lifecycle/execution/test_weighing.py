@@ -168,6 +168,7 @@ async def test_pods_gained_through_a_probe_do_not_override_a_required_rollback(c
     broken = incident(state="down", fault="probe", repair="partly right")
     harness = await harness_of(broken, patch(change), required=required).repaired()
     assert bool(harness.request.progress.kept) != required, harness.message
+    assert ("The rollback undid a gain" in harness.message) == required
 
 
 @in_virtual_time
@@ -203,10 +204,11 @@ async def test_old_pods_that_recover_by_themselves_are_no_gain():
     assert (harness.request.rollback_outcome, harness.workload.serving[-1]) == ("rolled back", 4)
 
 
+@pytest.mark.parametrize("limit", ["3s", "6s", "10s"])
 @in_virtual_time
-async def test_pods_that_are_ready_only_for_a_moment_are_no_gain():
+async def test_pods_that_are_ready_only_for_a_moment_are_no_gain(limit):
     crashes = "kubectl set env deployment/web CRASHES=all"
-    harness = harness_of(PARTLY_RIGHT, FIX, crashes, required=True, verify={"timeout": "10s"})
+    harness = harness_of(PARTLY_RIGHT, FIX, crashes, required=True, verify={"timeout": limit})
     await harness.repaired()
     assert max(harness.workload.serving) == 2
     assert harness.request.outcome == "Failed, rolled back"

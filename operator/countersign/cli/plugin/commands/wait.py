@@ -138,7 +138,8 @@ async def wait_for(
     if not waiting.has_reached(request, goal):
         if request.trouble is not None:
             trouble, stop = request.trouble.removesuffix("."), waiting.how_to_stop(request)
-            raise UnsuccessfulError(f"{request.key} is still {request.phase}: {trouble}.{stop}")
+            state = "being rolled back" if request.is_rolling_back else f"still {request.phase}"
+            raise UnsuccessfulError(f"{request.key} is {state}: {trouble}.{stop}")
         reason = request.status.message or "no reason was reported."
         is_unplanned = request.phase == "Failed" and request.status.plan is None
         state = "could not be planned" if is_unplanned else f"is {request.phase}"
