@@ -109,9 +109,9 @@ def health_of(
     faults += [] if any(later) else [_lost_availability(record, period)]
     if worst := min(filter(None, faults), key=_gravity, default=None):
         return worst
-    return (
-        released if any(later) else _without_new_faults(change, snapshot, evidence, period, record)
-    )
+    if any(later):
+        return released
+    return _without_new_faults(change, snapshot, evidence, period, record)
 
 
 def _without_new_faults(
@@ -245,12 +245,9 @@ def _with_ready_pods(snapshot: Snapshot, period: Period, record: WorkloadRecord)
         return Health("interrupted", f"{name} is available, but pod {pod} was briefly not ready.")
     message = f"{name} is available, without new restarts."
     if record.baseline and timedelta(seconds=record.baseline.stay_up_seconds) > period.limit:
-        watched = format_duration(
-            timedelta(seconds=int((period.now - period.began).total_seconds()))
-        )
-        message += (
-            f" It was watched for {watched}, and its earlier fault can take longer to return."
-        )
+        seconds = int((period.now - period.began).total_seconds())
+        watched = f"It was watched for {format_duration(timedelta(seconds=seconds))}"
+        message += f" {watched}, and its earlier fault can take longer to return."
     return Health("healthy", message)
 
 

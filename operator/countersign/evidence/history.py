@@ -18,7 +18,7 @@ from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.evidence import pod_state
 from countersign.evidence.baseline import Snapshot, usual_startup, was_failing
-from countersign.evidence.changed_workloads import ChangedWorkload
+from countersign.evidence.changed_workloads import ChangedWorkload, is_created_since
 from countersign.evidence.pod_state import NOT_READY, UNSCHEDULABLE
 from countersign.operations.model.affected_pods import max_unavailable
 from countersign.operations.model.plan import MAX_NAMES
@@ -147,6 +147,8 @@ def _interruptions(
     by_pod = {interruption.pod: interruption for interruption in known}
     for pod in own:
         name, changed = pods.name_of(pod)[1], pod_state.readiness_changed(pod)
+        if name in by_pod and is_created_since(pod, by_pod[name].since):
+            del by_pod[name]  # A StatefulSet has given the name to a new pod.
         is_ready, earlier = pods.is_ready(pod), by_pod.get(name)
         if changed is None or changed < began or _has_restarted(pod, began):
             continue

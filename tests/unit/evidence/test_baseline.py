@@ -234,6 +234,16 @@ async def test_the_gap_of_recreate_is_no_harm_while_old_pods_terminate():
 
 
 @in_virtual_time
+async def test_a_new_pod_with_the_name_of_an_interrupted_one_is_not_flapping():
+    flaps = "kubectl set env statefulset/web FLAPS="
+    harness = IncidentHarness(incident("statefulset"), f"{flaps}all", "sleep 25", f"{flaps}none")
+    harness.objects[-1]["spec"]["replicas"] = 1
+    await harness.repaired()
+    assert any(status.workloads[0].interruptions for status in harness.status_writer.saved)
+    assert harness.condition("Verified") == "True/Done", harness.message
+
+
+@in_virtual_time
 async def test_a_planned_stop_is_no_harm():
     scale = "kubectl scale deployment/web --replicas="
     harness = await IncidentHarness(incident(), f"{scale}0", "sleep 120", f"{scale}3").repaired()
