@@ -236,7 +236,7 @@ async def test_the_gap_of_recreate_is_no_harm_while_old_pods_terminate():
 @in_virtual_time
 async def test_a_new_pod_with_the_name_of_an_interrupted_one_is_not_flapping():
     flaps = "kubectl set env statefulset/web FLAPS="
-    harness = IncidentHarness(incident("statefulset"), f"{flaps}all", "sleep 25", f"{flaps}none")
+    harness = IncidentHarness(incident("statefulset"), f"{flaps}all", "sleep 30", f"{flaps}none")
     harness.objects[-1]["spec"]["replicas"] = 1
     await harness.repaired()
     assert any(status.workloads[0].interruptions for status in harness.status_writer.saved)
@@ -292,6 +292,17 @@ async def test_the_baseline_and_the_time_without_pods_survive_a_restart():
         await harness.crash_after(10)
     await harness.reconcile()
     assert rollback_at(harness) < 35
+
+
+@in_virtual_time
+async def test_a_pod_that_was_not_ready_while_no_operator_ran_counts():
+    harness = IncidentHarness(incident(repair="harmful", new_fault="flapping"))
+    await harness.break_it()
+    await harness.approve()
+    await harness.crash_after(10)
+    await asyncio.sleep(20)  # The pods have lost their readiness, and have it again.
+    await harness.reconcile()
+    assert rollback_at(harness) < 50
 
 
 @in_virtual_time

@@ -7,11 +7,13 @@ import json
 
 import pytest
 
+from countersign.notifications.text.payload import headline
 from countersign.timing.stopping import Stop
 from countersign.view.helped import offers_undo
 from tests.support.fakes.incident_cluster import IncidentCluster
 from tests.support.harnesses.incidents import IncidentHarness, incident
 from tests.support.objects.builders import policy, under, workload
+from tests.support.objects.messages import message_after
 from tests.support.virtual_time import in_virtual_time
 from tests.unit.lifecycle.execution.test_metric_checks import CHECK, StoredMetrics
 
@@ -66,6 +68,10 @@ async def test_a_skipped_rollback_that_a_policy_requires_is_a_warning():
     harness = await harness_of(required=True).repaired()
     assert harness.request.progress.kept == (0,)
     assert ("Warning", "RollbackSkipped") in reasons(harness)
+    executed = message_after(
+        harness.request.with_status(harness.status_writer.saved[0]), harness.request
+    )
+    assert "Required rollback skipped" in headline(executed)
 
 
 @in_virtual_time
@@ -195,7 +201,7 @@ async def test_pods_that_are_restarted_just_before_the_approval_make_no_baseline
 
 @in_virtual_time
 async def test_old_pods_that_recover_by_themselves_are_no_gain():
-    harness = harness_of(incident("rolling"), "kubectl set env deployment/web BAD_DISK=all")
+    harness = harness_of(incident("rolling"), "kubectl set env deployment/web BAD_DISK=some")
     await harness.break_it(0)
     harness.workload.pull_fails_until = 62
     await asyncio.sleep(60)
@@ -237,3 +243,42 @@ async def test_a_cancellation_with_a_rollback_spares_nothing(seconds):
     await harness.reconciler.execute(harness.request, stop)
     assert harness.request.rollback_outcome == "rolled back"
     assert harness.container["image"] == "localhost/web:typo"
+
+
+@in_virtual_time
+async def test_a_cancellation_after_the_decision_rolls_back_what_was_kept():
+    harness, stop = harness_of(PARTLY_RIGHT, LABEL, FIX, required=True), Stop()
+    await harness.break_it()
+    await harness.approve()
+    # The third patch is the rollback of the label.
+    harness.cluster.faults["patch"] += [
+        None,
+        None,
+        lambda: stop.because("canceled", roll_back=True),
+    ]
+    await harness.reconciler.execute(harness.request, stop)
+    assert any(status.progress.kept for status in harness.status_writer.saved)
+    assert harness.request.progress.rolled_back == (0, 1)
+
+
+@in_virtual_time
+async def test_a_failed_metric_check_rolls_back_a_repair_with_all_pods_ready():
+    harness = harness_of(incident(state="down", fault="image"))
+    harness.policies.circumstances = under(policy(rollbackOnFailure=True, checks=[CHECK]))
+    harness.prometheus = StoredMetrics(lambda _: [1])
+    harness.reconciler = harness.started()
+    await harness.repaired()
+    assert harness.condition("Verified") == "False/CheckFailed"
+    assert harness.request.outcome == "Failed, rolled back"
+
+
+@in_virtual_time
+async def test_harm_is_not_judged_while_the_request_has_stopped_another_workload():
+    flaps, scale = "kubectl set env deployment/web FLAPS=all", "kubectl scale deployment/cart"
+    commands = (flaps, f"{scale} --replicas=0", "sleep 100", f"{scale} --replicas=3")
+    harness = harness_of(incident(), *commands)
+    await harness.break_it(0)
+    second_workload(harness)
+    await asyncio.sleep(60)
+    await harness.repaired()
+    assert 100 < harness.record.rolled_back < 120
