@@ -23,7 +23,12 @@ MADE_OF_PARTS = {
     *OUTCOMES.split(),
     *("Succeeded, undone", "Succeeded, reverted", "Failed, undone", "planned only"),
     *("Succeeded, partly undone", "Failed, partly undone", "Succeeded, did not help"),
-    *("Failed, rolled back", "Failed, partly rolled back", "Failed, rollback failed"),
+    *(
+        "Failed, rolled back",
+        "Failed, partly rolled back",
+        "Failed, change kept",
+        "Failed, rollback failed",
+    ),
     *("Succeeded, held", "Succeeded, persisted", "Succeeded, hold superseded"),
     *("Succeeded, hold expired", "Succeeded, hold ended"),
     *("Failed to plan", "Executing, rolling back", "Approved, rolling back"),
