@@ -4673,6 +4673,11 @@ spec:
                       - step
                       - state
                       - startedAt
+                  recoveringSince:
+                    type: string
+                    description: When the wait for the workloads after the rollback started. The timeout
+                      counts from then.
+                    format: date-time
                   recovery:
                     type: array
                     description: The workloads after the rollback, once the operator has waited for them.

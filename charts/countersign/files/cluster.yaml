@@ -5692,6 +5692,11 @@ spec:
                       release.
                     maxProperties: 64
                     type: object
+                  recoveringSince:
+                    description: When the wait for the workloads after the rollback
+                      started. The timeout counts from then.
+                    format: date-time
+                    type: string
                   recovery:
                     description: The workloads after the rollback, once the operator
                       has waited for them.

@@ -194,6 +194,11 @@ class ExecutionProgress(Model):
         "the pods.",
         max_length=MAX_STEPS,
     )
+    recovering_since: Time | None = Field(
+        default=None,
+        description="When the wait for the workloads after the rollback started. The timeout "
+        "counts from then.",
+    )
     recovery: tuple[Recovery, ...] | None = Field(
         default=None,
         description="The workloads after the rollback, once the operator has waited for them.",

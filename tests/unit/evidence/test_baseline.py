@@ -10,6 +10,7 @@ import pytest
 from countersign.client.waiting import how_to_stop
 from countersign.schema.models import format_seconds
 from countersign.view.request import view_of
+from tests.support.fakes.api_server import unavailable
 from tests.support.harnesses.incidents import IncidentHarness, incident
 from tests.support.virtual_time import in_virtual_time
 
@@ -303,6 +304,19 @@ async def test_a_pod_that_was_not_ready_while_no_operator_ran_counts():
     await asyncio.sleep(20)  # The pods have lost their readiness, and have it again.
     await harness.reconcile()
     assert rollback_at(harness) < 50
+
+
+@in_virtual_time
+async def test_a_rollback_that_is_delayed_still_gives_the_pods_their_time():
+    harness = IncidentHarness(incident(), TYPO)
+    await harness.break_it()
+    await harness.approve()
+    harness.cluster.faults["patch"] += [None, unavailable()]
+    await harness.reconcile()
+    assert harness.request.is_rolling_back
+    await asyncio.sleep(200)
+    await harness.reconcile()
+    assert "has recovered" in harness.message
 
 
 @in_virtual_time

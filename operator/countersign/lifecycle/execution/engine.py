@@ -294,7 +294,7 @@ def _starts_rollback(journal: Journal, stop: Stop) -> bool:
     if not (stop.rolls_back and journal.plan.has_rollback):
         return False
     if progress.kept:  # The workloads that were spared have to be waited for too.
-        journal.update(improved=(), recovery=None)
+        journal.update(improved=(), recovery=None, recovering_since=None)
         return True
     if failure and failure.roll_back:
         return False

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from dataclasses import dataclass, field, replace
+from datetime import timedelta
 
 from countersign.api.progress import Recovery
 from countersign.api.workloads import WorkloadRecord
@@ -41,6 +42,7 @@ async def recover(execution: Execution) -> None:
     waits = [_Wait(execution, workload) for workload in recovering(journal.plan, journal.progress)]
     if journal.request.verification.enabled:
         names = waits[0].workload.described if len(waits) == 1 else f"{len(waits)} workloads"
+        journal.update(recovering_since=journal.progress.recovering_since or journal.clock.now())
         await journal.checkpoint(f"Rolling back: waiting for {names} to recover.")
         stop.only_watching.set()
         try:
@@ -80,10 +82,9 @@ class _Wait:
     async def until_end(self) -> None:
         """If the rollback has changed nothing, there is nothing to wait for."""
         journal, clock = self.execution.journal, self.execution.clock
-        # The deadline counts from the record, so that a restart of the operator does not move it.
-        changes = (entry for entry in journal.progress.rollback_entries if entry.changed)
-        timeout = journal.request.verification.timeout
-        end = max((entry.started_at + timeout for entry in changes), default=clock.now())
+        has_changed = any(entry.changed for entry in journal.progress.rollback_entries)
+        since = journal.progress.recovering_since or clock.now()
+        end = since + (journal.request.verification.timeout if has_changed else timedelta())
         pause = _FIRST_PAUSE
         while (progress := await self._look()).state == "underway" and clock.now() < end:
             await asyncio.sleep(min(pause, (end - clock.now()).total_seconds()))
