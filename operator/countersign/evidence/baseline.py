@@ -21,8 +21,9 @@ from countersign.cluster.pods import Workload
 from countersign.evidence import pod_state
 from countersign.evidence.changed_workloads import is_created_since
 from countersign.evidence.pod_state import RECOVERY, UNSTEADY
-from countersign.operations.model.change import digest_of
+from countersign.operations.model.change import digest_of_changes
 from countersign.operations.model.workload_state import WorkloadState
+from countersign.operations.objects.differences import differences
 from countersign.operations.objects.rollout_status import available_pods, wanted_pods
 
 LISTED_PODS = 500
@@ -85,19 +86,24 @@ class Snapshot:
 
     @property
     def probes(self) -> str | None:
-        """A digest of the fields that can make pods count as ready without repairing them."""
+        """A digest of the fields that can make pods count as ready without repairing them.
+
+        It omits the values that a plan would hide, because more users can read it.
+        """
         if self.live is None:
             return None
         template = part(self.live, "spec", "template")
         spec = part(template, "spec")
         containers = (*listed(spec, "initContainers"), *listed(spec, "containers"))
         fields = {
-            "containers": [{name: c.get(name) for name in _OF_READINESS} for c in containers],
-            "gates": spec.get("readinessGates"),
+            "containers": [
+                {name: c[name] for name in _OF_READINESS if name in c} for c in containers
+            ],
+            "gates": listed(spec, "readinessGates"),
             "labels": part(template, "metadata", "labels"),
             "selector": part(self.live, "spec", "selector"),
         }
-        return digest_of(fields)[-16:]
+        return digest_of_changes(differences({}, fields))[-16:]
 
     @property
     def stay_up(self) -> timedelta:

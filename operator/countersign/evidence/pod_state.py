@@ -19,6 +19,8 @@ UNSCHEDULABLE = "Unschedulable"
 
 _RECENT_CRASH = timedelta(minutes=10)
 """The kubelet also forgets the crashes of a container that has run for this long."""
+_LONGEST_START = 24 * 60 * 60
+"""Seconds. The API server accepts probes that allow more time than a date can hold."""
 _REASON_LIMIT = 64
 _NORMAL_WAITS = (None, "ContainerCreating", "PodInitializing")
 
@@ -104,7 +106,7 @@ def startup_budget(pod: JsonObject) -> timedelta:
     )
     # A load balancer reports a readiness gate, and no field says how long it needs.
     gates = 4 * RECOVERY if spec.get("readinessGates") else timedelta()
-    return timedelta(seconds=max(budgets, default=0)) + gates
+    return timedelta(seconds=min(max(budgets, default=0), _LONGEST_START)) + gates
 
 
 def is_starting(pod: JsonObject, now: datetime, usual: timedelta = timedelta()) -> bool:

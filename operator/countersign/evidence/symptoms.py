@@ -86,7 +86,7 @@ def with_causes(pod: JsonObject, events: Sequence[JsonObject]) -> JsonObject:
 def cannot_start(pod: JsonObject) -> bool:
     """Whether the status of a pod that is not ready shows a failure, rather than a slow start."""
     status = part(pod, "status")
-    containers = [*listed(status, "initContainerStatuses"), *listed(status, "containerStatuses")]
+    containers = pod_state.containers(pod)
     has_problem = any(map(_container_problem, containers)) or bool(_scheduling_problem(status))
     return has_problem and not pods.is_ready(pod)
 
@@ -104,7 +104,7 @@ def symptom(pod: JsonObject) -> str:
     status = part(pod, "status")
     if status.get("phase") == "Failed" and status.get("reason"):
         return _join(str(status["reason"]), status.get("message"))  # Evicted, for example.
-    containers = [*listed(status, "initContainerStatuses"), *listed(status, "containerStatuses")]
+    containers = pod_state.containers(pod)
     problems = filter(None, map(_container_problem, containers))
     return next(problems, "") or _scheduling_problem(status) or _not_ready(containers)
 

@@ -38,8 +38,7 @@ _POLL_SECONDS = 1.0
 _MAX_POLL_SECONDS = 5.0
 _RECHECK_SECONDS = 2.0
 _WATCH_SECONDS = 15.0
-"""A watch that has lost its connection may not notice, so the target is read again after this.
-"""
+"""A watch that has lost its connection may not notice, so the target is read again after this."""
 _MESSAGE_LIMIT = 900
 """Leaves room in the status for the words around it."""
 

@@ -36,9 +36,6 @@ class IncidentHarness(ReconcilerHarness):
         live = self.workload.live if hasattr(self, "workload") else self.objects[-1]
         return live["spec"]["template"]["spec"]["containers"][0]
 
-    def variable(self, name):
-        return next((v.get("value") for v in self.container["env"] if v["name"] == name), None)
-
     def set_variable(self, name, value):
         others = [entry for entry in self.container["env"] if entry["name"] != name]
         self.container["env"] = [*others, {"name": name, "value": value}]

@@ -7,11 +7,13 @@ from dataclasses import replace
 
 import pytest
 
+from countersign.cli.plugin.output.details import details
 from countersign.client.waiting import how_to_stop
 from countersign.schema.models import format_seconds
 from countersign.view.request import view_of
 from tests.support.fakes.api_server import unavailable
 from tests.support.harnesses.incidents import IncidentHarness, incident
+from tests.support.harnesses.terminals import plain
 from tests.support.virtual_time import in_virtual_time
 
 FIX_SETTING = """kubectl patch configmap settings -p '{"data": {"BAD_SETTING": "none"}}'"""
@@ -411,6 +413,8 @@ async def test_no_advice_would_stop_a_rollback():
     advice = {(request.is_rolling_back, how_to_stop(request)) for request in requests[:-1]}
     cancel = "kubectl countersign cancel restart-web -n shop --roll-back"
     assert advice == {(False, f" To stop it and roll it back: {cancel}."), (True, "")}
+    for request in (request for request in requests if request.is_rolling_back):
+        assert "cancel" not in plain(details(request, harness.clock.now()))
 
 
 @in_virtual_time
@@ -448,3 +452,15 @@ async def test_at_most_twenty_changes_of_the_ready_count_are_recorded():
     assert len(changes) == 20
     assert harness.seconds(changes[0].at) < 30
     assert harness.seconds(changes[-1].at) > 570
+
+
+@in_virtual_time
+async def test_the_digest_of_the_probes_cannot_be_used_to_guess_a_password():
+    digests = set()
+    for password in ("hunter2", "letmein"):
+        harness = IncidentHarness(incident(), RELEASE, **NO_ROLLBACK)
+        command = ["redis-cli", f"--password={password}", "ping"]
+        harness.container["livenessProbe"] = {"exec": {"command": command}}
+        await harness.repaired()
+        digests.add(harness.request.status.workloads[0].baseline.probes)
+    assert len(digests) == 1

@@ -282,3 +282,15 @@ async def test_harm_is_not_judged_while_the_request_has_stopped_another_workload
     await asyncio.sleep(60)
     await harness.repaired()
     assert 100 < harness.record.rolled_back < 120
+
+
+@pytest.mark.parametrize("period", [1000, 2**31 - 1])
+@in_virtual_time
+async def test_the_largest_probe_values_do_not_avoid_a_required_rollback(period):
+    probe = {"tcpSocket": {"port": 8080}, "periodSeconds": period, "failureThreshold": 2**31 - 1}
+    crashes = {"name": "CRASHES", "value": "all"}
+    harness = harness_of(
+        incident(), patch({"livenessProbe": probe, "env": [crashes]}), required=True
+    )
+    await harness.repaired()
+    assert harness.request.outcome == "Failed, rolled back", harness.message

@@ -323,7 +323,7 @@ def _offers(
         command = f"kubectl countersign {verb} {command_name(request)}{options}"
         return sentences(f"{text}: ", (command, "cyan"))
 
-    if request.phase in MOVING and not request.spec.cancelled:
+    if request.phase in MOVING and not (request.spec.cancelled or request.is_rolling_back):
         yield offer("To stop it", "cancel")
         if request.can_roll_back:
             yield sentences("To also roll it back, add ", ("--roll-back", "cyan"), ".")
