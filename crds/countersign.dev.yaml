@@ -3757,6 +3757,112 @@ spec:
                           description: True if the rollback deletes the pods of this StatefulSet that
                             the request has created and that are not ready. Kubernetes does not replace
                             those.
+                        replacesStuckPods:
+                          type: array
+                          description: The pods of this StatefulSet that the step deletes if they are
+                            not ready and do not have the new template. Kubernetes does not replace those.
+                          maxItems: 32
+                          items:
+                            type: string
+                            maxLength: 253
+                        affects:
+                          type: array
+                          description: The workloads and Services in which the step takes effect. Absent
+                            in plans made by 0.4.0 and earlier. Not part of the digest.
+                          maxItems: 64
+                          items:
+                            type: object
+                            description: A workload or Service in which a step takes effect.
+                            properties:
+                              name:
+                                type: string
+                                description: For example, Deployment shop/web.
+                                maxLength: 400
+                              how:
+                                type: string
+                                description: 'Spec: the step changes the workload. Configuration: it changes
+                                  an object that the pods use. Unblocking: it changes an object that the
+                                  workload may be waiting for. Deletion: it deletes or evicts one pod.
+                                  Eviction: it removes the pods from a node. Traffic: it changes where
+                                  a Service sends traffic.'
+                                enum:
+                                - Spec
+                                - Configuration
+                                - Unblocking
+                                - Deletion
+                                - Eviction
+                                - Traffic
+                              unobserved:
+                                type: string
+                                description: Why it is not observed. The step is then not verified.
+                                enum:
+                                - Unreadable
+                                - TooMany
+                              podLabels:
+                                type: string
+                                description: A label selector for its pods. It is used in a large namespace,
+                                  if the workload itself cannot be read.
+                                maxLength: 1024
+                              unreadyPods:
+                                type: array
+                                description: 'For a Deletion: the pod, if it was not ready when the plan
+                                  was made. For a Spec: the pods that were not ready, and block the rollout
+                                  of this StatefulSet.'
+                                maxItems: 32
+                                items:
+                                  type: string
+                                  maxLength: 253
+                              endpoints:
+                                type: object
+                                description: 'For a Service: its ready pods.'
+                                properties:
+                                  before:
+                                    type: integer
+                                    description: Their number before the step. Absent if the Service is
+                                      new, or had no selector.
+                                    minimum: 0
+                                  after:
+                                    type: integer
+                                    description: Their number after the step. Absent if that depends on
+                                      an earlier step, or if the Service has no selector.
+                                    minimum: 0
+                                  dependsOn:
+                                    type: integer
+                                    description: The index of an earlier step that changes those pods,
+                                      or of a later step without which the Service has none.
+                                    minimum: 0
+                                  requiredPorts:
+                                    type: array
+                                    description: While the Service has one of these target ports, a pod
+                                      counts only if it declares or probes that port.
+                                    maxItems: 32
+                                    items:
+                                      type: string
+                                      maxLength: 253
+                                  undeclaredPorts:
+                                    type: array
+                                    description: The new target ports that no selected pod declares or
+                                      probes.
+                                    maxItems: 32
+                                    items:
+                                      type: string
+                                      maxLength: 253
+                                  removedPorts:
+                                    type: array
+                                    description: The ports that the Service no longer offers to its clients.
+                                    maxItems: 32
+                                    items:
+                                      type: string
+                                      maxLength: 253
+                            required:
+                            - name
+                            - how
+                        ownerStep:
+                          type: integer
+                          description: The index of a later step that changes the owner of the target.
+                            Once that has run, it is not a failure if this step is overwritten. Not part
+                            of the digest.
+                          minimum: 1
                         waits:
                           type: array
                           description: What the request waits for after this step, in order.
@@ -4183,6 +4289,13 @@ spec:
                           type: string
                           description: When its current wait started.
                           format: date-time
+                        deletedPods:
+                          type: array
+                          description: The stuck pods that the step has deleted.
+                          maxItems: 32
+                          items:
+                            type: string
+                            maxLength: 253
                         reversal:
                           type: object
                           description: 'For a rollback: what it changes.'
@@ -4455,6 +4568,13 @@ spec:
                           type: string
                           description: When its current wait started.
                           format: date-time
+                        deletedPods:
+                          type: array
+                          description: The stuck pods that the step has deleted.
+                          maxItems: 32
+                          items:
+                            type: string
+                            maxLength: 253
                         reversal:
                           type: object
                           description: 'For a rollback: what it changes.'
@@ -4597,6 +4717,13 @@ spec:
                           type: string
                           description: When its current wait started.
                           format: date-time
+                        deletedPods:
+                          type: array
+                          description: The stuck pods that the step has deleted.
+                          maxItems: 32
+                          items:
+                            type: string
+                            maxLength: 253
                         reversal:
                           type: object
                           description: 'For a rollback: what it changes.'

@@ -3935,6 +3935,108 @@ spec:
                     items:
                       description: The planned change to one object.
                       properties:
+                        affects:
+                          description: The workloads and Services in which the step
+                            takes effect. Absent in plans made by 0.4.0 and earlier.
+                            Not part of the digest.
+                          items:
+                            description: A workload or Service in which a step takes
+                              effect.
+                            properties:
+                              endpoints:
+                                description: 'For a Service: its ready pods.'
+                                properties:
+                                  after:
+                                    description: Their number after the step. Absent
+                                      if that depends on an earlier step, or if the
+                                      Service has no selector.
+                                    minimum: 0
+                                    type: integer
+                                  before:
+                                    description: Their number before the step. Absent
+                                      if the Service is new, or had no selector.
+                                    minimum: 0
+                                    type: integer
+                                  dependsOn:
+                                    description: The index of an earlier step that
+                                      changes those pods, or of a later step without
+                                      which the Service has none.
+                                    minimum: 0
+                                    type: integer
+                                  removedPorts:
+                                    description: The ports that the Service no longer
+                                      offers to its clients.
+                                    items:
+                                      maxLength: 253
+                                      type: string
+                                    maxItems: 32
+                                    type: array
+                                  requiredPorts:
+                                    description: While the Service has one of these
+                                      target ports, a pod counts only if it declares
+                                      or probes that port.
+                                    items:
+                                      maxLength: 253
+                                      type: string
+                                    maxItems: 32
+                                    type: array
+                                  undeclaredPorts:
+                                    description: The new target ports that no selected
+                                      pod declares or probes.
+                                    items:
+                                      maxLength: 253
+                                      type: string
+                                    maxItems: 32
+                                    type: array
+                                type: object
+                              how:
+                                description: 'Spec: the step changes the workload.
+                                  Configuration: it changes an object that the pods
+                                  use. Unblocking: it changes an object that the workload
+                                  may be waiting for. Deletion: it deletes or evicts
+                                  one pod. Eviction: it removes the pods from a node.
+                                  Traffic: it changes where a Service sends traffic.'
+                                enum:
+                                - Spec
+                                - Configuration
+                                - Unblocking
+                                - Deletion
+                                - Eviction
+                                - Traffic
+                                type: string
+                              name:
+                                description: For example, Deployment shop/web.
+                                maxLength: 400
+                                type: string
+                              podLabels:
+                                description: A label selector for its pods. It is
+                                  used in a large namespace, if the workload itself
+                                  cannot be read.
+                                maxLength: 1024
+                                type: string
+                              unobserved:
+                                description: Why it is not observed. The step is then
+                                  not verified.
+                                enum:
+                                - Unreadable
+                                - TooMany
+                                type: string
+                              unreadyPods:
+                                description: 'For a Deletion: the pod, if it was not
+                                  ready when the plan was made. For a Spec: the pods
+                                  that were not ready, and block the rollout of this
+                                  StatefulSet.'
+                                items:
+                                  maxLength: 253
+                                  type: string
+                                maxItems: 32
+                                type: array
+                            required:
+                            - name
+                            - how
+                            type: object
+                          maxItems: 64
+                          type: array
                         allChanges:
                           description: All changes in full. Set only if changes had
                             to be shortened.
@@ -4658,12 +4760,27 @@ spec:
                           required:
                           - type
                           type: object
+                        ownerStep:
+                          description: The index of a later step that changes the
+                            owner of the target. Once that has run, it is not a failure
+                            if this step is overwritten. Not part of the digest.
+                          minimum: 1
+                          type: integer
                         pods:
                           description: How many pods of its target the step replaces
                             or removes, in a plan with steps or safeguards. Not part
                             of the digest.
                           minimum: 0
                           type: integer
+                        replacesStuckPods:
+                          description: The pods of this StatefulSet that the step
+                            deletes if they are not ready and do not have the new
+                            template. Kubernetes does not replace those.
+                          items:
+                            maxLength: 253
+                            type: string
+                          maxItems: 32
+                          type: array
                         restartAfter:
                           description: The indexes of earlier steps that change a
                             ConfigMap, with whose values this step starts pods. If
@@ -5746,6 +5863,13 @@ spec:
                             saved the values that it replaced.
                           maxLength: 64
                           type: string
+                        deletedPods:
+                          description: The stuck pods that the step has deleted.
+                          items:
+                            maxLength: 253
+                            type: string
+                          maxItems: 32
+                          type: array
                         message:
                           description: The result.
                           maxLength: 1024
@@ -5895,6 +6019,13 @@ spec:
                             saved the values that it replaced.
                           maxLength: 64
                           type: string
+                        deletedPods:
+                          description: The stuck pods that the step has deleted.
+                          items:
+                            maxLength: 253
+                            type: string
+                          maxItems: 32
+                          type: array
                         message:
                           description: The result.
                           maxLength: 1024
@@ -6044,6 +6175,13 @@ spec:
                             saved the values that it replaced.
                           maxLength: 64
                           type: string
+                        deletedPods:
+                          description: The stuck pods that the step has deleted.
+                          items:
+                            maxLength: 253
+                            type: string
+                          maxItems: 32
+                          type: array
                         message:
                           description: The result.
                           maxLength: 1024

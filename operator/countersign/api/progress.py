@@ -13,6 +13,7 @@ from countersign.operations.model.checks import MAX_CHECKS
 from countersign.operations.model.first_format import MAX_CHANGES
 from countersign.operations.model.plan import MAX_NAMES, MAX_STEPS, VALUE_LIMIT
 from countersign.operations.model.target import ObjectReference
+from countersign.operations.model.workloads import Names
 from countersign.schema.models import Model, Time
 
 RollbackOutcome = Literal["rolled back", "partly rolled back", "rollback failed"]
@@ -84,6 +85,9 @@ class StepProgress(Model):
         default=None, description="How many of the waits after the step have ended.", ge=0
     )
     waiting_since: Time | None = Field(default=None, description="When its current wait started.")
+    deleted_pods: Names | None = Field(
+        default=None, description="The stuck pods that the step has deleted."
+    )
     reversal: Reversal | None = Field(default=None, description="For a rollback: what it changes.")
 
     @property

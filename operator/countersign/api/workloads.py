@@ -5,7 +5,7 @@ from __future__ import annotations
 from pydantic import Field
 
 from countersign.operations.model.plan import VALUE_LIMIT
-from countersign.operations.model.workload_state import FAULT_LIMIT, WorkloadState
+from countersign.operations.model.workloads import FAULT_LIMIT, WorkloadState
 from countersign.schema.models import Model, Time
 
 MAX_PODS = 10

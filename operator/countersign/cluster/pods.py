@@ -76,6 +76,14 @@ def workload_of(pod: JsonObject) -> Workload | None:
     return Workload(namespace, kind, name)
 
 
+def replacing_workload(pod: JsonObject) -> Workload | None:
+    """Return the workload that is expected to replace a pod; None for the pod of a task."""
+    workload, policy = workload_of(pod), part(pod, "spec").get("restartPolicy", "Always")
+    if workload is None or workload.kind in ("Job", "Node") or policy != "Always":
+        return None
+    return None if has_ended(pod) else workload
+
+
 def has_ended(pod: JsonObject) -> bool:
     return part(pod, "status").get("phase") in {"Succeeded", "Failed"}
 

@@ -22,7 +22,7 @@ from countersign.evidence import pod_state
 from countersign.evidence.changed_workloads import is_created_since
 from countersign.evidence.pod_state import RECOVERY, UNSTEADY
 from countersign.operations.model.change import digest_of_changes
-from countersign.operations.model.workload_state import WorkloadState
+from countersign.operations.model.workloads import WorkloadState
 from countersign.operations.objects.differences import differences
 from countersign.operations.objects.rollout_status import available_pods, wanted_pods
 

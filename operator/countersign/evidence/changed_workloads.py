@@ -1,8 +1,12 @@
-"""The workloads whose pods a plan changes, and which of their pods run the change."""
+"""The workloads in which a plan takes effect, and which of their pods run the change.
+
+Everything here follows from ``affected_by``. A Service counts as a workload whose pods are those
+that it sends traffic to.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -15,7 +19,8 @@ from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.model.affected_pods import USED_BY_PODS
 from countersign.operations.model.change import digest_of_changes
 from countersign.operations.model.plan import Plan, PlanStep
-from countersign.operations.model.target import FUTURE_UID
+from countersign.operations.model.target import ObjectReference
+from countersign.operations.model.workloads import Affected, How
 from countersign.operations.objects.differences import differences
 from countersign.operations.objects.rollout_status import has_only_updated_pods
 from countersign.operations.reverse.dependencies import is_created
@@ -31,10 +36,24 @@ class ChangedWorkload:
     """The steps that change its pods."""
     writes: tuple[PlanStep, ...] = ()
     """Those of them that write the workload itself, with their net changes."""
-    changes_configuration: bool = False
-    """Whether they change an object that its pods use, such as a ConfigMap."""
     needs_restart: bool = False
-    """Whether the pods read that configuration only when they start."""
+    """Whether the pods read a changed configuration only when they start."""
+    entries: tuple[Affected, ...] = ()
+    """How each of the steps affects it."""
+    configuration: tuple[ObjectReference, ...] = ()
+    """The changed objects that its pods use, such as a ConfigMap."""
+
+    @property
+    def changes_configuration(self) -> bool:
+        return bool(self.configuration)
+
+    def is_only(self, *ways: How) -> bool:
+        """Whether the steps affect it in no other way than these."""
+        return bool(self.entries) and all(entry.how in ways for entry in self.entries)
+
+    @property
+    def is_observed(self) -> bool:
+        return not any(entry.unobserved for entry in self.entries)
 
     @property
     def affects_all_pods(self) -> bool:
@@ -76,39 +95,113 @@ def pod_spec_digest(live: JsonObject) -> str:
     return digest_of_changes(differences({}, part(live, "spec", "template", "spec")))[-16:]
 
 
+def affected_by(plan: Plan, index: int) -> tuple[Affected, ...]:
+    """Return the workloads and Services in which a step takes effect."""
+    step = plan.steps[index]
+    return tuple(_of_older_plan(plan, step)) if step.affects is None else step.affects
+
+
+def all_affected(plan: Plan) -> Iterator[tuple[int, Affected]]:
+    """Yield what each step affects, with the index of the step."""
+    return ((i, entry) for i in range(len(plan.steps)) for entry in affected_by(plan, i))
+
+
 def workloads_of(plan: Plan) -> tuple[Workload, ...]:
-    """The workloads whose pods a plan changes."""
-    return tuple(dict.fromkeys(workload for _, workload in _workloads(plan)))
+    """Return the workloads that are observed after the last step, and in the later check."""
+    return tuple(dict.fromkeys(e.workload for _, e in _judged(plan) if not e.unobserved))
 
 
-def existing_workloads(plan: Plan) -> list[Workload]:
-    """Those of them that were there before the request."""
+def existing_workloads(plan: Plan) -> dict[Workload, list[Affected]]:
+    """Return the workloads that were there before the request, and how the steps affect them."""
     created = {workload_of(step) for step in plan.steps if is_created(step)}
-    return [workload for workload in workloads_of(plan) if workload not in created]
+    existing: dict[Workload, list[Affected]] = {}
+    for _, entry in _judged(plan):
+        if entry.workload not in created:
+            existing.setdefault(entry.workload, []).append(entry)
+    return existing
 
 
 def changed_workloads(plan: Plan, applied: Collection[int]) -> list[ChangedWorkload]:
     """The workloads whose pods the applied steps have changed, and that no later one deletes."""
-    net, indexes = net_steps(plan, applied), dict[Workload, list[int]]()
-    for index, workload in _workloads(plan):
+    net, entries = net_steps(plan, applied), dict[str, dict[int, Affected]]()
+    for index, entry in _judged(plan):
         if index in applied:
-            indexes.setdefault(workload, []).append(index)
-    for index, step in net.items():
-        deleted = workload_of(step) if step.is_deletion else None
-        if deleted in indexes and step.changes and max(indexes[deleted]) < index:
-            del indexes[deleted]
+            entries.setdefault(entry.name, {})[index] = entry
+    for step in net.values():
+        if step.is_deletion and step.changes:
+            entries.pop(step.described, None)
     affected = plan.blast_radius.affected if plan.blast_radius else ()
     outdated = {workload.name for workload in affected if workload.needs_restart}
     return [
         ChangedWorkload(
-            workload,
+            Workload.parse(name),
             tuple(own),
-            tuple(net[index] for index in own if workload_of(net[index]) == workload),
-            any(_is_configuration(net[index]) for index in own),
-            workload.described in outdated,
+            tuple(net[index] for index, entry in own.items() if entry.how == "Spec"),
+            name in outdated,
+            tuple(own.values()),
+            tuple(net[index].target for index in own if net[index].target.kind in USED_BY_PODS),
         )
-        for workload, own in indexes.items()
+        for name, own in entries.items()
     ]
+
+
+def with_arrivals(plan: Plan, names: Iterable[str]) -> Plan:
+    """Return the plan with the workloads that can have come onto a drained node since it was made.
+
+    Those are the ``names`` that the plan does not know, and the workloads of earlier steps.
+    """
+    known = {entry.name for _, entry in all_affected(plan)}
+    arrived = {name: Affected(name=name, how="Eviction") for name in names if name not in known}
+    steps = list(plan.steps)
+    for index, step in enumerate(plan.steps):
+        own = {entry.name: entry for entry in step.affects or ()}
+        if is_followed_drain(step):
+            steps[index] = step.model_copy(update={"affects": tuple((arrived | own).values())})
+        for name, entry in own.items():
+            if (entry.removes_pods or entry.how == "Spec") and entry.workload.kind != "DaemonSet":
+                arrived[name] = entry.model_copy(update={"how": "Eviction", "unready_pods": ()})
+    return plan.model_copy(update={"steps": tuple(steps)})
+
+
+def is_followed_drain(step: PlanStep) -> bool:
+    """Whether a step drains a node, in a plan that lists the workloads of its steps."""
+    return step.operation.empties_node and bool(step.changes) and step.affects is not None
+
+
+def due_after(plan: Plan, index: int, entry: Affected) -> int:
+    """Return the index of the step after which what a step affects has to be ready again.
+
+    That is the step itself, unless later steps provide what the Service or the new pods need.
+    """
+    if entry.endpoints is not None:
+        return max(index, entry.endpoints.depends_on or 0)
+    due = index
+    for at in range(index + 1, len(plan.steps)) if entry.removes_pods else ():
+        others = affected_by(plan, at)
+        if any(other.removes_pods and other.name == entry.name for other in others):
+            break
+        if _may_run_first(plan.steps[at], others, entry):
+            due = at
+        elif plan.steps[at].changes and not entry.unready_pods:
+            break
+    return due
+
+
+def _may_run_first(step: PlanStep, affects: Sequence[Affected], removal: Affected) -> bool:
+    """Whether replacements may need a step, such as an uncordon or a change to their workload."""
+    if not (step.changes and step.operation.repeatable):
+        return False
+    if any(entry.removes_pods for entry in affects):
+        return False
+    if step.target.kind == "Node":
+        return not (step.operation.is_suspension or step.is_deletion)
+    return removal.name in (step.described, *(entry.name for entry in affects))
+
+
+def changes_workload(step: PlanStep) -> bool:
+    """Whether a step changes the spec of a workload, other than by pausing it."""
+    is_write = step.operation.writes_fields and not step.operation.is_suspension
+    return workload_of(step) is not None and is_write and _changes_content(step)
 
 
 def workload_of(step: PlanStep) -> Workload | None:
@@ -126,25 +219,33 @@ def scales_down(step: PlanStep) -> bool:
 
 def observes_consumers(plan: Plan) -> bool:
     """Whether workloads are observed because they use an object that a step changes."""
-    return any(_is_configuration(plan.steps[index]) for index, _ in _workloads(plan))
+    is_used = any(entry.how == "Configuration" for _, entry in _judged(plan))
+    return is_used and bool(plan.safeguards.rollback)
 
 
-def _is_configuration(step: PlanStep) -> bool:
-    """Whether pods can use its target already. A plan lists none for a new object."""
-    target = step.target
-    is_used = target.kind in USED_BY_PODS and target.api_version == "v1"
-    return is_used and target.uid not in (None, FUTURE_UID)
+def _judged(plan: Plan) -> Iterator[tuple[int, Affected]]:
+    """Yield the entries that have a part in the verdict. A new Service has no traffic to lose."""
+    for index, entry in all_affected(plan):
+        is_new_service = entry.how == "Traffic" and is_created(plan.steps[index])
+        if entry.unobserved != "TooMany" and not is_new_service:
+            yield index, entry
 
 
-def _workloads(plan: Plan) -> Iterator[tuple[int, Workload]]:
+def _changes_content(step: PlanStep) -> bool:
+    return any(not change.field.startswith("metadata.") for change in step.changes)
+
+
+def _of_older_plan(plan: Plan, step: PlanStep) -> Iterator[Affected]:
+    """Plans of 0.4.0 and earlier have only one list for all steps, in their blast radius."""
     listed = plan.blast_radius.affected if plan.blast_radius else ()
-    affected = [w for w in (Workload.parse(a.name) for a in listed) if w.kind in WORKLOADS]
-    for index, step in enumerate(plan.steps):
-        changes_spec = any(not change.field.startswith("metadata.") for change in step.changes)
-        target, operation = workload_of(step), step.operation
-        if target and changes_spec and operation.writes_fields and not operation.is_suspension:
-            yield index, target
-        elif operation.removes_pod:
-            yield from ((index, w) for w in affected if step.workload in (None, w.described))
-        elif plan.safeguards.rollback and changes_spec and _is_configuration(step):
-            yield from ((index, w) for w in affected if w.namespace == step.target.namespace)
+    workloads = [w for w in (Workload.parse(a.name) for a in listed) if w.kind in WORKLOADS]
+    is_used = step.target.kind in USED_BY_PODS and step.target.api_version == "v1"
+    if changes_workload(step):
+        yield Affected(name=step.described, how="Spec")
+    elif step.workload:
+        yield Affected(name=step.workload, how="Deletion")
+    elif step.operation.removes_pod:
+        yield from (Affected(name=w.described, how="Deletion") for w in workloads)
+    elif plan.safeguards.rollback and is_used and _changes_content(step) and not is_created(step):
+        names = (w.described for w in workloads if w.namespace == step.target.namespace)
+        yield from (Affected(name=name, how="Configuration") for name in names)

@@ -3,15 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import datetime
 
+from countersign.api.workloads import Baseline
 from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import number, part
+from countersign.evidence import pod_state
+from countersign.evidence.baseline import Snapshot, usual_startup
 from countersign.evidence.changed_workloads import is_created_since, workload_of
 from countersign.operations.model.change import touches
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.objects.conventions import has_new_error
 from countersign.operations.objects.rollout_status import (
     available_pods,
     has_only_updated_pods,
@@ -19,14 +24,17 @@ from countersign.operations.objects.rollout_status import (
     wanted_pods,
 )
 
+_NOT_REPLACED = "the replacements are not ready"
 _PLACEMENT = [f"spec.template.spec.{name}" for name in ("nodeSelector", "affinity", "tolerations")]
 
 
 def completion_of(step: PlanStep, live: JsonObject, written: JsonObject | None) -> Progress:
     """How far a step that is in effect has come. ``written`` is its target right after it."""
     progress, kind = step.operation.progress(step.planned, live), step.target.kind
-    if progress.state != "underway" or written is None or workload_of(step) is None:
+    if progress.state != "underway" or written is None:
         return progress
+    if workload_of(step) is None:
+        return replace(progress, inconclusive=False) if has_new_error(live, written) else progress
     if kind == "DaemonSet" and touches(step.in_full, *_PLACEMENT):
         return progress
     # Do not wait for pods that an autoscaler or a new node has added since.
@@ -47,26 +55,38 @@ def removal_of(own_pods: Sequence[JsonObject], *, is_needed: bool) -> Progress |
 
 
 def replacement_of(
-    deleted: Sequence[PlanStep],
-    following: Sequence[PlanStep],
-    own_pods: Sequence[JsonObject],
-    began: datetime,
-) -> Progress | None:
-    """The progress while the next pod of a workload must not be deleted; None once it may be.
-
-    ``deleted`` and ``following`` are the steps on its pods. A pod that is not ready does not count
-    as a loss.
-    """
-    ready = {pod["metadata"].get("uid"): pod for pod in own_pods if pods.is_ready(pod)}
-    if following[0].target.uid not in ready:
-        return None
+    deleted: Sequence[PlanStep], following: Sequence[PlanStep], snapshot: Snapshot, began: datetime
+) -> Progress:
+    """Judge whether the ``deleted`` pods of a workload have ready replacements."""
     named = {step.target.uid for step in (*deleted, *following)}
-    replacements = sum(
-        is_created_since(pod, began) for uid, pod in ready.items() if uid not in named
-    )
-    if replacements >= len(deleted):
-        return None
-    return Progress("underway", "the pod is deleted, but its replacement is not ready")
+    ready = [pod for pod in snapshot.all_pods if pods.is_ready(pod)]
+    new = sum(is_created_since(p, began) and p["metadata"].get("uid") not in named for p in ready)
+    if new >= len(deleted) or (snapshot.live is not None and _ready(snapshot) >= snapshot.desired):
+        return Progress("done", "")
+    return Progress("underway", f"{_NOT_REPLACED}: {snapshot.state.described}")
+
+
+def relocation_of(snapshot: Snapshot, baseline: Baseline | None) -> Progress:
+    """Judge a workload whose pods had to leave a node. It may lack as many as before."""
+    state, desired = snapshot.state.described, snapshot.desired
+    if snapshot.live is None:
+        desired = baseline.desired if baseline else max(desired, 1)
+    if _ready(snapshot) >= desired:
+        return Progress("done", "")
+    lacked = max(0, baseline.desired - baseline.ready) if baseline else 0
+    is_worse, usual = _ready(snapshot) < desired - lacked, usual_startup(baseline)
+    is_starting = any(pod_state.is_starting(pod, snapshot.now, usual) for pod in snapshot.pods)
+    if snapshot.state.fault and not (is_worse or is_starting):
+        return Progress("unverified", f"{state}, and was unhealthy before the request")
+    # Only the workload would show whether a pod is missing because it has been scaled down.
+    may_be_scaled = snapshot.live is None and 0 < _ready(snapshot) == snapshot.desired
+    message = f"{_NOT_REPLACED}: {state}"
+    return Progress("underway", message, inconclusive=may_be_scaled or not is_worse)
+
+
+def _ready(snapshot: Snapshot) -> int:
+    """Just after the last pod has gone, the status of its workload can still count it."""
+    return snapshot.ready if snapshot.all_pods else 0
 
 
 def interruption_of(plan: Plan, step: PlanStep, live: JsonObject) -> Progress | None:

@@ -30,6 +30,7 @@ State = Literal[
     "gone",
     "ended",
     "recreated",
+    "handed-back",
 ]
 
 
@@ -44,6 +45,7 @@ class Effect:
     ``changed``: a field has a third value. ``replaced``: another object has the target's name.
     ``ended``: the target is gone, as pods and Jobs are meant to be at some time.
     ``recreated``: a deleted object exists again, and no controller is known to manage it.
+    ``handed-back``: any of these, after a later step has changed the owner of the target.
 
     ``change`` is the planned one that it is about; None if it is about the whole object.
     ``manager`` has set the field's present value; empty if that is unknown.
@@ -71,6 +73,18 @@ def effect_of(
     ``written`` is the API server's response to the write, if you have it. ``is_managed`` means that
     the plan has warned of a controller.
     """
+    effect = _effect(step, live, written, request_uid, is_managed=is_managed)
+    return effect if effect == IN_EFFECT or step.owner_step is None else Effect("handed-back")
+
+
+def _effect(
+    step: PlanStep,
+    live: JsonObject | None,
+    written: JsonObject | None,
+    request_uid: str,
+    *,
+    is_managed: bool,
+) -> Effect:
     if step.is_deletion:
         if live is None or live["metadata"].get("uid") == step.target.uid:
             return IN_EFFECT

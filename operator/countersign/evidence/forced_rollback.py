@@ -58,15 +58,23 @@ def waits_for_ready_pods(live: JsonObject) -> bool:
     return is_ordered and part(spec, "updateStrategy").get("type") != "OnDelete"
 
 
+def gets_template(pod: JsonObject, live: JsonObject) -> bool:
+    """Whether the replacement of a pod gets the present template, despite a partition."""
+    strategy, ordinal = (
+        part(live, "spec", "updateStrategy"),
+        pods.name_of(pod)[1].rpartition("-")[2],
+    )
+    return ordinal.isdecimal() and int(ordinal) >= number(
+        part(strategy, "rollingUpdate"), "partition"
+    )
+
+
 def _blocks(pod: JsonObject, live: JsonObject) -> bool:
-    spec, status, (namespace, name) = part(live, "spec"), part(live, "status"), pods.name_of(live)
-    strategy, ordinal = part(spec, "updateStrategy"), pods.name_of(pod)[1].rpartition("-")[2]
+    status, (namespace, name) = part(live, "status"), pods.name_of(live)
     return (
         number(status, "observedGeneration") >= number(part(live, "metadata"), "generation")
         and pods.workload_of(pod) == pods.Workload(namespace, "StatefulSet", name)
         and pods.labels_of(pod).get(_REVISION) != status.get("updateRevision")
         and not (pods.is_ready(pod) or pods.is_leaving(pod))
-        # Those below the partition would get the template from before again.
-        and ordinal.isdecimal()
-        and int(ordinal) >= number(part(strategy, "rollingUpdate"), "partition")
+        and gets_template(pod, live)
     )

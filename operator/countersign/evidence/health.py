@@ -19,8 +19,16 @@ from countersign.evidence.changed_workloads import (
     is_created_since,
     pod_spec_digest,
 )
-from countersign.evidence.history import Period
-from countersign.evidence.pod_state import CRASH_LOOP, NOT_READY, RECOVERY, UNSTEADY, is_after
+from countersign.evidence.history import Period, has_moved_its_fault
+from countersign.evidence.pod_state import (
+    CRASH_LOOP,
+    IMAGE_PULL,
+    NOT_READY,
+    RECOVERY,
+    UNSCHEDULABLE,
+    UNSTEADY,
+    is_after,
+)
 from countersign.operations.objects.rollout_status import (
     available_pods,
     has_only_updated_pods,
@@ -32,7 +40,7 @@ CRASH_LOOP_RESTARTS = 3
 """A container may fail once or twice while it waits for something else to start."""
 MOUNT_DELAY = timedelta(minutes=2)
 """How long pods need to react to a mounted file. The kubelet updates it every 60 to 90 seconds."""
-_OUTAGE = timedelta(seconds=20)
+OUTAGE = timedelta(seconds=20)
 """How long no pod may be ready while containers cannot start. A second image pull fits into it."""
 _REPLACEMENT = timedelta(seconds=10)
 """Pods that are created later than this after a step are not its own."""
@@ -46,6 +54,7 @@ HealthState = Literal[
     "unready",
     "recovering",
     "untested",
+    "unserved",
     "settling",
     "released",
     "no-evidence",
@@ -71,6 +80,7 @@ class Health:
     ``unavailable``: the workload has lost ready pods for too long, or a pod has twice.
     ``unready``: a pod has not become ready. ``recovering``: it may still become ready in time.
     ``untested``: no pod is ready, as before, and no container has started with the change.
+    ``unserved``: a Service has no ready pods, as before.
     ``settling``: it is too early to tell. ``released``: another writer has changed the pod spec.
     ``partly-available``: pods are missing, or were already failing before the request.
     ``stopped``: it has no pods, as planned. ``interrupted``: a pod was not ready for a moment.
@@ -98,16 +108,21 @@ def health_of(
     """
     live, name = snapshot.live, change.workload.described
     released = Health("released", f"{name} was changed after this request.")
-    if is_released(live, pod_spec):
+    if is_released(live, pod_spec) and not _runs_configuration(change, snapshot):
         return released
+    if change.is_only("Unblocking") and snapshot.cannot_create_pods:
+        return Health("no-evidence", f"{record.described}.")
     evidence = [pod for pod in snapshot.pods if change.runs_change(live, pod)]
-    is_known = live is not None and pod_spec is not None
+    is_known = change.changes_configuration or (live is not None and pod_spec is not None)
     later = [not is_known and _came_later(pod, period) for pod in evidence]
     known = [pod for pod, is_later in zip(evidence, later, strict=True) if not is_later]
     new = [pod for pod in known if not was_failing(pod, record.baseline)]
     faults = [_fault(change, pod, period, record) for pod in new]
     faults += [] if any(later) else [_lost_availability(record, period)]
     if worst := min(filter(None, faults), key=_gravity, default=None):
+        is_unrelated = change.is_only("Eviction") and not worst.is_own
+        if is_unrelated or has_moved_its_fault(change, snapshot, record.baseline):
+            return Health("partly-available", f"{record.described}.")
         return worst
     if any(later):
         return released
@@ -139,6 +154,17 @@ def is_released(live: JsonObject | None, pod_spec: str | None) -> bool:
     return live is not None and pod_spec not in (None, pod_spec_digest(live))
 
 
+def _runs_configuration(change: ChangedWorkload, snapshot: Snapshot) -> bool:
+    """Whether the pods of another writer's release are evidence of a changed ConfigMap.
+
+    They are, because a reloader restarts pods by changing their spec. But a ConfigMap cannot keep
+    a pod from being scheduled, or its image from being pulled.
+    """
+    spec = part(snapshot.live, "spec", "template", "spec")
+    is_used = any(used.name in pods.references(spec, used.kind) for used in change.configuration)
+    return is_used and {IMAGE_PULL, UNSCHEDULABLE}.isdisjoint(snapshot.faults.values())
+
+
 def has_started_since(pod: JsonObject, period: Period) -> bool:
     """Whether a pod was created, or one of its running containers started, during the request."""
     start = pod_state.last_start(pod)
@@ -161,7 +187,7 @@ def _lost_availability(record: WorkloadRecord, period: Period) -> Health | None:
     if record.short_since is None or record.baseline is None:
         return None
     is_outage = not record.ready and record.fault not in (None, NOT_READY, UNSTEADY)
-    if period.now - record.short_since < (_OUTAGE if is_outage else RECOVERY):
+    if period.now - record.short_since < (OUTAGE if is_outage else RECOVERY):
         return Health("recovering", f"{record.described}.")
     before = record.baseline.ready
     return Health("unavailable", f"{record.described}, and had {before} before the request.")
@@ -225,7 +251,7 @@ def _is_settling(
         if pods.is_ready(pod):
             if needed and not pod_state.has_been_ready_for(pod, needed, period.now):
                 return True
-        elif not (period.is_verified and change.writes) and not _came_later(pod, period):
+        elif not (period.is_verified and change.writes) and not _is_extra(change, pod, period):
             return True
     return False
 
@@ -280,7 +306,7 @@ def _fault(
     was_ready = _was_ready(pod, period)
     is_awaited = period.is_verified and bool(change.writes)
     is_starting = pod_state.is_starting(pod, period.now, usual_startup(record.baseline))
-    may_be_starting = is_starting or is_awaited or _came_later(pod, period)
+    may_be_starting = is_starting or is_awaited or _is_extra(change, pod, period)
     if may_be_starting and not was_ready and is_young(pod, period):
         return None
     message = f"Pod {name} is not ready."
@@ -318,6 +344,12 @@ def _was_ready(pod: JsonObject, period: Period) -> bool:
 
 def _came_later(pod: JsonObject, period: Period) -> bool:
     return is_after(pod["metadata"], "creationTimestamp", period.since + _REPLACEMENT)
+
+
+def _is_extra(change: ChangedWorkload, pod: JsonObject, period: Period) -> bool:
+    """Whether a pod came later, and is not known to start with a changed configuration."""
+    is_scheduled = pod_state.fault_of(pod, period.now) != UNSCHEDULABLE
+    return _came_later(pod, period) and not (change.configuration and is_scheduled)
 
 
 def is_young(pod: JsonObject, period: Period) -> bool:

@@ -70,6 +70,7 @@ def with_poll(
         for pod in own
         if not pods.is_ready(pod) or _has_restarted(pod, period.began)
     }
+    faults = {} if has_moved_its_fault(change, snapshot, baseline) else faults
     is_short = baseline is not None and _is_short(baseline, snapshot, own)
     troubles = [f"Pod {name} is failing ({fault})." for name, fault in faults.items() if fault]
     troubles += [f"{record.described}."] if is_short else []
@@ -81,6 +82,18 @@ def with_poll(
         "interruptions": _interruptions(record.interruptions, own, period.began, ready_since),
     }
     return record.model_copy(update=update)
+
+
+def has_moved_its_fault(
+    change: ChangedWorkload, snapshot: Snapshot, baseline: Baseline | None
+) -> bool:
+    """Whether an unhealthy workload is no worse after its pods had to leave a node.
+
+    A drain is not meant to repair every workload on the node, so it does not fail for one.
+    """
+    if baseline is None or not baseline.is_unhealthy or not change.is_only("Eviction"):
+        return False
+    return len(snapshot.pods) - len(snapshot.faults) >= baseline.ready
 
 
 def bounded(records: Iterable[WorkloadRecord]) -> tuple[WorkloadRecord, ...]:

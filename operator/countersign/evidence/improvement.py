@@ -41,6 +41,10 @@ def gain_of(
 ) -> Gain:
     """Compare a workload with its baseline."""
     baseline = record.baseline
+    if change.is_only("Traffic"):
+        had_none = baseline is not None and baseline.is_unhealthy and not baseline.ready
+        has_gained = had_none and snapshot.reliably_ready > 0
+        return Gain(has_gained, has_gained, has_gained, is_earned=False)
     if baseline is None or (before := baseline.ready + baseline.starting) >= baseline.desired:
         return Gain()
     is_own = [_owes_to(plan, change, snapshot, pod, period, baseline) for pod in snapshot.pods]
@@ -66,18 +70,23 @@ def is_harmed(record: WorkloadRecord) -> bool:
 
 
 def dependencies_of(
-    plan: Plan, applied: Collection[int], change: ChangedWorkload, live: JsonObject | None
+    plan: Plan, applied: Collection[int], change: ChangedWorkload, snapshot: Snapshot | None
 ) -> set[int]:
-    """Return the applied steps on a workload, and on the objects that its pods use."""
-    if live is None:
+    """Return the applied steps that affect a workload, and those on the objects that its pods use.
+
+    A Service also needs the steps that have started its ready pods.
+    """
+    if snapshot is None or snapshot.live is None:
         return with_needed(plan, applied, change.indexes)
-    spec, workload = part(live, "spec", "template", "spec"), change.workload
+    spec, workload = part(snapshot.live, "spec", "template", "spec"), change.workload
+    new = (p for p in snapshot.pods if pods.is_ready(p) and is_created_since(p, plan.planned_at))
+    owners = {workload, *filter(None, map(pods.workload_of, new))}
 
     def is_needed(index: int) -> bool:
         step, target = plan.steps[index], plan.steps[index].target
         if target.kind in USED_BY_PODS and target.namespace == workload.namespace:
             return target.name in pods.references(spec, target.kind)
-        return workload_of(step) == workload or step.workload == workload.described
+        return index in change.indexes or workload_of(step) in owners
 
     return with_needed(plan, applied, filter(is_needed, applied))
 

@@ -11,8 +11,14 @@ from countersign.operations.model.plan import Plan, PlanStep
 
 
 def net_steps(plan: Plan, applied: Collection[int]) -> dict[int, PlanStep]:
-    """The applied steps by index, each with the changes that no later one replaces."""
+    """The applied steps by index, each with the changes that no later one replaces.
+
+    A step has its ``owner_step`` only if that is applied too.
+    """
     steps = {index: plan.steps[index] for index in sorted(applied)}
+    for index, step in steps.items():
+        if step.owner_step is not None and step.owner_step not in applied:
+            steps[index] = step.model_copy(update={"owner_step": None})
     ordered = list(steps.values())
     return {
         index: _net(step, ordered[:position], ordered[position + 1 :])

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 
 from countersign.api.progress import ExecutionProgress
+from countersign.api.workloads import Baseline, WorkloadRecord
 from countersign.evidence.net_change import net_steps
 from countersign.operations.model.plan import Plan, PlanStep
 
@@ -16,20 +17,25 @@ class Position:
 
     net: PlanStep | None = None
     """The step with its share of the net change."""
+    index: int | None = None
     applied: tuple[int, ...] = ()
-    started: tuple[PlanStep, ...] = ()
     following: tuple[PlanStep, ...] = ()
+    """The steps that have not started."""
+    baselines: Mapping[str, Baseline | None] = field(default_factory=dict)
     is_last_on_target: bool = True
     pod_specs: Mapping[str, str] = field(default_factory=dict)
 
 
-def position_of(plan: Plan, progress: ExecutionProgress, index: int) -> Position:
+def position_of(
+    plan: Plan, progress: ExecutionProgress, records: Iterable[WorkloadRecord], index: int
+) -> Position:
     started = {entry.step for entry in progress.steps}
     applied, own = tuple(sorted({*progress.in_effect, index})), plan.steps[index].target.key
     return Position(
         net=net_steps(plan, applied)[index],
         applied=applied,
-        started=tuple(step for at, step in enumerate(plan.steps) if at in started),
+        index=index,
+        baselines={record.name: record.baseline for record in records},
         following=tuple(step for at, step in enumerate(plan.steps) if at not in started),
         is_last_on_target=all(plan.steps[at].target.key != own for at in applied if at > index),
         pod_specs=progress.pod_specs,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -18,14 +18,21 @@ from countersign.evidence.baseline import LISTED_PODS, Snapshot, baseline_of
 from countersign.evidence.changed_workloads import (
     ChangedWorkload,
     existing_workloads,
+    is_followed_drain,
     pod_spec_digest,
 )
 from countersign.evidence.effect import Effect, effect_of
 from countersign.evidence.health import Health, health_of
 from countersign.evidence.history import Period, with_poll
+from countersign.evidence.services import ServiceSnapshot, service_health
 from countersign.evidence.symptoms import reasons_to_look_up, with_causes
+from countersign.evidence.waits import matching
+from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.bases.stamp import path_of
+from countersign.operations.model.affected_pods import runs
 from countersign.operations.model.plan import MAX_NAMES, Plan, PlanStep
+from countersign.operations.model.target import Target
+from countersign.operations.model.workloads import Affected
 
 _EVENTS = 500
 
@@ -46,6 +53,8 @@ class Evidence:
     has_unread_steps: bool = False
     """Whether an error has left an effect unknown, and not only the health of pods."""
     _objects: dict[ObjectPath, JsonObject | None] = field(default_factory=dict)
+    _pods: dict[str, list[JsonObject]] = field(default_factory=dict)
+    """The pods of the namespace that was listed last."""
 
     @classmethod
     def after(cls, records: Iterable[WorkloadRecord], api: Api) -> Evidence:
@@ -58,15 +67,22 @@ class Evidence:
 
     async def add_baselines(self, plan: Plan, now: datetime) -> None:
         """Record how the workloads of a plan are doing. Those that cannot be read are left out."""
-        for workload in existing_workloads(plan)[:MAX_NAMES]:
+        for workload, entries in list(existing_workloads(plan).items())[:MAX_NAMES]:
             try:
-                snapshot = await self._snapshot(workload, now, may_be_forbidden=True)
+                snapshot = await self.snapshot(workload, entries, now)
             except ApiError as error:
                 self.errors.append(error)
                 continue
             if snapshot is not None:
                 record = WorkloadRecord(**dict(snapshot.state), baseline=baseline_of(snapshot))
                 self.records[workload.described] = record
+
+    async def workloads_to_evict(self, plan: Plan) -> list[str]:
+        """Return the workloads with pods on the nodes that a plan drains. Raises ``ApiError``."""
+        workloads: list[Workload | None] = []
+        for step in filter(is_followed_drain, plan.steps):
+            workloads += map(pods.replacing_workload, await leaving_pods(self.api, step))
+        return sorted({workload.described for workload in workloads if workload})
 
     async def add_effects(
         self,
@@ -106,28 +122,65 @@ class Evidence:
         self, change: ChangedWorkload, period: Period, pod_specs: Mapping[str, str]
     ) -> Health:
         workload, name = change.workload, change.workload.described
-        snapshot = await self._snapshot(workload, period.now, may_be_forbidden=not change.writes)
+        snapshot = await self.snapshot(workload, change.entries, period.now)
         if snapshot is None:
             return Health("released", f"{name} was deleted after this request.")
+        if isinstance(snapshot, ServiceSnapshot):
+            self.records[name], health = service_health(snapshot, self.records.get(name), period)
+            return health
         if snapshot.live is not None:
             self.pod_specs[name] = pod_spec_digest(snapshot.live)
-        self.snapshots[workload] = snapshot
         self.records[name] = record = with_poll(self.records.get(name), change, snapshot, period)
         return health_of(change, snapshot, period, record, pod_specs.get(name))
 
-    async def _snapshot(
-        self, workload: Workload, now: datetime, *, may_be_forbidden: bool
+    async def snapshot(
+        self, workload: Workload, entries: Sequence[Affected], now: datetime
     ) -> Snapshot | None:
         """Read a workload and its pods; None if it does not exist. Raises ``ApiError``."""
-        try:
-            if (live := await self._read(_path_of(workload))) is None:
-                return None
-        except ApiError as error:
-            if error.code != HTTPStatus.FORBIDDEN or not may_be_forbidden:
-                raise
-            live = None  # An account that only deletes pods cannot read their workload.
-        own_pods = await pods_of(self.api, workload, live)
+        read = self._service if any(entry.how == "Traffic" for entry in entries) else self._workload
+        if (snapshot := await read(workload, entries, now)) is not None:
+            self.snapshots[workload] = snapshot
+        return snapshot
+
+    async def _service(
+        self, service: Workload, entries: Sequence[Affected], now: datetime
+    ) -> Snapshot | None:
+        target = Target(kind=service.kind, name=service.name, namespace=service.namespace)
+        for live in await matching(self.api, target):
+            planned = [entry.endpoints for entry in entries if entry.endpoints]
+            return ServiceSnapshot(service, live, await selected_pods(self.api, live), now, planned)
+        return None
+
+    async def _workload(
+        self, workload: Workload, entries: Sequence[Affected], now: datetime
+    ) -> Snapshot | None:
+        """An account that only removes pods cannot read their workload, so the pods have to do."""
+        live, is_gone, is_target = None, False, any(entry.how == "Spec" for entry in entries)
+        if workload.kind in WORKLOADS and not any(entry.unobserved for entry in entries):
+            try:
+                is_gone = (live := await self._read(_path_of(workload))) is None
+            except ApiError as error:
+                if error.code != HTTPStatus.FORBIDDEN or is_target:
+                    raise
+        if live is not None:
+            own_pods = await pods_of(self.api, workload, live)
+        else:
+            own_pods = [] if is_target else await self._pods_by_owner(workload, entries)
+        if is_gone and not any(map(runs, own_pods)):  # A custom kind can be named like a built-in.
+            return None
         return Snapshot(workload, live, await self._with_causes(workload, own_pods, now), now)
+
+    async def _pods_by_owner(
+        self, workload: Workload, entries: Sequence[Affected]
+    ) -> list[JsonObject]:
+        """Labels are used only if the namespace is too large, because new pods can have others."""
+        path = ObjectPath("v1", "pods", workload.namespace)
+        if workload.namespace not in self._pods:
+            self._pods = {workload.namespace: await self.api.select(path, limit=LISTED_PODS)}
+        listed = self._pods[workload.namespace]
+        if len(listed) >= LISTED_PODS and entries and (labels := entries[-1].pod_labels):
+            listed = listed + await self.api.select(path, labels=labels, limit=LISTED_PODS)
+        return list({pods.name_of(pod): pod for pod in listed if _owns(workload, pod)}.values())
 
     async def _with_causes(
         self, workload: Workload, own_pods: list[JsonObject], now: datetime
@@ -157,17 +210,32 @@ class Evidence:
         return self._objects[path]
 
 
-async def pods_of(api: Api, workload: Workload, live: JsonObject | None) -> list[JsonObject]:
-    """The pods of a workload; ``live`` has its selector, if you have it. Raises ``ApiError``."""
+async def pods_of(api: Api, workload: Workload, live: JsonObject) -> list[JsonObject]:
+    """Return the pods of a workload, by the selector in ``live``. Raises ``ApiError``."""
+    return [pod for pod in await selected_pods(api, live, workload.kind) if _owns(workload, pod)]
+
+
+async def selected_pods(api: Api, live: JsonObject, kind: str = "Service") -> list[JsonObject]:
+    """Return the pods that the selector of an object matches. Raises ``ApiError``."""
     selector = part(live, "spec", "selector")
-    if workload.kind == "ReplicationController":
-        selector = {"matchLabels": selector}
-    labels = selector_query(selector)
-    if live is not None and not labels:
+    is_plain = kind in ("ReplicationController", "Service")
+    labels = selector_query({"matchLabels": selector} if is_plain else selector)
+    path = ObjectPath("v1", "pods", pods.name_of(live)[0])
+    return await api.select(path, labels=labels, limit=LISTED_PODS) if labels else []
+
+
+async def leaving_pods(api: Api, step: PlanStep) -> list[JsonObject]:
+    """Return the running pods that a step on a node makes leave. Raises ``ApiError``."""
+    node = {"metadata": {"name": step.target.name}}
+    if (search := step.operation.affected_pods(step.in_full, node).search) is None:
         return []
-    path = ObjectPath("v1", "pods", workload.namespace)
-    selected = await api.select(path, labels=labels, limit=LISTED_PODS)
-    return [pod for pod in selected if workload in (pods.workload_of(pod), _controller(pod))]
+    path = ObjectPath("v1", "pods", None)
+    listed = await api.select(path, labels=search.labels, fields=search.fields, limit=LISTED_PODS)
+    return list(filter(search.matches, listed))
+
+
+def _owns(workload: Workload, pod: JsonObject) -> bool:
+    return workload in (pods.workload_of(pod), _controller(pod))
 
 
 def _path_of(workload: Workload) -> ObjectPath:

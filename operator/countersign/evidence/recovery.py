@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from countersign.api.progress import ExecutionProgress, Improvement, Recovery
+from countersign.api.progress import ExecutionProgress, Improvement, Recovery, StepProgress
 from countersign.api.workloads import Baseline
 from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
@@ -43,8 +43,8 @@ def recovery_of(snapshot: Snapshot, began: datetime, stay_up: timedelta) -> Prog
     Pods count as healthy once they have been ready for ``stay_up``.
     """
     workload, live, now = snapshot.workload, snapshot.live or {}, snapshot.now
-    change = ChangedWorkload(workload, (), changes_configuration=True)
-    rollout = rollout_progress(workload.kind, live)
+    change = ChangedWorkload(workload, ())
+    rollout = _rollout(snapshot)
     if rollout is NOT_SEEN:
         return replace(rollout, inconclusive=True)
     period = Period(began, now - _QUIET, now, timedelta(), is_verified=False)
@@ -64,6 +64,31 @@ def recovery_of(snapshot: Snapshot, began: datetime, stay_up: timedelta) -> Prog
     facts = [rollout.message] if rollout.state != "done" else []
     message = ". ".join((*facts, health.message.removesuffix(".")))
     return Progress("degraded" if is_final else "underway", message)
+
+
+def _rollout(snapshot: Snapshot) -> Progress:
+    if snapshot.live is not None:
+        return rollout_progress(snapshot.workload.kind, snapshot.live)
+    is_done = 0 < snapshot.desired <= snapshot.ready
+    return Progress("done" if is_done else "underway", ready_pods(snapshot))
+
+
+def service_recovery(snapshot: Snapshot, baseline: Baseline | None) -> Progress:
+    """A Service has recovered once it has ready pods, and none is failing."""
+    state = snapshot.state
+    if state.ready and not state.fault:
+        return Progress("done", "")
+    if baseline is not None and baseline.is_unhealthy and state.ready >= baseline.ready:
+        return Progress("degraded", ready_pods(snapshot))
+    return Progress(
+        "underway" if state.desired or state.fault else "unverified", ready_pods(snapshot)
+    )
+
+
+def ready_pods(snapshot: Snapshot) -> str:
+    state = snapshot.state
+    fault = f" ({state.fault})" if state.fault else ""
+    return f"{state.ready} of {state.desired} pods ready{fault}"
 
 
 def is_no_worse(snapshot: Snapshot, baseline: Baseline | None, began: datetime) -> bool:
@@ -92,7 +117,7 @@ def has_old_fault(snapshot: Snapshot, baseline: Baseline | None, began: datetime
     """
     if baseline is None or not is_no_worse(snapshot, baseline, began):
         return False
-    if rollout_progress(snapshot.workload.kind, snapshot.live or {}) is NOT_SEEN:
+    if _rollout(snapshot) is NOT_SEEN:
         return False
     usual = usual_startup(baseline)
     if any(pods.is_leaving(p) or is_starting(p, snapshot.now, usual) for p in snapshot.all_pods):
@@ -191,5 +216,10 @@ def _after_rollback(
     else:
         text = f"It is unknown whether {first.workload} has recovered{why}"
     others = [f"The same applies to {len(worst) - 1} more."] if len(worst) > 1 else []
-    deleted = ", ".join(name for state in workloads for name in state.deleted_pods or ())
-    return (text, *others, *([f"Stuck pods were deleted: {deleted}."] if deleted else []))
+    return (text, *others, *deleted_pods((*progress.steps, *workloads)))
+
+
+def deleted_pods(records: Sequence[StepProgress | Recovery]) -> tuple[str, ...]:
+    """Return a sentence that names the stuck pods that were deleted, if there are any."""
+    names = dict.fromkeys(name for record in records for name in record.deleted_pods or ())
+    return (f"Stuck pods were deleted: {', '.join(names)}.",) if names else ()

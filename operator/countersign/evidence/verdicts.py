@@ -57,7 +57,13 @@ _EFFECTS: dict[State, _Row] = {
     "gone": _Row("degraded", _ALWAYS, _ALWAYS, "No"),
     "replaced": _Row("superseded", _ALWAYS, _ALWAYS, "Unknown"),
     "changed": _Row("superseded", _EARLY, ("verification",), "Unknown"),
+    "handed-back": _Row("unverified", _ALWAYS, (), "Unknown"),
     "recreated": _Row("unverified", _ALWAYS, (), "Unknown"),
+}
+_CLAUSES: dict[State, str] = {
+    "gone": "the target was deleted in the meantime",
+    "replaced": "the target was deleted and created again",
+    "handed-back": "it was changed again after a later step had changed its owner",
 }
 _HEALTH: dict[HealthState, tuple[Answer, str]] = {
     "crash-loop": ("No", "Unhealthy"),
@@ -65,6 +71,7 @@ _HEALTH: dict[HealthState, tuple[Answer, str]] = {
     "harm": ("No", "Unhealthy"),
     "unready": ("No", "Unhealthy"),
     "untested": ("No", "Unhealthy"),
+    "unserved": ("No", "Unhealthy"),
     "settling": ("Unknown", "PartlyAvailable"),
     "interrupted": ("Unknown", "PartlyAvailable"),
     "recovering": ("Unknown", "PartlyAvailable"),
@@ -137,10 +144,8 @@ def conclusion(findings: Sequence[Finding]) -> Finding:
 def _clause(effect: Effect) -> str:
     if effect.state == "scaled-further":
         return f"it was scaled to {effect.replicas} since"
-    if effect.state == "gone":
-        return "the target was deleted in the meantime"
-    if effect.state == "replaced":
-        return "the target was deleted and created again"
+    if clause := _CLAUSES.get(effect.state):
+        return clause
     if effect.change is None:
         return "the target was created again"
     field = clip(effect.change.field, _NAME_LIMIT)
@@ -154,6 +159,8 @@ def _clause(effect: Effect) -> str:
 def _sentence(target: str, effect: Effect) -> str:
     if effect.state in ("gone", "ended"):
         return f"{target} was deleted after this request."
+    if effect.state == "handed-back":
+        return f"{target}: {_clause(effect)}."
     if effect.change is None:
         return f"{target} was created again."
     where = f"{effect.change.field} of {target}"

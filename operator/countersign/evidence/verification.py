@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from dataclasses import dataclass, field, replace
+from datetime import timedelta
 
 import structlog
 
@@ -15,12 +16,13 @@ from countersign.evidence.changed_workloads import ChangedWorkload, changed_work
 from countersign.evidence.completion import completion_of, interruption_of
 from countersign.evidence.diagnosis import diagnose, readable_pods
 from countersign.evidence.effect import effect_of
-from countersign.evidence.forced_rollback import deletion_of_blocking_pods
+from countersign.evidence.forced_rollback import blocking_pods, deletion_of_blocking_pods
 from countersign.evidence.health import CRASH_LOOP_RESTARTS, is_released
+from countersign.evidence.history import Period
+from countersign.evidence.indirect_effects import IndirectEffects
 from countersign.evidence.new_pods import WorkloadPods
 from countersign.evidence.pod_state import crashes
 from countersign.evidence.position import Position
-from countersign.evidence.removed_pods import RemovedPods
 from countersign.evidence.symptoms import cannot_start
 from countersign.evidence.verdicts import progress_of, with_advice
 from countersign.operations.model.operation import Polled
@@ -31,6 +33,7 @@ from countersign.operations.reverse.outlook import undo_outlook
 from countersign.operations.rollback_rollout import rollback_of
 from countersign.parsing.render import render
 from countersign.text.untrusted import clip, clip_before
+from countersign.timing.clock import Clock
 from countersign.timing.stopping import Stop, StoppedError, unless_stopped
 
 log = structlog.get_logger()
@@ -52,6 +55,7 @@ class Verifier:
     step: PlanStep
     context: StepContext
     request: Metadata
+    clock: Clock
     position: Position = field(default_factory=Position)
     seen: str = ""
     """The latest message about the progress."""
@@ -108,13 +112,28 @@ class Verifier:
         """A rollout can also fail because of a later release, or of pods that it did not change."""
         if self._live is None or (change := self._change) is None:
             return failure
-        if is_released(self._live, self.position.pod_specs.get(change.workload.described)):
+        pod_spec = self.position.pod_specs.get(change.workload.described)
+        if is_released(self._live, pod_spec) and not change.changes_configuration:
             message = "a later release changed its pods before its rollout was complete"
             return Progress("superseded", message, rolls_back=False)
+        if await self._has_not_started(self._live):
+            return replace(failure, rolls_back=False)
         if change.changes_template or change.affects_all_pods:
             return failure
         found = await self._pods(self._live)
         return replace(failure, rolls_back=not found.only_old_are_faulty)
+
+    async def _has_not_started(self, live: JsonObject) -> bool:
+        """Whether the stuck pods that the plan names have kept every pod from getting the change.
+
+        The change then stays, because deleting them would otherwise start the old template again.
+        """
+        entries = self._change.entries if self._change else ()
+        is_named = any(entry.unready_pods for entry in entries if entry.how == "Spec")
+        if not (is_named and self.plan.may_keep_changes) or self.plan.safeguards.rollback_required:
+            return False
+        own_pods = await self._pods(live)
+        return not own_pods.new and bool(blocking_pods(live, own_pods.old))
 
     @property
     def _change(self) -> ChangedWorkload | None:
@@ -183,6 +202,8 @@ class Verifier:
         if isinstance(self.step.operation, Polled):
             leaves, back = self.step.operation.leaves, back and f" ({back} undoes it)"
             return f"{leaves}{back}" if leaves else ""
+        if self.step.target.kind == "Service" and not self.step.is_deletion:
+            return back and f"to undo it: {back}"
         if self.step.operation.restores_revision:
             # Its undo would restore the broken revision.
             return "Kubernetes continues to apply the change"
@@ -192,23 +213,26 @@ class Verifier:
         return f"Kubernetes continues to apply the change{how}"
 
     async def _wait(self, outcome: Outcome, seconds: float) -> Progress:
-        """Wait for the target, and then for the pods that the step has removed."""
+        """Wait for the target, and then for the other places in which the step takes effect."""
         if self.step.changes and self.position.net and not self.position.net.changes:
             return Progress("done", "")  # Later steps have replaced its values, and were verified.
         loop = asyncio.get_running_loop()
         deadline = loop.time() + self._left(seconds)
-        progress = await self._wait_for_target(outcome, seconds)
-        removed = RemovedPods(self.api, self.step, self.position, self.context.approved_at)
-        pause = _POLL_SECONDS
-        while progress.state in ("done", "unverified") and (left := await removed.look(self._live)):
-            if left.state != "underway":
-                return left
+        own = await self._wait_for_target(outcome, seconds)
+        if own.state not in ("done", "unverified"):
+            return own
+        effects = IndirectEffects(self.api, self.plan, self.step, self.position)
+        began, pause = self.context.approved_at, _POLL_SECONDS
+        while True:
+            period = Period(began, began, self.clock.now(), timedelta(seconds=seconds))
+            progress = await effects.look(own, self._live, period)
+            if progress.state != "underway":
+                return progress
             if loop.time() >= deadline:
-                return self._at_timeout(seconds, left)
-            self.seen = left.message
+                return self._at_timeout(seconds, progress)
+            self.seen = progress.message
             await asyncio.sleep(min(pause, deadline - loop.time()))
             pause = min(_MAX_POLL_SECONDS, pause * 1.5)
-        return progress
 
     async def _wait_for_target(self, outcome: Outcome, seconds: float) -> Progress:
         if isinstance(self.step.operation, Polled):

@@ -2,14 +2,19 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
+from datetime import datetime
 from http import HTTPStatus
 
+from countersign.cluster import pods
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import listed, number, part
-from countersign.cluster.pods import Workload, is_leaving, name_of, workload_of
+from countersign.cluster.pods import Workload, is_leaving, name_of
 from countersign.errors import ApiError
-from countersign.evidence.replacements import StartedSteps, is_replacement
+from countersign.evidence.changed_workloads import is_created_since, scales_down, workload_of
+from countersign.operations.model.affected_pods import POD_CONTROLLERS
+from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import Target
 from countersign.operations.model.wait import Wait, awaited
 from countersign.operations.objects.rollout_status import rollout_progress
@@ -17,6 +22,8 @@ from countersign.text.untrusted import clip
 
 _MAX_OBJECTS = 500
 _READINESS = ("ready=true", "available=true", "containersready=true")
+StartedSteps = Sequence[tuple[PlanStep, datetime]]
+"""The steps that have run so far, in order, each with its start."""
 
 
 async def why_waiting(api: Api, wait: Wait, steps: StartedSteps) -> str | None:
@@ -47,7 +54,7 @@ async def awaited_workloads(api: Api, wait: Wait) -> set[Workload | None]:
         for live in objects:
             namespace, name = name_of(live)
             own = Workload(namespace, target.kind, name)
-            workloads.add(workload_of(live) if target.kind == "Pod" else own)
+            workloads.add(pods.workload_of(live) if target.kind == "Pod" else own)
     return workloads
 
 
@@ -99,3 +106,32 @@ def _is_word(value: object, word: str) -> bool:
 
 def _named(target: Target, live: JsonObject) -> Target:
     return target.model_copy(update={"name": live["metadata"]["name"]})
+
+
+def is_replacement(steps: StartedSteps, target: Target, live: JsonObject) -> bool:
+    """Whether a target has a deleted object's name, or is a new pod of a workload that lost pods.
+
+    The latest step on an object decides: what a request deletes and creates again replaces nothing.
+    """
+    if is_leaving(live):
+        return False
+    workload = pods.workload_of(live) if target.kind == "Pod" else None
+    for step, started in reversed(steps):
+        if step.described == target.described:
+            return step.is_deletion and step.target.uid != live["metadata"]["uid"]
+        if workload is not None and _removes_pods_of(step, workload):
+            if is_created_since(live, started) and not scales_down(step):
+                return True
+            if workload_of(step) is not None:  # It has removed earlier replacements as well.
+                return False
+    return False
+
+
+def _removes_pods_of(step: PlanStep, workload: Workload) -> bool:
+    if step.workload:
+        return step.workload == workload.described
+    if not (step.pods or step.operation.empties_node):
+        return False
+    if (target := workload_of(step)) is not None:
+        return target == workload
+    return workload.kind in POD_CONTROLLERS  # A drain evicts whatever is on the node by then.

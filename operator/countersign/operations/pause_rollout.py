@@ -74,7 +74,9 @@ class ResumeRollout(_Paused):
     opposite = "PauseRollout"
 
     def affected_pods(self, changes: Sequence[Change], live: JsonObject) -> AffectedPods:
-        return AffectedPods(disruption=affected_pods.resumed_rollout(live))
+        return AffectedPods(
+            disruption=affected_pods.continued_rollout(self.one.kind, changes, live)
+        )
 
     def summary(self, live: JsonObject) -> str:
         where = self.one.described

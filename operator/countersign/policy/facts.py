@@ -54,8 +54,8 @@ class RequestFacts:
     undoes: str | None = None
     parts: tuple[RequestFacts, ...] = ()
     """For a plan of format 3, the facts about each step, with that step's risk."""
-    rollbacks: tuple[RequestFacts, ...] = ()
-    """The same for the undo operations that a failure would run."""
+    implied: tuple[RequestFacts, ...] = ()
+    """What can run in addition to the steps: their rollbacks, and deletions of stuck pods."""
     reached: frozenset[str] = frozenset()
     """The namespaces in which a controller changes objects for it. They may not exist here."""
     size: int = 1
@@ -69,8 +69,8 @@ class RequestFacts:
     @property
     def views(self) -> tuple[RequestFacts, ...]:
         """What a policy can match. Adding a riskier step does not hide a step from a policy."""
-        raised = (replace(each, risk=self.risk) for each in self.rollbacks)
-        return (*self.at_overall_risk, *self.parts, *self.rollbacks, *raised)
+        raised = (replace(each, risk=self.risk) for each in self.implied)
+        return (*self.at_overall_risk, *self.parts, *self.implied, *raised)
 
     @property
     def other_namespaces(self) -> frozenset[str]:
@@ -100,7 +100,12 @@ def facts_of(request: ApprovalRequest, plan: Plan, risk: Risk | None = None) -> 
         if plan.has_rollback
         for facts in _rollback_facts(part, step)
     )
-    return replace(facts, parts=parts, rollbacks=rollbacks)
+    deletions = tuple(
+        _deletion_facts(part, step, step.replaces_stuck_pods)
+        for part, step in zip(parts, plan.steps, strict=True)
+        if step.replaces_stuck_pods
+    )
+    return replace(facts, parts=parts, implied=(*rollbacks, *deletions))
 
 
 def _rollback_facts(part: RequestFacts, step: PlanStep) -> Iterator[RequestFacts]:
@@ -112,8 +117,12 @@ def _rollback_facts(part: RequestFacts, step: PlanStep) -> Iterator[RequestFacts
         workload = TargetRef(step.restart.one.kind, namespace, step.restart.one.name or "")
         yield replace(part, operations=(step.restart.type,), targets=(workload,))
     if step.deletes_stuck_pods:
-        pod = TargetRef("Pod", namespace, f"{step.restart.one.name}-0")
-        yield replace(part, operations=("DeletePod",), targets=(*part.targets, pod))
+        yield _deletion_facts(part, step, [f"{step.restart.one.name}-0"])
+
+
+def _deletion_facts(part: RequestFacts, step: PlanStep, pods: Iterable[str]) -> RequestFacts:
+    targets = (TargetRef("Pod", step.target.namespace, name) for name in pods)
+    return replace(part, operations=("DeletePod",), targets=(*part.targets, *targets))
 
 
 def _facts(request: ApprovalRequest, steps: Sequence[PlanStep], risk: Risk) -> RequestFacts:

@@ -15,11 +15,13 @@ from countersign.operations.model.phrases import unless_zero
 from countersign.operations.model.plan import MAX_NAMES, MeasuredRadius, Plan, PlanStep
 from countersign.operations.objects.secrets import contains_secret
 from countersign.text.untrusted import clip, one_line
-from countersign.view.title import joined, step_title, titled_steps
+from countersign.view.affected import emptied_services
+from countersign.view.title import MOST_NAMES, joined, some, step_title, titled_steps
 
-_MOST_SENTENCES, _MOST_NAMES, _LONGEST_COMMAND = 3, 2, 200
+_MOST_SENTENCES, _LONGEST_COMMAND = 3, 200
 """More would push the requester's reason off the first screen of a phone."""
 _COMMAND = re.compile(r"(.*[cC]ontainers\[[^\]]*\])\.(command|args)")
+_LOSES_ALL = Phrase("{names} loses all its ready pods.", "{names} lose all their ready pods.")
 _TASKS = ("Pod", "Job", "CronJob")
 """New objects of these kinds exist for their command."""
 
@@ -33,7 +35,7 @@ def _dangers(plan: Plan, language: Language) -> Iterator[Phrase]:
     if not plan.changes_anything:
         return
     if deleted := [language.translate(name) for step in plan.steps for name in step.deletes]:
-        yield Phrase("Can destroy the data of {names}.").of(names=_some(deleted, language))
+        yield Phrase("Can destroy the data of {names}.").of(names=some(deleted, language))
     steps = [step for step in plan.steps if step.changes]
     risky = [
         *_headlines(plan, language),
@@ -45,6 +47,8 @@ def _dangers(plan: Plan, language: Language) -> Iterator[Phrase]:
     yield from unless_zero(more, len(risky[_MOST_SENTENCES:]))
     if plan.blast_radius is not None and plan.blast_radius.all_replicas:
         yield _without_pods(plan.blast_radius, language)
+    if services := emptied_services(plan):
+        yield _LOSES_ALL.of(count=len(services), names=some(services, language))
 
 
 def _commands(step: PlanStep) -> Iterator[Phrase]:
@@ -95,7 +99,7 @@ def _headlines(plan: Plan, language: Language) -> Iterator[Phrase]:
             )
             sentences.setdefault((headline.text, key), (headline.of(field=key), []))[1].append(name)
     for headline, names in sentences.values():
-        yield headline.of(name=_some(names, language))
+        yield headline.of(name=some(names, language))
 
 
 def _untitled(plan: Plan, language: Language) -> Iterator[Phrase]:
@@ -109,19 +113,10 @@ def _untitled(plan: Plan, language: Language) -> Iterator[Phrase]:
             yield Phrase("Step {number}: {title}.").of(number=number, title=text)
 
 
-def _some(names: list[str], language: Language) -> str:
-    names = list(dict.fromkeys(names))
-    if len(names) <= _MOST_NAMES:
-        return joined(names, language)
-    more = Phrase("{names} and {count} more")
-    return language.word(more.of(names=names[0], count=len(names) - 1))
-
-
 def _without_pods(radius: MeasuredRadius, language: Language) -> Phrase:
     names = [workload.name for workload in radius.affected if workload.all_replicas]
-    if 0 < len(names) <= _MOST_NAMES:
-        named = Phrase("{names} loses all its ready pods.", "{names} lose all their ready pods.")
-        return named.of(count=len(names), names=joined(names, language))
+    if 0 < len(names) <= MOST_NAMES:
+        return _LOSES_ALL.of(count=len(names), names=joined(names, language))
     if 0 < len(names) < MAX_NAMES:
         return Phrase("{count} workloads lose all their ready pods.").of(count=len(names))
     return Phrase(  # The plan is from an older release, or its list is full.

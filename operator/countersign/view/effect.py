@@ -12,16 +12,17 @@ from countersign.i18n.phrase import Phrase
 from countersign.operations.model.affected_pods import POD_CONTROLLERS
 from countersign.operations.model.phrases import REPLACES, unless_zero
 from countersign.operations.model.plan import Plan, PlanStep
+from countersign.view.affected import indirect_effects
 
 _WITH_PODS = (*POD_CONTROLLERS, "Pod", "Job")
 
 
 def consequences(plan: Plan, language: Language) -> str:
     """The sentences that follow the dangers of a plan. They end with its hold."""
-    return language.sentences(map(language.word, _consequences(plan)))
+    return language.sentences(map(language.word, _consequences(plan, language)))
 
 
-def _consequences(plan: Plan) -> Iterator[Phrase]:
+def _consequences(plan: Plan, language: Language) -> Iterator[Phrase]:
     steps, radius = [step for step in plan.steps if step.changes], plan.blast_radius
     if not steps:
         yield Phrase("Changes nothing.")
@@ -33,6 +34,7 @@ def _consequences(plan: Plan) -> Iterator[Phrase]:
         effects = steps[0].operation.effect([step.planned for step in steps], pods)
     if any(map(_starts_pods, steps)):
         effects = (Phrase("Starts new pods."), *effects)
+    effects += tuple(indirect_effects(plan, language))
     yield from effects
     if any(step.operation.is_predictable for step in steps):
         if radius is None or radius.unknown:

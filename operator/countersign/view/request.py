@@ -15,6 +15,7 @@ from countersign.operations.model.plan import MeasuredRadius, Plan
 from countersign.operations.reverse.outlook import undo_outlook
 from countersign.text.commands import RELEASE
 from countersign.view import approvals
+from countersign.view.affected import affected_warnings
 from countersign.view.checks import check_reports
 from countersign.view.dangers import dangers
 from countersign.view.effect import consequences
@@ -109,6 +110,7 @@ def _warnings(plan: Plan, radius: MeasuredRadius, language: Language) -> Iterato
     """The warnings that follow from the fields of a plan."""
     if deleted := [language.translate(name) for each in plan.steps for name in each.deletes]:
         yield Phrase("Deletes {names}. The data can be lost.").of(names=language.listed(deleted))
+    yield from affected_warnings(plan, language)
     if budgets := radius.disruption_budgets:
         yield Phrase(
             "Violates the PodDisruptionBudget {names}.",
@@ -132,7 +134,8 @@ def _observed_too_briefly(plan: Plan) -> list[str]:
     return [
         change.workload.described
         for change in changed_workloads(plan, range(len(plan.steps)))
-        if change.changes_configuration and not (change.needs_restart or change.changes_template)
+        if any(entry.how == "Configuration" for entry in change.entries)
+        if not (change.needs_restart or change.changes_template)
     ]
 
 

@@ -8,7 +8,7 @@ from datetime import timedelta
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.duration import format_duration
 from countersign.api.progress import ExecutionProgress, Failure, RollbackOutcome
-from countersign.evidence.changed_workloads import workloads_of
+from countersign.evidence.changed_workloads import all_affected, workloads_of
 from countersign.evidence.recovery import recovery_sentences
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
@@ -111,6 +111,8 @@ def _planned(plan: Plan, language: Language) -> Iterator[Phrase]:
             "Observes {names} for {period} after the last step. A restart or lost availability "
             "is a failure."
         ).of(**observed)
+    elif plan.safeguards.observe_seconds and any(all_affected(plan)):
+        yield Phrase("Nothing is observed after the last step.")
     elif plan.safeguards.observe_seconds:
         yield Phrase(
             "Nothing is observed after the last step, because no affected workload is known."
@@ -127,9 +129,7 @@ def _beyond_reverse(plan: Plan, language: Language) -> Iterator[Phrase]:
         restarts = Phrase("Restarts {names} after restoring the ConfigMap.")
         yield restarts.of(names=restarted)
     if stuck := names(step for step in plan.steps if step.deletes_stuck_pods):
-        deletes = Phrase(
-            "Deletes new pods of {names} that are not ready, so that they are replaced."
-        )
+        deletes = Phrase("The rollback deletes new pods of {names} that are not ready.")
         yield deletes.of(names=stuck)
 
 

@@ -11,6 +11,7 @@ from countersign.operations.impact.dangerous_changes import dangers_of_step, sev
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.parsing.render import action_text
 
+MOST_NAMES = 2
 _BOTH, _NAMED = 2, 3
 
 
@@ -91,3 +92,12 @@ def joined(names: Sequence[str], language: Language) -> str:
 
 def _lowered(text: str) -> str:
     return text[0].lower() + text[1:]
+
+
+def some(names: list[str], language: Language) -> str:
+    """Return one or two names, or the first one and the number of the others."""
+    names = list(dict.fromkeys(names))
+    if len(names) <= MOST_NAMES:
+        return joined(names, language)
+    more = Phrase("{names} and {count} more")
+    return language.word(more.of(names=names[0], count=len(names) - 1))

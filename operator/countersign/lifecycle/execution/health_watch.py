@@ -10,7 +10,7 @@ from typing import Any, TypeVar
 from countersign.cluster.interface import Cluster
 from countersign.errors import CountersignError
 from countersign.evidence.baseline import stay_up_time
-from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads
+from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads, due_after
 from countersign.evidence.health import PLAIN_HARM, Health
 from countersign.evidence.history import Period
 from countersign.evidence.reading import Evidence
@@ -58,7 +58,7 @@ def unsteady_workloads(journal: Journal) -> dict[ChangedWorkload, timedelta]:
     if not any(times.values()):
         return {}
     changes = changed_workloads(journal.plan, journal.progress.in_effect)
-    running = (change for change in changes if not change.is_stopped)
+    running = (change for change in changes if change.is_observed and not change.is_stopped)
     return {change: time for change in running if (time := times.get(change.workload.described))}
 
 
@@ -79,7 +79,12 @@ async def unless_harmed(
 
 
 async def _watch(cluster: Cluster, journal: Journal, index: int) -> None:
-    workloads = changed_workloads(journal.plan, journal.progress.in_effect)
+    plan, started = journal.plan, len(journal.progress.steps)
+    workloads = [
+        change
+        for change in changed_workloads(plan, journal.progress.in_effect)
+        if due_after(plan, change.indexes[-1], change.entries[-1]) < started
+    ]
     await asyncio.sleep(_FIRST_POLL.total_seconds())
     while workloads and journal.request.verification.enabled:
         evidence, now = new_evidence(cluster, journal), journal.clock.now()
@@ -98,11 +103,15 @@ def _is_due(journal: Journal, change: ChangedWorkload, index: int) -> bool:
     """Whether a workload has to be healthy at this point of the plan.
 
     It does not while it waits for a later step, or while the request has stopped another workload
-    that it will start again. A Job or a drain is not interrupted halfway.
+    that it will start again. A Job is not interrupted halfway. If there is no rollback to end the
+    harm, evicted pods get the whole timeout, in which a node autoscaler can make room for them.
     """
     plan, progress = journal.plan, journal.progress
-    entry = progress.of_step(index)
-    if isinstance(plan.steps[index].operation, Polled) and entry and entry.state == "Applied":
+    entry, operation = progress.of_step(index), plan.steps[index].operation
+    if change.is_only("Eviction") and not plan.has_rollback:
+        return False
+    is_task = isinstance(operation, Polled) and not operation.empties_node
+    if is_task and entry and entry.state == "Applied":
         return False
     started = len(progress.steps)
     if any((plan.steps[at].verified_after or 0) >= started for at in change.indexes):

@@ -25,7 +25,7 @@ from countersign.api.step_states import step_results
 from countersign.api.workloads import WorkloadRecord
 from countersign.cluster.interface import OUTPUT_LIMIT, ServiceAccount
 from countersign.errors import ApiError, CountersignError, is_transient
-from countersign.evidence.changed_workloads import pod_spec_digest, workload_of
+from countersign.evidence.changed_workloads import pod_spec_digest, with_arrivals, workload_of
 from countersign.evidence.history import bounded
 from countersign.lifecycle.execution import status
 from countersign.lifecycle.execution.actions import StepRef
@@ -62,9 +62,10 @@ class Journal(ABC):
         writer = secrets.token_hex(8)
         earlier = request.progress or ExecutionProgress(writer=writer)
         self.progress = earlier.model_copy(update={"writer": writer})
-        self.plan = request.status.plan.with_uids(self.progress.created)
         self.workloads = tuple(filter(self._is_current, request.status.workloads))
         """The health of the workloads, which every write of the status includes."""
+        plan = request.status.plan.with_uids(self.progress.created)
+        self.plan = with_arrivals(plan, (record.name for record in self.workloads))
         self._reporting = asyncio.Lock()
         self._reported: tuple[str, tuple[WorkloadRecord, ...]] | None = None
 

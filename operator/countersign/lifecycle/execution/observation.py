@@ -47,7 +47,7 @@ class Observation:
         applied = execution.journal.progress.in_effect
         self._workloads = list(unsteady_workloads(self._journal)) if action.stay_up else []
         if action.safeguard:
-            self._workloads = changed_workloads(self._plan, applied)
+            self._workloads = [c for c in changed_workloads(self._plan, applied) if c.is_observed]
         self._is_prolonged = False
 
     async def complete(self) -> None:

@@ -7,13 +7,12 @@ from dataclasses import dataclass, field, replace
 from datetime import timedelta
 
 from countersign.api.progress import Recovery
-from countersign.api.workloads import WorkloadRecord
-from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.pods import Workload
-from countersign.errors import ApiError, RejectedError, StaleError, is_transient
+from countersign.api.workloads import Baseline, WorkloadRecord
+from countersign.cluster.interface import JsonObject
+from countersign.cluster.pods import Workload, name_of
+from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.baseline import Snapshot, stay_up_time
-from countersign.evidence.changed_workloads import is_created_since
-from countersign.evidence.diagnosis import readable_pods
+from countersign.evidence.changed_workloads import existing_workloads, is_created_since
 from countersign.evidence.forced_rollback import blocking_pods, deletion_of
 from countersign.evidence.history import with_snapshot
 from countersign.evidence.recovery import (
@@ -21,13 +20,17 @@ from countersign.evidence.recovery import (
     is_no_worse,
     outdated_pods,
     pods_with_the_change,
+    ready_pods,
     recovery_of,
+    service_recovery,
 )
-from countersign.lifecycle.execution.actions import StepRef
+from countersign.evidence.services import ServiceSnapshot
+from countersign.lifecycle.execution.health_watch import new_evidence
 from countersign.lifecycle.execution.rollback_order import recovering
 from countersign.lifecycle.execution.step import Execution
+from countersign.lifecycle.execution.stuck_pods import delete_stuck_pod
 from countersign.operations.model.outcome import Progress
-from countersign.operations.model.plan import MAX_NAMES, PlanStep
+from countersign.operations.model.plan import MAX_NAMES
 from countersign.parsing.render import render
 from countersign.text.untrusted import clip
 from countersign.timing.stopping import StoppedError, unless_stopped
@@ -94,30 +97,44 @@ class _Wait:
         self.message, self.has_ended = progress.message, True
 
     async def _look(self) -> Progress:
-        journal, (namespace, kind, name) = self.execution.journal, self.workload
-        api = self.execution.cluster.acting_as(journal.request.service_account)
+        journal = self.execution.journal
+        entries = existing_workloads(journal.plan)[self.workload]
+        evidence = new_evidence(self.execution.cluster, journal)
         try:
-            live = await api.get(ObjectPath("apps/v1", f"{kind.lower()}s", namespace, name))
+            snapshot = await evidence.snapshot(self.workload, entries, journal.clock.now())
         except ApiError as error:
             unread = Progress("unverified", f"it could not be read: {error}", inconclusive=True)
             return replace(unread, state="underway") if is_transient(error) else unread
-        own_pods, began = await readable_pods(api, kind, live), journal.rollback_began
-        snapshot = Snapshot(self.workload, live, own_pods, self.execution.clock.now())
+        if snapshot is None:
+            return Progress("unverified", "it is deleted")
         baseline = self._note(snapshot).baseline
+        if isinstance(snapshot, ServiceSnapshot):
+            progress = service_recovery(snapshot, baseline)
+            self.as_before = progress.state == "degraded"
+            return progress
+        return await self._judge(
+            snapshot, baseline, is_moved=all(e.how == "Eviction" for e in entries)
+        )
+
+    async def _judge(
+        self, snapshot: Snapshot, baseline: Baseline | None, *, is_moved: bool
+    ) -> Progress:
+        """``is_moved`` means that its pods were only evicted, so none of them runs a change."""
+        journal, live, own_pods = self.execution.journal, snapshot.live, snapshot.all_pods
+        began = journal.approved_at if is_moved else journal.rollback_began
         stay_up = stay_up_time(baseline, journal.request.verification.timeout)
         progress, self.as_before = recovery_of(snapshot, began, stay_up), False
         if progress.state == "done":
-            return (
-                pods_with_the_change(kind, live, own_pods, journal.approved_at)
-                or outdated_pods(journal.plan, journal.progress, own_pods)
-                or progress
-            )
+            changed = None
+            if live is not None and not is_moved:
+                changed = pods_with_the_change(
+                    self.workload.kind, live, own_pods, journal.approved_at
+                )
+            return changed or outdated_pods(journal.plan, journal.progress, own_pods) or progress
         self.as_before = is_no_worse(snapshot, baseline, began)
         if has_old_fault(snapshot, baseline, began):
-            state = snapshot.state
-            fault = f" ({state.fault})" if state.fault else ""
-            progress = Progress("degraded", f"{state.ready} of {state.desired} pods ready{fault}")
-        stuck = blocking_pods(live, own_pods)
+            progress = Progress("degraded", ready_pods(snapshot))
+        stuck = blocking_pods(live or {}, own_pods)
         if left := [pod for pod in stuck if not await self._delete(pod)]:
             advice = f"{progress.message}. If its pods stay as they are, delete them: "
             return replace(progress, message=advice + render(deletion_of(left)))
@@ -135,27 +152,15 @@ class _Wait:
     async def _delete(self, pod: JsonObject) -> bool:
         """Delete a stuck pod if the request has created it, and its plan includes that."""
         journal = self.execution.journal
-        approved = (
-            index
-            for index in journal.progress.possibly_applied
-            if (step := journal.plan.steps[index]).deletes_stuck_pods
-            and (step.workload or step.described) == self.workload.described
-        )
-        if (index := next(approved, None)) is None:
+        steps = (journal.plan.steps[index] for index in journal.progress.possibly_applied)
+        approved = {step.workload or step.described for step in steps if step.deletes_stuck_pods}
+        if self.workload.described not in approved or not is_created_since(
+            pod, journal.approved_at
+        ):
             return False
-        if not is_created_since(pod, journal.approved_at):
-            return False
-        deletion = deletion_of([pod])
-        deletion = deletion.on(deletion.all_targets[0])
-        account = replace(journal.request.service_account, operation=deletion.type)
-        api: Api = self.execution.cluster.acting_as(replace(account, undone_operation=None))
         try:
-            draft = await deletion.plan(api)
-            if draft.target.uid != pod["metadata"]["uid"]:
-                return True
-            context = journal.context(StepRef(index, is_rollback=True))
-            outcome = await deletion.execute(api, PlanStep.of(deletion, draft).planned, context)
-        except (ApiError, RejectedError, StaleError):
+            if await delete_stuck_pod(self.execution.cluster, journal, pod):
+                self.deleted.append(name_of(pod)[1])
+        except (ApiError, RejectedError):
             return False
-        self.deleted += [draft.target.name] if outcome.changed else []
         return True

@@ -12,7 +12,7 @@ from countersign.api.progress import ExecutionProgress, Failure, Recovery
 from countersign.api.status import Attempt
 from countersign.api.workloads import WorkloadRecord
 from countersign.errors import OUTCOME_UNKNOWN
-from countersign.evidence.recovery import recovery_sentences
+from countersign.evidence.recovery import deleted_pods, recovery_sentences
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.rollback_order import (
     kept_steps,
@@ -77,7 +77,12 @@ def outcome_message(request: ApprovalRequest, plan: Plan, progress: ExecutionPro
             _action_done(request, plan, progress) if is_one_step else _steps_done(plan, progress)
         )
         checks = "All metric checks passed." if progress.checks else ""
-        return clip(" ".join(filter(None, (start, progress.observation, checks))), VALUE_LIMIT)
+        return clip(
+            " ".join(
+                filter(None, (start, *deleted_pods(progress.steps), progress.observation, checks))
+            ),
+            VALUE_LIMIT,
+        )
     remaining = still_to_roll_back(plan, progress)
     if is_one_step and not (progress.rollback or remaining or progress.kept):
         return _action_failed(request, plan, progress, failure)

@@ -20,6 +20,7 @@ from countersign.errors import (
     StaleError,
     is_transient,
 )
+from countersign.evidence.changed_workloads import with_arrivals
 from countersign.evidence.position import Position, position_of
 from countersign.evidence.reading import Evidence
 from countersign.evidence.verification import Verifier
@@ -31,6 +32,7 @@ from countersign.lifecycle.execution.journal import Journal
 from countersign.lifecycle.execution.reporting import verify_and_report
 from countersign.lifecycle.execution.rollback_order import is_verified
 from countersign.lifecycle.execution.status import STOPPED, retry_delay, unknown_advice
+from countersign.lifecycle.execution.stuck_pods import replace_stuck_pods
 from countersign.lifecycle.execution.traces import Traces
 from countersign.lifecycle.planning.reversal import OverwrittenError, plan_restart, plan_rollback
 from countersign.operations.model.operation import Operation
@@ -137,10 +139,27 @@ class StepRunner:
                 self._note(verifying_since=since)
                 await journal.checkpoint(result.verifying_message(journal.plan, self._ref, ""))
                 verifier = replace(self._verifier(step), elapsed=(now - since).total_seconds())
-                progress = await verify_and_report(
-                    verifier, outcome, self._execution.cluster, journal, self._ref, self._stop
-                )
+                async with self._replacing_stuck_pods():
+                    progress = await verify_and_report(
+                        verifier, outcome, self._execution.cluster, journal, self._ref, self._stop
+                    )
             self._conclude(outcome, progress)
+
+    @asynccontextmanager
+    async def _replacing_stuck_pods(self) -> AsyncIterator[None]:
+        """A cancellation or an emergency stop also holds back these deletions."""
+        execution, journal, stop = self._execution, self._journal, self._stop
+
+        async def may_write() -> bool:
+            suspension = await execution.approval.suspension(journal.request, stop)
+            return suspension is None and not stop.is_set()
+
+        work = replace_stuck_pods(execution.cluster, journal, self._ref, may_write)
+        task = asyncio.create_task(work)
+        try:
+            yield
+        finally:
+            task.cancel()
 
     async def abort(self) -> None:
         """Stop what continues by itself, such as a Job, and record what was done."""
@@ -173,6 +192,7 @@ class StepRunner:
         if not is_judged or not all(entry.has_done_nothing for entry in journal.progress.steps):
             return False
         evidence = Evidence(self._execution.cluster.acting_as(journal.request.service_account))
+        journal.plan = with_arrivals(journal.plan, await evidence.workloads_to_evict(journal.plan))
         await evidence.add_baselines(journal.plan, journal.clock.now())
         journal.note_workloads(evidence.records.values())
         return True
@@ -380,5 +400,15 @@ class StepRunner:
         context = journal.context(self._ref)
         position = Position()
         if not self._ref.is_rollback:
-            position = position_of(journal.plan, journal.progress, self._ref.index)
-        return Verifier(self._api, journal.plan, step, context, journal.request.metadata, position)
+            position = position_of(
+                journal.plan, journal.progress, journal.workloads, self._ref.index
+            )
+        return Verifier(
+            self._api,
+            journal.plan,
+            step,
+            context,
+            journal.request.metadata,
+            journal.clock,
+            position,
+        )

@@ -37,7 +37,7 @@ async def weigh(execution: Execution, prometheus: Prometheus | None) -> None:
     journal, stop = execution.journal, execution.stop
     failure, improved = journal.progress.failure, tuple[Improvement, ...]()
     baselines = (record.baseline for record in journal.workloads)
-    lacked_pods = any(b is not None and b.ready < b.desired for b in baselines)
+    lacked_pods = any(b is not None and b.ready < max(b.desired, 1) for b in baselines)
     if lacked_pods and failure and failure.reason != CHECK_FAILED and not stop.is_set():
         try:
             improved = await unless_stopped(_Weighing(execution, prometheus).result(), stop)
@@ -102,9 +102,7 @@ class _Comparison:
 
     def _steps_of(self, change: ChangedWorkload) -> set[int]:
         snapshot = self.evidence.snapshots.get(change.workload)
-        needed = dependencies_of(
-            self.plan, self.applied, change, snapshot.live if snapshot else None
-        )
+        needed = dependencies_of(self.plan, self.applied, change, snapshot)
         return {index for index in needed if self.plan.steps[index].rollback}
 
 

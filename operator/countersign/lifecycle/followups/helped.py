@@ -10,7 +10,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.helped import Helped
 from countersign.api.tasks import TaskResult, TaskState
 from countersign.errors import is_transient
-from countersign.evidence.changed_workloads import changed_workloads
+from countersign.evidence.changed_workloads import all_affected, changed_workloads, with_arrivals
 from countersign.evidence.health import HARM
 from countersign.evidence.history import Period, bounded
 from countersign.evidence.net_change import watched_steps
@@ -71,6 +71,7 @@ async def _look(executed: ExecutedRequest) -> tuple[Evidence, list[Finding]]:
     if (plan := request.status.plan) is None:
         return evidence, []
     plan = plan.with_uids(request.progress.created if request.progress else {})
+    plan = with_arrivals(plan, evidence.records)
     await _read(evidence, request, plan, finished_at(request) or now, now)
     return evidence, list(_findings(evidence, request, plan))
 
@@ -83,7 +84,8 @@ async def _read(
     began = status.approved_at or since
     period = Period(began, since, now, verification.timeout, verification.enabled)
     pod_specs = status.result.pod_specs if status.result else {}
-    await evidence.add_health(changed_workloads(plan, applied), period, pod_specs)
+    observed = (change for change in changed_workloads(plan, applied) if change.is_observed)
+    await evidence.add_health(observed, period, pod_specs)
 
 
 def _findings(evidence: Evidence, request: ApprovalRequest, plan: Plan) -> Iterator[Finding]:
@@ -92,6 +94,8 @@ def _findings(evidence: Evidence, request: ApprovalRequest, plan: Plan) -> Itera
         is_expected = is_routine(request) and not plan.may_be_overwritten
         yield changed_later(finding.message) if finding.answer == "No" and is_expected else finding
     yield from map(finding_of_health, evidence.health.values())
+    for name in (entry.name for _, entry in all_affected(plan) if entry.unobserved):
+        yield Finding("Unknown", "NotObservable", f"{name} is not observed.")
 
 
 async def _alerts(executed: ExecutedRequest, since: datetime) -> Finding | None:

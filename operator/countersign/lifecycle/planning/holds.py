@@ -103,7 +103,7 @@ async def with_hold(
 def _silenced(cautions: list[Caution], objects: Sequence[ChangedObject]) -> list[Caution]:
     """The controller is still named, so that the operator watches whether the change stays."""
     names = {changed.target.described for changed in objects}
-    return [replace(c, text="") if c.reverts in names else c for c in cautions]
+    return [replace(c, text="", steps=None) if c.reverts in names else c for c in cautions]
 
 
 def _gaps(objects: Sequence[ChangedObject]) -> Iterator[str]:

@@ -10,15 +10,14 @@ from typing import TypeAlias
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.duration import format_duration
-from countersign.cluster.interface import Api, Cluster, ServiceAccount
+from countersign.cluster.interface import Cluster, ServiceAccount
 from countersign.errors import ApiError, RejectedError
 from countersign.evidence.changed_workloads import (
     existing_workloads,
     observes_consumers,
-    workload_of,
 )
-from countersign.evidence.reading import Evidence
 from countersign.lifecycle.planning.actions import in_action, parse_actions
+from countersign.lifecycle.planning.affected import with_affected
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.lifecycle.planning.dry_runs import explained, split
 from countersign.lifecycle.planning.holds import changed_objects, with_hold
@@ -47,7 +46,6 @@ from countersign.operations.model.plan import (
 from countersign.operations.model.risk import Reason, Risk, effective
 from countersign.operations.model.safeguards import NO_SAFEGUARDS, Safeguards
 from countersign.operations.model.wait import Wait, awaited
-from countersign.operations.model.workload_state import WorkloadState
 from countersign.operations.reverse.dependencies import referring_steps
 from countersign.parsing.characters import look_alike
 from countersign.parsing.runbook import ReadOnly, ignores_missing
@@ -88,15 +86,18 @@ class Planner:
         revision: int,
         now: datetime,
         safeguards: Safeguards = NO_SAFEGUARDS,
+        *,
+        is_sequence: bool = False,
     ) -> tuple[Plan, Risk]:
-        """Make a plan and assess its risk.
+        """Make a plan and assess its risk. With ``is_sequence``, an action is planned as a step.
 
         Raises ``RejectedError`` if the request has to be changed, ``ApiError`` if a retry may help.
         """
         safeguards.ensure_fits()
-        is_sequence = request.spec.steps is not None or safeguards != NO_SAFEGUARDS
+        is_sequence |= request.spec.steps is not None or safeguards != NO_SAFEGUARDS
         api = self._cluster.acting_as(request.service_account)
-        builder = PlanBuilder(api, self._rollbacks(request, safeguards), is_sequence=is_sequence)
+        rollbacks = self._rollbacks(request, safeguards)
+        builder = PlanBuilder(api, rollbacks, is_sequence=is_sequence)
         waits = WaitPlanner(api, builder, request.spec.verify.under(safeguards))
         await self._add_actions(request, iter(wanted), builder, waits)
         drafts = builder.drafts
@@ -109,7 +110,7 @@ class Planner:
         assessor = await self._assessor(builder, impact)
         risk, reasons = _effective(request, *assessor.assess(builder.assessed))
         doomed = self._why_it_would_fail(request, drafts, safeguards)
-        steps = waits.added_to(builder.plan_steps(assessor))
+        steps = _with_owner_steps(waits.added_to(builder.plan_steps(assessor)), cautions)
         own = (*builder.warnings, *waits.warnings)
         warnings = _bounded((*doomed, *holds, *own, *(each.text for each in cautions)))
         _reject_look_alikes(change for _, draft in drafts for change in draft.changes)
@@ -128,29 +129,15 @@ class Planner:
             planned_at=now,
             safeguards=safeguards,
         )
-        plan = plan.model_copy(update={"unhealthy": await self._unhealthy(api, plan, drafts, now)})
+        async with self._measurements:
+            plan = await with_affected(plan, api, builder, impact, rollbacks)
+        if plan.replaces_stuck_pods and not is_sequence:  # Only steps can have format 5.
+            return await self.plan(request, wanted, revision, now, safeguards, is_sequence=True)
         if is_sequence and (later_format := _later_format(plan, builder)):
-            steps = tuple(step.model_copy(update={"format": later_format}) for step in steps)
+            steps = tuple(step.model_copy(update={"format": later_format}) for step in plan.steps)
             digest = plan_digest(steps, revision, safeguards)
             plan = plan.model_copy(update={"steps": steps, "digest": digest})
         return _of_limited_size(plan), risk
-
-    async def _unhealthy(
-        self, api: Api, plan: Plan, drafts: Sequence[Drafted], now: datetime
-    ) -> tuple[WorkloadState, ...] | None:
-        """Return the workloads of a plan that are known to be unhealthy."""
-        evidence = Evidence(api)
-        for step, (_, draft) in zip(plan.steps, drafts, strict=True):
-            if (workload := workload_of(step)) is not None and draft.live is not None:
-                evidence.add_read(workload, draft.live)  # Only that of its first step is kept.
-        async with self._measurements:
-            await evidence.add_baselines(plan, now)
-        states = tuple(
-            WorkloadState(name=r.name, ready=r.ready, desired=r.desired, fault=r.fault)
-            for r in evidence.records.values()
-            if r.baseline is not None and r.baseline.is_unhealthy
-        )
-        return states or None
 
     def _rollbacks(self, request: ApprovalRequest, safeguards: Safeguards) -> RollbackPlanner:
         is_verified = request.spec.verify.under(safeguards).enabled
@@ -276,11 +263,27 @@ class Planner:
         return Assessor(impact.radius, impact.using, writers)
 
 
+def _with_owner_steps(
+    steps: Sequence[PlanStep], cautions: Iterable[overwriting.Caution]
+) -> tuple[PlanStep, ...]:
+    owners = dict(caution.steps for caution in cautions if caution.steps)
+    return tuple(
+        step.model_copy(update={"owner_step": owners.get(at)}) for at, step in enumerate(steps)
+    )
+
+
 def _later_format(plan: Plan, builder: PlanBuilder) -> int | None:
     """Return the format that a plan with steps needs; None if format 3 is enough.
 
-    The health of a workload plays no part, because it can change before the plan is executed.
+    A rollback gets format 5 even if the workloads are healthy, because that can change.
     """
+    is_indirect = any(
+        entry.how in ("Eviction", "Traffic", "Unblocking")
+        for entries in existing_workloads(plan).values()
+        for entry in entries
+    )
+    if plan.replaces_stuck_pods or (plan.safeguards.rollback and is_indirect):
+        return BASELINE_FORMAT
     if plan.has_rollback and existing_workloads(plan):
         return BASELINE_FORMAT
     return WAITS_FORMAT if builder.needs_format_4 or _has_new_safeguards(plan) else None

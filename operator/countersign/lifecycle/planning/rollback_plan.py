@@ -72,6 +72,20 @@ class RollbackPlanner:
             await self._plan_stuck_pods(planned, Workload.parse(workload or draft.target.described))
         return planned
 
+    async def may_delete(self, namespace: str, pod: str) -> bool:
+        """Whether the request can delete a stuck pod. Only a verification would notice one."""
+        account = replace(
+            self.request.service_account, operation="DeletePod", undone_operation=None
+        )
+        api = self.cluster.acting_as(account)
+        try:
+            await api.check_account()
+            await _check_may_delete(api, ObjectPath("v1", "pods", namespace, pod))
+        except ApiError as error:
+            _final(error)
+            return False
+        return self.is_verified
+
     @property
     def _api(self) -> Api:
         return self.cluster.acting_as(self.request.service_account)
@@ -159,17 +173,7 @@ class RollbackPlanner:
         path = ObjectPath("apps/v1", "statefulsets", workload.namespace, workload.name)
         if not waits_for_ready_pods(await self._api.get(path)):
             return
-        account = replace(
-            self.request.service_account, operation="DeletePod", undone_operation=None
-        )
-        api = self.cluster.acting_as(account)
-        try:
-            await api.check_account()
-            await _check_may_delete(api, ObjectPath("v1", "pods", path.namespace, f"{path.name}-0"))
-        except ApiError as error:
-            _final(error)
-        else:
-            planned.deletes_stuck_pods = self.is_verified
+        planned.deletes_stuck_pods = await self.may_delete(workload.namespace, f"{path.name}-0")
         if not planned.deletes_stuck_pods:
             why = "the service account may not delete pods"
             planned.warnings.append(

@@ -305,12 +305,12 @@ def name_fields(changes: tuple[Change, ...]) -> str:
 
 def _disruption(kind: str, changes: Sequence[Change], live: JsonObject) -> Disruption | None:
     """The disruption of a workload by a change of these fields."""
-    strategy = touches(changes, "spec.strategy", "spec.updateStrategy", "spec.paused")
+    strategy = touches(changes, *affected.ROLLOUT_SETTINGS)
     disruption = None
     if changes_template(changes):
         disruption = affected.rollout(kind, live, strategy_changes=strategy)
-    elif touches(changes, "spec.paused"):
-        disruption = affected.resumed_rollout(live)
+    elif strategy:
+        disruption = affected.continued_rollout(kind, changes, live)
     if not touches(changes, REPLICAS):
         return disruption
     replicas = replica_change(changes)  # The worst is assumed for a value that is not a number.

@@ -24,7 +24,12 @@ from countersign.operations.impact.argo_rollout_pods import using_template
 from countersign.operations.impact.disruption_budgets import is_violated
 from countersign.operations.impact.restarts import outdated_workloads
 from countersign.operations.impact.unmeasured import is_only_a_template, unmeasured
-from countersign.operations.model.affected_pods import AffectedPods, Disruption, workload_name
+from countersign.operations.model.affected_pods import (
+    AffectedPods,
+    Disruption,
+    waiting_for,
+    workload_name,
+)
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.plan import (
     MAX_NAMES,
@@ -77,7 +82,7 @@ class _Lists:
 
 
 @dataclass(frozen=True)
-class _FoundPods:
+class FoundPods:
     """Pods that stop, and pods that only use a changed or deleted object."""
 
     stopping: list[JsonObject] = field(default_factory=list)
@@ -100,10 +105,14 @@ class _Namespace:
 
 
 class Impact(NamedTuple):
-    """The blast radius of a plan, and the pods that use an object that it changes or deletes."""
+    """The blast radius of a plan, and the pods that use an object that it changes or deletes.
+
+    ``of_steps`` has the pods that were found for each step.
+    """
 
     radius: MeasuredRadius
     using: list[JsonObject]
+    of_steps: list[FoundPods]
 
 
 async def measure(
@@ -115,8 +124,7 @@ async def measure(
 
     ``combined`` are the later steps on an object, each as one change from its present state.
     """
-    existing = [(operation, draft) for operation, draft in drafts if draft.live is not None]
-    affected = _affected(existing)
+    affected = _affected(drafts)
     lists = _Lists(api, [of_step.unknown for of_step in affected if of_step.unknown])
     of_rollouts = await _rollouts_or_unknown(lists, drafts)
     found = await _find_pods(lists, affected)
@@ -127,7 +135,7 @@ async def measure(
     without_replicas = {loss.workload for loss in disruptions if loss.all_replicas}
     without_replicas |= _stopped_workloads(found, namespaces)
     using = [pod for of_step in found for pod in of_step.using]
-    outdated = outdated_workloads([draft for _, draft in existing], affected, using)
+    outdated = outdated_workloads([draft for _, draft in drafts], affected, using)
     counts = _count_pods(disruptions, without_replicas, outdated)
     counts += [AffectedWorkload(name=name) for of_step in affected for name in of_step.workloads]
     radius = MeasuredRadius(
@@ -141,11 +149,16 @@ async def measure(
         ),
         unknown=clip("; ".join(sorted(set(lists.unknown))), VALUE_LIMIT) or None,
     )
-    return Impact(radius, using)
+    return Impact(radius, using, found)
 
 
 def _affected(drafts: Iterable[tuple[Operation, Draft]]) -> list[AffectedPods]:
-    return [operation.affected_pods(draft.changes, draft.live or {}) for operation, draft in drafts]
+    return [
+        waiting_for(operation.one)
+        if draft.live is None
+        else operation.affected_pods(draft.changes, draft.live)
+        for operation, draft in drafts
+    ]
 
 
 def _per_workload(wholes: list[Disruption], single_pods: list[Disruption]) -> list[Disruption]:
@@ -177,7 +190,7 @@ async def _rollouts_or_unknown(
     return list(found.values())
 
 
-async def _find_pods(lists: _Lists, affected: Sequence[AffectedPods]) -> list[_FoundPods]:
+async def _find_pods(lists: _Lists, affected: Sequence[AffectedPods]) -> list[FoundPods]:
     """Find the pods of each operation. Equal queries are made once."""
     searches = [each.search for each in affected if each.search is not None]
     queries = list(dict.fromkeys(each.query for each in searches))
@@ -188,18 +201,21 @@ async def _find_pods(lists: _Lists, affected: Sequence[AffectedPods]) -> list[_F
         )
     )
     listed = dict(zip(queries, answers, strict=True))
-    found = [_FoundPods(stopping=[each.pod]) for each in affected if each.pod is not None]
-    for search in searches:
+    found = []
+    for of_step in affected:
+        if (search := of_step.search) is None:
+            found.append(FoundPods(stopping=[] if of_step.pod is None else [of_step.pod]))
+            continue
         await asyncio.sleep(0)  # Hundreds of pods for each of several objects take a while.
         matching = [pod for pod in listed[search.query] if search.matches(pod)]
         if search.stops:
-            found.append(_FoundPods(matching, [], search.whole_namespace, search.leave_node))
+            found.append(FoundPods(matching, [], search.whole_namespace, search.leave_node))
         else:
-            found.append(_FoundPods(using=matching))
+            found.append(FoundPods(using=matching))
     return found
 
 
-def _single_pods(found: Sequence[_FoundPods]) -> list[Disruption]:
+def _single_pods(found: Sequence[FoundPods]) -> list[Disruption]:
     """One disruption for each pod, also if several operations affect it."""
     using = {pods.name_of(pod): pod for each in found for pod in each.using}
     stopping = {pods.name_of(pod): pod for each in found for pod in each.stopping}
@@ -215,7 +231,7 @@ def _single_pods(found: Sequence[_FoundPods]) -> list[Disruption]:
     ]
 
 
-def _ready_pods(found: Sequence[_FoundPods]) -> list[JsonObject]:
+def _ready_pods(found: Sequence[FoundPods]) -> list[JsonObject]:
     """The ready pods that stop, and whose workload may have other ready replicas."""
     return [
         pod
@@ -295,7 +311,7 @@ def _describe(workload: AffectedWorkload) -> str:
     return f"{workload.name}: {count}{', all ready replicas' * workload.all_replicas}"
 
 
-def _bound_volumes(found: Sequence[_FoundPods]) -> list[str]:
+def _bound_volumes(found: Sequence[FoundPods]) -> list[str]:
     """Name the workloads whose volumes may be bound to the node that their pods leave."""
     return [
         f"whether the volumes of {workload_name(pod)} are available on another node"
@@ -306,7 +322,7 @@ def _bound_volumes(found: Sequence[_FoundPods]) -> list[str]:
     ]
 
 
-def _stopped_workloads(found: Sequence[_FoundPods], namespaces: Iterable[_Namespace]) -> set[str]:
+def _stopped_workloads(found: Sequence[FoundPods], namespaces: Iterable[_Namespace]) -> set[str]:
     """The workloads that have no ready replica left when the pods stop."""
     whole_namespaces = {
         workload_name(pod)

@@ -7,7 +7,7 @@ from math import ceil
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import int_or_percent, listed, number, part
 from countersign.operations.bases.pod_template import WORKLOADS
-from countersign.operations.model.affected_pods import resumed_rollout, rollout
+from countersign.operations.model.affected_pods import continued_rollout, rollout
 from countersign.operations.model.operation import Draft
 from countersign.operations.objects.rollout_status import wanted_pods
 
@@ -23,8 +23,8 @@ def least_seconds(draft: Draft) -> int:
     rounds, replaced = added if is_ordered else min(added, 1), 0
     if live is not None and part(live, "spec", "template") != part(spec, "template"):
         replaced = min(rollout(kind, after).pods, wanted_pods(kind, after))
-    elif live is not None and not spec.get("paused"):
-        replaced = resumed_rollout(live).pods
+    elif live is not None:
+        replaced = continued_rollout(kind, draft.changes, live).pods
     rounds = max(rounds, ceil(replaced / _at_once(kind, after)))
     probes = (
         part(container, probe)

@@ -6,7 +6,7 @@ The API server records in ``metadata.managedFields`` who has written which field
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import chain
 
 from countersign.cluster import pods
@@ -48,21 +48,44 @@ class Caution:
     text: str
     manager: str = ""
     reverts: str = ""
+    owner: pods.Workload | None = None
+    """The object that tells that controller what to do. Its namespace is empty if unknown."""
+    steps: tuple[int, int] | None = None
+    """The index of the step that it is about, and of a later one that changes the ``owner``."""
 
 
 async def cautions(api: Api, drafts: Sequence[tuple[Operation, Draft]]) -> list[Caution]:
     """Return a warning for everything that may overwrite a change. Never raises ``ApiError``."""
     warnings: list[Caution] = []
-    for operation, draft in drafts:
+    for index, (operation, draft) in enumerate(drafts):
         writes_target = bool(operation.verbs) and not operation.delegates
         if draft.live is None or not draft.changes or not writes_target:
             continue
-        if (replicas := draft.replicas) is not None:
-            warnings += await _autoscalers(api, operation, replicas.after)
-        warnings += _gitops(operation, draft)
-        warnings += _helm(operation, draft)
-        warnings += _owner(operation, draft.changes, draft.live)
+        own = await _autoscalers(api, operation, draft.replicas.after) if draft.replicas else []
+        own += _gitops(operation, draft)
+        own += _helm(operation, draft)
+        own += _owner(operation, draft.changes, draft.live)
+        warnings += (_with_owner_step(caution, index, drafts) for caution in own)
     return warnings
+
+
+def _with_owner_step(
+    caution: Caution, index: int, drafts: Sequence[tuple[Operation, Draft]]
+) -> Caution:
+    """A runbook can pause an owner, change its object, and resume the owner to take it back."""
+    if (owner := caution.owner) is None:
+        return caution
+    for at, (operation, later) in enumerate(drafts[index + 1 :], index + 1):
+        target = later.target
+        is_owner = (target.kind, target.name) == (owner.kind, owner.name)
+        is_near = not (owner.namespace and target.namespace) or owner.namespace == target.namespace
+        if is_owner and is_near and later.changes and not operation.is_suspension:
+            text = (
+                f"Step {at + 1} changes {target.described}, whose controller may then undo step "
+                f"{index + 1}. That does not fail the request."
+            )
+            return replace(caution, text=text, steps=(index, at))
+    return caution
 
 
 async def _autoscalers(api: Api, operation: Operation, wanted: int) -> list[Caution]:
@@ -74,9 +97,16 @@ async def _autoscalers(api: Api, operation: Operation, wanted: int) -> list[Caut
         text = f"It is not known whether an autoscaler changes {target.described}: {error}"
         return [Caution(text, "unknown")]
     return [
-        Caution(_autoscaler(each, wanted), f"HorizontalPodAutoscaler {pods.name_of(each)[1]}")
-        for each in found
-        if _scales(part(each, "spec", "scaleTargetRef"), target.kind, target.name)
+        Caution(
+            _autoscaler(autoscaler, wanted),
+            f"HorizontalPodAutoscaler {pods.name_of(autoscaler)[1]}",
+            owner=pods.workload_of(autoscaler)
+            or pods.Workload(
+                target.namespace or "", "HorizontalPodAutoscaler", pods.name_of(autoscaler)[1]
+            ),
+        )
+        for autoscaler in found
+        if _scales(part(autoscaler, "spec", "scaleTargetRef"), target.kind, target.name)
     ]
 
 
@@ -113,6 +143,8 @@ def _overwritten(draft: Draft, manager: str) -> Iterator[str]:
 def _gitops(operation: Operation, draft: Draft) -> Iterator[Caution]:
     """Warn of each GitOps program that manages the deleted object or one of the changed fields."""
     live = draft.live or {}
+    source = _source(live)
+    named = f" ({source.kind} {source.name})" if source else ""
     for manager in dict.fromkeys(str(entry.get("manager")) for entry in entries_of(live)):
         program, will = GITOPS_MANAGERS.get(manager, ("", ""))
         if not program:
@@ -120,29 +152,30 @@ def _gitops(operation: Operation, draft: Draft) -> Iterator[Caution]:
         if operation.is_deletion:
             yield Caution(
                 f"{program} manages {operation.one.described} and {will} create it again"
-                f"{_source(live)}. Delete it in Git instead.",
+                f"{named}. Delete it in Git instead.",
                 program,
+                owner=source,
             )
         elif field := next(_overwritten(draft, manager), None):
             yield Caution(
                 f"{program} manages {field} of {operation.one.described} and {will} change it "
-                f"back{_source(live)}. Change it in Git instead.",
+                f"back{named}. Change it in Git instead.",
                 program,
                 draft.target.described,
+                source,
             )
 
 
-def _source(live: JsonObject) -> str:
+def _source(live: JsonObject) -> pods.Workload | None:
     """The object that defines what the GitOps program applies, if the target names it."""
     application = strings(live, "metadata", "annotations").get("argocd.argoproj.io/tracking-id", "")
     labels = strings(live, "metadata", "labels")
-    kustomization = labels.get("kustomize.toolkit.fluxcd.io/name")
-    release = labels.get("helm.toolkit.fluxcd.io/name")
     if application:
-        return f" (Application {application.partition(':')[0]})"
-    if kustomization:
-        return f" (Kustomization {kustomization})"
-    return f" (HelmRelease {release})" if release else ""
+        return pods.Workload("", "Application", application.partition(":")[0])
+    for group, kind in (("kustomize", "Kustomization"), ("helm", "HelmRelease")):
+        if name := labels.get(f"{group}.toolkit.fluxcd.io/name"):
+            return pods.Workload(labels.get(f"{group}.toolkit.fluxcd.io/namespace", ""), kind, name)
+    return None
 
 
 def _helm(operation: Operation, draft: Draft) -> Iterator[Caution]:
@@ -181,5 +214,7 @@ def _owner(operation: Operation, changes: Sequence[Change], live: JsonObject) ->
             "pods then keep running, and no rollout replaces them."
         )
     yield Caution(
-        f"{where} belongs to {name}, whose controller may undo this. Change {name} instead.", name
+        f"{where} belongs to {name}, whose controller may undo this. Change {name} instead.",
+        name,
+        owner=pods.workload_of(live),
     )

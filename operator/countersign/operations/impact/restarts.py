@@ -70,7 +70,7 @@ class _ChangedKeys:
     def of(cls, draft: Draft) -> _ChangedKeys | None:
         """Return None if the draft changes no key."""
         field = _FIELDS.get(draft.target.kind)
-        if field is None or draft.after is None:
+        if field is None or draft.live is None or draft.after is None:
             return None
         before, after = _data(draft.live), _data(draft.after)
         keys = frozenset(key for key in before | after if before.get(key) != after.get(key))

@@ -19,13 +19,14 @@ from countersign.cluster.objects import (
     part,
     strings,
 )
-from countersign.operations.model.change import Change
+from countersign.operations.model.change import Change, keys_of, touches
 from countersign.operations.model.target import Target
 
 POD_CONTROLLERS = frozenset(
     {"Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController"}
 )
 USED_BY_PODS = frozenset({"ConfigMap", "PersistentVolumeClaim", "Secret", "ServiceAccount"})
+ROLLOUT_SETTINGS = ("spec.strategy", "spec.updateStrategy", "spec.paused")
 _LABELS = "metadata.labels"
 _MARKS = (_LABELS, "metadata.annotations")
 
@@ -150,6 +151,18 @@ def that_use(target: Target, changes: Sequence[Change]) -> AffectedPods:
     return AffectedPods(search=PodSearch(target.namespace, matches=uses, stops=False))
 
 
+def waiting_for(target: Target) -> AffectedPods:
+    """The pods that refer to a new object, such as a ConfigMap, and have not started without it."""
+    if (kind := target.group_kind) not in USED_BY_PODS:
+        return NO_PODS
+
+    def waits(pod: JsonObject) -> bool:
+        return runs(pod) and target.name in pods.references(part(pod, "spec"), kind)
+
+    search = PodSearch(target.namespace, waits, fields="status.phase=Pending", stops=False)
+    return AffectedPods(search=search)
+
+
 def on_node(
     live: JsonObject, matches: Callable[[JsonObject], bool], labels: str = ""
 ) -> AffectedPods:
@@ -188,14 +201,27 @@ def rollout(kind: str, live: JsonObject, *, strategy_changes: bool = False) -> D
     )
 
 
-def resumed_rollout(live: JsonObject) -> Disruption:
-    """A paused Deployment replaces the pods that do not have its current template."""
-    resumed = {**live, "spec": {**part(live, "spec"), "paused": False}}
-    replicas, _ = _count_replicas("Deployment", live)
-    outdated = replicas - number(part(live, "status"), "updatedReplicas")
-    if not part(live, "spec").get("paused") or outdated <= 0:
-        return _no_disruption("Deployment", live)
-    return replace(rollout("Deployment", resumed), pods=outdated)
+def continued_rollout(kind: str, changes: Sequence[Change], live: JsonObject) -> Disruption:
+    """The pods without the present template, which new settings for its rollout let it replace."""
+    settings = [change for change in changes if touches([change], *ROLLOUT_SETTINGS)]
+    status, after = part(live, "status"), live
+    for change in settings:
+        after = _with_setting(after, keys_of(change.field), change.after)
+    whole = rollout(kind, after)
+    updated = number(status, "updatedReplicas") or number(status, "updatedNumberScheduled")
+    if not settings or whole.pods <= updated:
+        return _no_disruption(kind, live)
+    return replace(whole, pods=whole.pods - updated)
+
+
+def _with_setting(parent: JsonObject, keys: Sequence[str], text: str | None) -> JsonObject:
+    """Return a copy with the new value of a change, which is a number, a Boolean or a word."""
+    key, others = keys[0], {name: value for name, value in parent.items() if name != keys[0]}
+    if keys[1:]:
+        return others | {key: _with_setting(part(parent, key), keys[1:], text)}
+    if text is None or text == "false":
+        return others
+    return others | {key: int(text) if text.isdecimal() else text == "true" or text}
 
 
 def scaled(kind: str, live: JsonObject, wanted: int) -> Disruption:

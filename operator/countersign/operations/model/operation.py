@@ -34,8 +34,12 @@ from countersign.cluster.interface import Api, JsonObject
 from countersign.i18n.phrase import Phrase
 from countersign.operations import Registry
 from countersign.operations.model import phrases
-from countersign.operations.model.affected_pods import POD_CONTROLLERS, AffectedPods
-from countersign.operations.model.change import Change, Replicas, changes_template, replica_change
+from countersign.operations.model.affected_pods import (
+    POD_CONTROLLERS,
+    ROLLOUT_SETTINGS,
+    AffectedPods,
+)
+from countersign.operations.model.change import Change, Replicas, replica_change, touches
 from countersign.operations.model.definition import Definition
 from countersign.operations.model.operation_schema import example, operation_schema
 from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
@@ -174,7 +178,9 @@ class Operation(Definition, ABC):
         """What all steps of a plan do to pods, given how many were found to be affected."""
         replaces = all(
             step.target.kind in POD_CONTROLLERS
-            and all(changes_template([change]) for change in step.changes)
+            and all(
+                touches([change], "spec.template", *ROLLOUT_SETTINGS) for change in step.changes
+            )
             for step in steps
         )
         return phrases.unless_zero(phrases.REPLACES if replaces else phrases.AFFECTS, pods)

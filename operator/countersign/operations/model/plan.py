@@ -26,7 +26,7 @@ from countersign.operations.model.safeguards import Safeguards
 from countersign.operations.model.target import FUTURE_UID, ObjectReference, Target
 from countersign.operations.model.version_guard import guard, is_guard
 from countersign.operations.model.wait import MAX_WAITS, Wait
-from countersign.operations.model.workload_state import WorkloadState
+from countersign.operations.model.workloads import Affected, Names, WorkloadState
 from countersign.schema.models import Model, Time
 from countersign.text.untrusted import clip_before
 
@@ -37,7 +37,7 @@ STEPS_FORMAT = 3
 WAITS_FORMAT = 4
 """Like format 3, for plans that 0.3.0 would execute differently from what their approvers saw."""
 BASELINE_FORMAT = 5
-"""Like format 4, for plans whose rollback spares a change that has helped. 0.4.0 would not."""
+"""Like format 4, for plans that delete stuck pods, or whose rollback depends on a baseline."""
 SEVERAL_OPERATIONS = "Steps"
 """The type of a plan of these formats that has several steps."""
 _SEQUENCES = (STEPS_FORMAT, WAITS_FORMAT, BASELINE_FORMAT)
@@ -45,6 +45,7 @@ _WITH_DIGESTS = (FORMAT, *_SEQUENCES)
 _NO_UNDO = "; this cannot be undone"
 MAX_STEPS = 32
 MAX_NAMES = 32
+MAX_AFFECTED = 2 * MAX_NAMES
 MAX_WARNINGS = 8
 VALUE_LIMIT = 1024
 MAX_SERVER_WARNINGS, SERVER_WARNING_LIMIT = 128, 4096
@@ -160,6 +161,23 @@ class PlanStep(Model):
         default=None,
         description="True if the rollback deletes the pods of this StatefulSet that the "
         "request has created and that are not ready. Kubernetes does not replace those.",
+    )
+    replaces_stuck_pods: Names | None = Field(
+        default=None,
+        description="The pods of this StatefulSet that the step deletes if they are not ready and "
+        "do not have the new template. Kubernetes does not replace those.",
+    )
+    affects: tuple[Affected, ...] | None = Field(
+        default=None,
+        description="The workloads and Services in which the step takes effect. Absent in plans "
+        "made by 0.4.0 and earlier. Not part of the digest.",
+        max_length=MAX_AFFECTED,
+    )
+    owner_step: int | None = Field(
+        default=None,
+        description="The index of a later step that changes the owner of the target. Once that has "
+        "run, it is not a failure if this step is overwritten. Not part of the digest.",
+        ge=1,
     )
     waits: tuple[Wait, ...] | None = Field(
         default=None,
@@ -449,6 +467,10 @@ class Plan(Model):
         return self.steps[0].format == BASELINE_FORMAT and self.has_rollback
 
     @property
+    def replaces_stuck_pods(self) -> bool:
+        return any(step.replaces_stuck_pods for step in self.steps)
+
+    @property
     def has_waits(self) -> bool:
         return any(step.waits for step in self.steps)
 
@@ -474,7 +496,7 @@ def plan_digest(
             "effect": step.changes_digest,
         }
         | ({"rollback": step.undo.to_json()} if step.rollback and step.undo else {})
-        | step.to_json(only={"waits", *beyond_undo})
+        | step.to_json(only={"waits", "replaces_stuck_pods", *beyond_undo})
         for step in steps
     ]
     whole = {"format": FORMAT, "steps": approved, "revision": revision}

@@ -22,7 +22,9 @@ UNVERIFIED = Progress("unverified", "")
 NOT_SEEN = Progress("underway", "its controller has not seen the change yet")
 _MESSAGE_LIMIT = 300
 _UNFINISHED = ("Reconciling", "Degraded", "Failed")
-_ERROR = re.compile("fail|error|invalid|backoff", re.IGNORECASE)
+_ERROR = re.compile("fail(?!over|back|safe)|error|invalid|backoff|degraded", re.IGNORECASE)
+_NEGATED = re.compile(r"(?:No|Not|Without|Zero)(?![a-z])|(?:Free|Ready|Available|Healthy|Met)$")
+"""Matches names such as NoErrors, which mention an error without reporting one."""
 _STORAGE = "spec.resources.requests.storage"
 
 
@@ -133,11 +135,10 @@ def _readiness(live: JsonObject, ready: JsonObject, *, is_new: bool) -> Progress
 
     So it fails only if the controller also reports an error, or that it is still at work.
     """
-    generation = number(live["metadata"], "generation")
     unfinished = [
         condition
-        for condition in (_condition(live, type_) for type_ in _UNFINISHED if _is_true(live, type_))
-        if number(condition, "observedGeneration", generation) >= generation
+        for condition in _current_conditions(live)
+        if condition.get("type") in _UNFINISHED and condition.get("status") == "True"
     ]
     if ready.get("status") != "True":
         is_error = _ERROR.search(str(ready.get("reason"))) is not None
@@ -145,12 +146,46 @@ def _readiness(live: JsonObject, ready: JsonObject, *, is_new: bool) -> Progress
         return Progress("underway", f"it is not ready ({_why(ready)})", inconclusive=may_be_meant)
     if unfinished:
         return Progress("underway", f"it reports {unfinished[0]['type']} ({_why(unfinished[0])})")
+    for error in filter(_reports_error, _current_conditions(live)):
+        # It can be older than the change, so only ``has_new_error`` makes it a failure.
+        state = clip(f"{error.get('type')}={error.get('status')}", _MESSAGE_LIMIT)
+        return Progress("underway", f"it reports {state} ({_why(error)})", inconclusive=not is_new)
     return Progress("done", "it is ready")
 
 
+def has_new_error(live: JsonObject, earlier: JsonObject) -> bool:
+    """Whether a current condition reports an error that an earlier version did not have."""
+    known = [(c.get("type"), c.get("reason")) for c in _conditions(earlier) if _reports_error(c)]
+    errors = filter(_reports_error, _current_conditions(live))
+    return any((error.get("type"), error.get("reason")) not in known for error in errors)
+
+
+def _reports_error(condition: JsonObject) -> bool:
+    """Recognize ``ReconcileError=True``, and ``Synced=False`` with a reason that names an error."""
+    type_, reason = str(condition.get("type")), str(condition.get("reason"))
+    if _ERROR.search(type_) and not _NEGATED.search(type_):
+        return condition.get("status") == "True"
+    error = _ERROR.search(reason)
+    is_error = error is not None and not _NEGATED.search(reason[: error.end()])
+    return is_error and condition.get("status") != "True"
+
+
+def _conditions(live: JsonObject) -> list[JsonObject]:
+    return listed(part(live, "status"), "conditions")
+
+
+def _current_conditions(live: JsonObject) -> list[JsonObject]:
+    """Return the conditions, except those that are known to be about an earlier spec."""
+    generation = number(live["metadata"], "generation")
+    return [
+        condition
+        for condition in _conditions(live)
+        if number(condition, "observedGeneration", generation) >= generation
+    ]
+
+
 def _condition(live: JsonObject, type_: str) -> JsonObject:
-    found = listed(part(live, "status"), "conditions")
-    return next((each for each in found if each.get("type") == type_), {})
+    return next((c for c in _conditions(live) if c.get("type") == type_), {})
 
 
 def _is_true(live: JsonObject, type_: str) -> bool:

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import number, part
-from countersign.operations.model.affected_pods import above_partition, resumed_rollout, rollout
+from countersign.operations.model.affected_pods import above_partition, continued_rollout, rollout
 from countersign.operations.model.change import Change, changes_template, replica_change
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.planned_change import PlannedChange
@@ -27,8 +27,8 @@ def replaced_pods(kind: str, changes: Sequence[Change], live: JsonObject, after:
     if kind not in _ROLLED_OUT:
         return ""
     if not changes_template(changes):
-        resumed = resumed_rollout(live).pods if not part(after, "spec").get("paused") else 0
-        return f" ({_count(resumed)})" if resumed else ""
+        pending = continued_rollout(kind, changes, live).pods
+        return f" ({_count(pending)})" if pending else ""
     if kept := keeps_pods(kind, after):
         return f" (no pods; {kept[0]})"
     count, total = rollout(kind, after).pods, number(part(after, "spec"), "replicas")

@@ -1,0 +1,167 @@
+"""Verifies what the target of a step does not show: removed pods, their replacements, Services."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, replace
+
+from countersign.cluster import pods
+from countersign.cluster.interface import Api, JsonObject
+from countersign.cluster.objects import part
+from countersign.errors import ApiError, is_transient
+from countersign.evidence.changed_workloads import (
+    affected_by,
+    all_affected,
+    due_after,
+    scales_down,
+    workload_of,
+)
+from countersign.evidence.completion import relocation_of, removal_of, replacement_of
+from countersign.evidence.history import Period
+from countersign.evidence.position import Position
+from countersign.evidence.reading import Evidence, leaving_pods, pods_of
+from countersign.evidence.services import ServiceSnapshot, service_progress
+from countersign.evidence.waits import matching
+from countersign.operations.model.change import touches
+from countersign.operations.model.outcome import Progress
+from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.workloads import Affected
+from countersign.operations.reverse.dependencies import is_created
+
+_DONE = Progress("done", "")
+_WORST_FIRST = ("degraded", "underway", "unverified", "done")
+
+
+@dataclass(frozen=True)
+class IndirectEffects:
+    """The last part of the verification of a step, once its target is as planned."""
+
+    api: Api
+    plan: Plan
+    step: PlanStep
+    position: Position
+    _results: dict[str, Progress] = field(default_factory=dict)
+    """By workload. Only those that are underway are read again."""
+
+    async def look(self, own: Progress, live: JsonObject | None, period: Period) -> Progress:
+        """Return the progress of the step. ``own`` is that of its target, which is ``live``."""
+        try:
+            if waiting := await self._scale_down(live) or await self._taint():
+                return waiting
+            due = await self._due()
+        except ApiError as error:
+            return _unread(error)
+        evidence = Evidence(self.api)
+        for name, entry in due.items():
+            if name not in self._results or self._results[name].state == "underway":
+                try:
+                    self._results[name] = await self._judge(evidence, entry, period)
+                except ApiError as error:
+                    self._results[name] = _unread(error)
+        results = (self._results[name] for name in due)
+        worst = min(
+            results, key=lambda p: (_WORST_FIRST.index(p.state), p.inconclusive), default=own
+        )
+        if not due or worst.state != "done":
+            return worst
+        if self.step.described in due and _changes_only_routing(self.step):
+            return self._results[self.step.described]
+        if any(entry.how == "Eviction" for entry in due.values()):
+            parts = (own.message, "the replacements are ready")
+            return replace(own, message="; ".join(filter(None, parts)))
+        return own
+
+    async def _scale_down(self, live: JsonObject | None) -> Progress | None:
+        workload = workload_of(self.step)
+        # A StatefulSet counts its terminating pods as replicas, so those were waited for.
+        if workload is None or workload.kind == "StatefulSet" or not scales_down(self.step):
+            return None
+        if live is None or part(live, "status").get("terminatingReplicas") == 0:
+            return None
+        is_needed = any(s.changes and not scales_down(s) for s in self.position.following)
+        return removal_of(await pods_of(self.api, workload, live), is_needed=is_needed)
+
+    async def _taint(self) -> Progress | None:
+        """Kubernetes evicts pods some time after a taint, depending on their tolerations."""
+        index, operation = self.position.index, self.step.operation
+        if index is None or operation.empties_node or operation.is_deletion:
+            return None
+        evicted = {e.workload for e in affected_by(self.plan, index) if e.how == "Eviction"}
+        left = await leaving_pods(self.api, self.step) if evicted else []
+        if evicted.isdisjoint(map(pods.workload_of, left)):
+            return None
+        return Progress("underway", "its pods are being evicted", inconclusive=True)
+
+    async def _due(self) -> dict[str, Affected]:
+        """Return the workloads and Services that have to be ready after this step, by name."""
+        plan, index = self.plan, self.position.index
+        if index is None:
+            return {}
+        entries = [
+            entry
+            for at, entry in all_affected(plan)
+            if entry.how in ("Eviction", "Traffic") and not is_created(plan.steps[at])
+            if at <= index == due_after(plan, at, entry)
+        ]
+        deletions = self._deletions(index)
+        if deletions and await self._needs_replacements():
+            entries = [*deletions, *entries]
+        return {entry.name: entry for entry in entries}
+
+    def _deletions(self, index: int) -> list[Affected]:
+        """Return the deleted pods that are due. In a series of deletions, earlier ones stay due."""
+        plan, first = self.plan, index
+        while first > 0 and _deletes_pod(plan.steps[first]):
+            first -= 1
+        later = {step.workload for step in self.position.following}
+        return [
+            entry
+            for at, entry in all_affected(plan)
+            if entry.how == "Deletion" and at <= index
+            if first <= due_after(plan, at, entry) <= index
+            # An older plan does not show which of its later steps a replacement needs.
+            if self.step.affects is not None or (at == index and entry.name in later)
+        ]
+
+    async def _needs_replacements(self) -> bool:
+        """Whether a step follows that does more than to delete a pod that is not ready."""
+        following = next((step for step in self.position.following if step.changes), None)
+        if following is None or not _deletes_pod(following):
+            return following is not None
+        return any(
+            pods.is_ready(pod) and pod["metadata"].get("uid") == following.target.uid
+            for pod in await matching(self.api, following.operation.one)
+        )
+
+    async def _judge(self, evidence: Evidence, entry: Affected, period: Period) -> Progress:
+        unobserved = Progress("unverified", f"{entry.name} is not observed")
+        if entry.unobserved == "TooMany":
+            return unobserved
+        started = len(self.plan.steps) - len(self.position.following)
+        own = {i: e for i, e in all_affected(self.plan) if e.name == entry.name and i < started}
+        snapshot = await evidence.snapshot(entry.workload, list(own.values()), period.now)
+        baseline = self.position.baselines.get(entry.name)
+        if snapshot is None:
+            return _DONE if entry.removes_pods else unobserved
+        if isinstance(snapshot, ServiceSnapshot):
+            return service_progress(snapshot, baseline, period)
+        if entry.how == "Deletion":
+            deleted = [self.plan.steps[i] for i, other in own.items() if other.how == "Deletion"]
+            return replacement_of(deleted, self.position.following, snapshot, period.began)
+        progress = relocation_of(snapshot, baseline)
+        return unobserved if progress.state == "done" and snapshot.live is None else progress
+
+
+def _deletes_pod(step: PlanStep) -> bool:
+    return step.is_deletion and step.target.kind == "Pod"
+
+
+def _changes_only_routing(step: PlanStep) -> bool:
+    """Whether a step changes nothing that the pods of a Service do not show, such as its type."""
+    fields = ("metadata", "spec.selector", "spec.ports")
+    return step.target.kind == "Service" and all(touches([c], *fields) for c in step.in_full)
+
+
+def _unread(error: ApiError) -> Progress:
+    return Progress(
+        "underway" if is_transient(error) else "unverified", "its pods could not be listed"
+    )

@@ -1,0 +1,180 @@
+"""Which pods a Service sends traffic to, and whether a change has taken them all away.
+
+It follows from the Service and the pods, because executor roles cannot read EndpointSlices.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass
+from datetime import timedelta
+
+from countersign.api.workloads import Baseline, WorkloadRecord
+from countersign.cluster import pods
+from countersign.cluster.interface import JsonObject
+from countersign.cluster.objects import listed, part, selects
+from countersign.evidence import pod_state
+from countersign.evidence.baseline import Snapshot
+from countersign.evidence.changed_workloads import is_created_since
+from countersign.evidence.health import OUTAGE, Health
+from countersign.evidence.history import Period, with_snapshot
+from countersign.operations.model.affected_pods import runs
+from countersign.operations.model.outcome import Progress
+from countersign.operations.model.workloads import Endpoints, WorkloadState
+
+_PROBES = ("readinessProbe", "startupProbe", "livenessProbe")
+
+
+def has_selector(service: JsonObject | None) -> bool:
+    """Whether Kubernetes chooses the endpoints of a Service."""
+    return selects(service or {}, part(service, "spec", "selector"))
+
+
+def target_ports(service: JsonObject | None) -> dict[str, str]:
+    """Return the name or number of the target of each port, by the port's number."""
+    ports = listed(part(service, "spec"), "ports")
+    return {
+        str(port.get("port")): str(port.get("targetPort") or port.get("port")) for port in ports
+    }
+
+
+def probed_ports(pod: JsonObject) -> set[str]:
+    """Return the names and numbers of the ports on which a ready pod is known to listen."""
+    probed = {
+        str(handler["port"])
+        for container in _containers(pod)
+        for probe in _PROBES
+        for kind in ("httpGet", "tcpSocket", "grpc")
+        if "port" in (handler := part(container, probe, kind))
+    }
+    return probed.union(*(names for names in _declared_ports(pod) if names & probed))
+
+
+def undeclared_ports(targets: Iterable[str], selected: Sequence[JsonObject]) -> list[str]:
+    """Return the target ports that none of the pods declares or probes."""
+    known = (probed_ports(pod).union(*_declared_ports(pod)) for pod in selected)
+    return sorted(set(targets).difference(*known))
+
+
+def reaches(service: JsonObject, pod: JsonObject, required: Collection[str] = ()) -> bool:
+    """Whether a Service sends traffic to a pod once it is ready. ``pod`` can be a template.
+
+    A pod can listen on a port without declaring it, so a number counts unless it is ``required``.
+    """
+    if not selects(service, pods.labels_of(pod)):
+        return False
+    targets = set(target_ports(service).values())
+    missing = undeclared_ports(targets, [pod])
+    has_port = not targets or any(port.isdecimal() or port not in missing for port in targets)
+    return has_port and not any(port in required for port in missing)
+
+
+def serving_pods(
+    service: JsonObject, candidates: Iterable[JsonObject], required: Collection[str] = ()
+) -> list[JsonObject]:
+    is_served = runs if part(service, "spec").get("publishNotReadyAddresses") else pods.is_ready
+    return [pod for pod in candidates if is_served(pod) and reaches(service, pod, required)]
+
+
+@dataclass(frozen=True)
+class ServiceSnapshot(Snapshot):
+    """A Service and the pods that its selector matches. ``planned`` is from the steps on it."""
+
+    planned: Sequence[Endpoints] = ()
+
+    @property
+    def required_ports(self) -> set[str]:
+        return {port for endpoints in self.planned for port in endpoints.required_ports}
+
+    @property
+    def desired(self) -> int:
+        return sum(map(runs, self.all_pods))
+
+    @property
+    def ready(self) -> int:
+        return len(serving_pods(self.live or {}, self.all_pods, self.required_ports))
+
+    @property
+    def state(self) -> WorkloadState:
+        fault = super().state.fault
+        if not self.desired and has_selector(self.live):
+            fault = "its selector matches no pod"
+        elif not self.ready and any(map(pods.is_ready, self.pods)) and self._undeclared:
+            port = max(self._undeclared, key=lambda port: port in self.required_ports)
+            fault = f"no pod declares port {port}"
+        return super().state.model_copy(update={"fault": fault})
+
+    @property
+    def stay_up(self) -> timedelta:
+        return timedelta()  # A change to a Service does not repair its pods.
+
+    @property
+    def doubt(self) -> str:
+        """Why clients may get no answer although it has ready pods; empty if nothing is known."""
+        if self._undeclared:
+            return f"no pod declares port {self._undeclared[0]}"
+        removed = {port for endpoints in self.planned for port in endpoints.removed_ports}
+        missing = sorted(removed.difference(target_ports(self.live)))
+        return f"it no longer has port {missing[0]}" if missing else ""
+
+    @property
+    def _undeclared(self) -> list[str]:
+        return undeclared_ports(target_ports(self.live).values(), self.pods)
+
+
+def service_progress(
+    snapshot: ServiceSnapshot, baseline: Baseline | None, period: Period
+) -> Progress:
+    """Judge a Service at one time. It is ``degraded`` if it has lost all its ready pods."""
+    state = snapshot.state.described
+    if not has_selector(snapshot.live):
+        return Progress("unverified", f"{snapshot.workload.described} has no selector")
+    if snapshot.ready and snapshot.doubt:
+        return Progress("unverified", f"{state}, but {snapshot.doubt}")
+    if snapshot.ready:
+        return Progress("unverified" if snapshot.faults else "done", state)
+    before = baseline.ready if baseline else next((e.before for e in snapshot.planned), None)
+    if any(_is_on_its_way(snapshot, pod, period) for pod in snapshot.all_pods):
+        return Progress("underway", state, inconclusive=not before)
+    if not before:
+        return Progress("unverified", state)
+    return Progress("degraded", f"{state}, and had {before} before the request", continues=True)
+
+
+def service_health(
+    snapshot: ServiceSnapshot, record: WorkloadRecord | None, period: Period
+) -> tuple[WorkloadRecord, Health]:
+    """Add a poll to the record of a Service, and judge it. A short gap is not harm."""
+    record = with_snapshot(record, snapshot)
+    progress = service_progress(snapshot, record.baseline, period)
+    message = f"{progress.message}."
+    if progress.state == "degraded":
+        since = record.short_since or period.now
+        health = Health("recovering" if period.now - since < OUTAGE else "unavailable", message)
+        return record.model_copy(update={"short_since": since, "trouble": message}), health
+    health = Health("healthy" if progress.state == "done" else "no-evidence", message)
+    if progress.state == "underway":
+        health = Health("settling", message)
+    elif not snapshot.ready and has_selector(snapshot.live):
+        health = Health("unserved", message)
+    return record.model_copy(update={"short_since": None, "trouble": None}), health
+
+
+def _is_on_its_way(snapshot: ServiceSnapshot, pod: JsonObject, period: Period) -> bool:
+    """Whether a pod of the Service is being replaced, or has been starting since the approval."""
+    is_starting = is_created_since(pod, period.began) and pod_state.is_starting(pod, period.now)
+    is_stopping = pod_state.is_after(pod["metadata"], "deletionTimestamp", period.now)
+    is_reached = reaches(snapshot.live or {}, pod, snapshot.required_ports)
+    return is_reached and (is_stopping or (is_starting and runs(pod)))
+
+
+def _containers(pod: JsonObject) -> list[JsonObject]:
+    spec = part(pod, "spec")
+    sidecars = (c for c in listed(spec, "initContainers") if c.get("restartPolicy") == "Always")
+    return [*listed(spec, "containers"), *sidecars]
+
+
+def _declared_ports(pod: JsonObject) -> list[set[str]]:
+    """Return the number of each port, together with its name."""
+    ports = (port for container in _containers(pod) for port in listed(container, "ports"))
+    return [{str(port[key]) for key in ("name", "containerPort") if key in port} for port in ports]

@@ -1,0 +1,155 @@
+"""Lists where each step takes effect. The verification and all later checks use this list."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+
+from countersign.cluster import pods
+from countersign.cluster.interface import Api, JsonObject, ObjectPath
+from countersign.cluster.objects import selector_query
+from countersign.cluster.pods import Workload
+from countersign.errors import ApiError, is_transient
+from countersign.evidence.baseline import Snapshot
+from countersign.evidence.changed_workloads import changes_workload, workload_of
+from countersign.evidence.forced_rollback import gets_template, waits_for_ready_pods
+from countersign.evidence.pod_state import condition
+from countersign.evidence.reading import Evidence
+from countersign.lifecycle.planning.endpoints import affected_services
+from countersign.lifecycle.planning.plan_builder import PlanBuilder
+from countersign.lifecycle.planning.rollback_plan import RollbackPlanner
+from countersign.operations.bases.pod_template import WORKLOADS
+from countersign.operations.impact.blast_radius import FoundPods, Impact
+from countersign.operations.model.affected_pods import continued_rollout
+from countersign.operations.model.operation import Draft
+from countersign.operations.model.plan import MAX_AFFECTED, MAX_NAMES, Plan, PlanStep
+from countersign.operations.model.workloads import (
+    LABELS_LIMIT,
+    MAX_LISTED,
+    Affected,
+    How,
+    WorkloadState,
+)
+from countersign.operations.objects.rollout_status import wanted_pods
+from countersign.operations.reverse.dependencies import is_created
+
+
+async def with_affected(
+    plan: Plan, api: Api, builder: PlanBuilder, impact: Impact, rollbacks: RollbackPlanner
+) -> Plan:
+    """Return the plan with what its steps affect, and with the workloads that are unhealthy.
+
+    Raises ``ApiError`` if a retry may help.
+    """
+    drafts, evidence, lists = [draft for _, draft in builder.drafts], Evidence(api), []
+    for index, (step, draft) in enumerate(zip(plan.steps, drafts, strict=True)):
+        if (workload := workload_of(step)) is not None and draft.live is not None:
+            evidence.add_read(workload, draft.live)  # Only that of its first step is kept.
+        services = await affected_services(api, builder.view, drafts, index)
+        blocked = await _blocked_by_quota(api, step)
+        lists.append([*_workloads(step, impact.of_steps[index]), *blocked, *services])
+    plan = plan.model_copy(update={"steps": tuple(_within_limit(plan, lists))})
+    await evidence.add_baselines(plan, plan.planned_at)
+    steps = []
+    for step, draft in zip(plan.steps, drafts, strict=True):
+        entries = tuple(_as_read(e, step, draft, evidence.snapshots) for e in step.affects or ())
+        stuck = tuple(name for e in entries if e.how == "Spec" for name in e.unready_pods)
+        may_delete = stuck and await rollbacks.may_delete(step.target.namespace or "", stuck[0])
+        fields = {"affects": entries, "replaces_stuck_pods": stuck if may_delete else None}
+        steps.append(step.model_copy(update=fields))
+    has_gaps = any(entry.unobserved for step in steps for entry in step.affects or ())
+    if has_gaps and (error := next(filter(is_transient, evidence.errors), None)):
+        raise error
+    unhealthy = tuple(
+        WorkloadState(name=r.name, ready=r.ready, desired=r.desired, fault=r.fault)
+        for r in evidence.records.values()
+        if r.baseline is not None and r.baseline.is_unhealthy
+    )
+    return plan.model_copy(update={"steps": tuple(steps), "unhealthy": unhealthy or None})
+
+
+def _workloads(step: PlanStep, found: FoundPods) -> Iterator[Affected]:
+    if not step.changes:
+        return
+    if changes_workload(step):
+        yield Affected(name=step.described, how="Spec")
+    elif step.is_deletion and step.target.kind == "Pod":
+        yield from _of_pods(found.stopping, "Deletion")
+    elif found.leave_node:  # A DaemonSet does not replace its pod on another node.
+        yield from (
+            e for e in _of_pods(found.stopping, "Eviction") if e.workload.kind != "DaemonSet"
+        )
+    else:
+        using = _of_pods(found.using, "Unblocking" if is_created(step) else "Configuration")
+        yield from (entry for entry in using if entry.workload.kind in WORKLOADS)
+
+
+def _of_pods(affected: Iterable[JsonObject], how: How) -> Iterator[Affected]:
+    by_workload: dict[Workload, list[JsonObject]] = {}
+    for pod in affected:
+        if (workload := pods.replacing_workload(pod)) is not None:
+            by_workload.setdefault(workload, []).append(pod)
+    for workload, own in sorted(by_workload.items()):
+        labels = selector_query({"matchLabels": pods.shared_labels(own)})
+        unready = (pod for pod in own if how == "Deletion" and not pods.is_ready(pod))
+        yield Affected(
+            name=workload.described,
+            how=how,
+            pod_labels=labels if len(labels) <= LABELS_LIMIT else "",
+            unready_pods=tuple(pods.name_of(pod)[1] for pod in unready),
+        )
+
+
+async def _blocked_by_quota(api: Api, step: PlanStep) -> list[Affected]:
+    """Return the Deployments that cannot create pods. The plan calls any other impact unknown."""
+    target, deployments = step.target, []
+    if target.kind in ("ResourceQuota", "LimitRange") and step.changes and not is_created(step):
+        with suppress(ApiError):
+            deployments = await api.select(ObjectPath("apps/v1", "deployments", target.namespace))
+    return [
+        Affected(name=f"Deployment {'/'.join(pods.name_of(live))}", how="Unblocking")
+        for live in deployments
+        if condition(live, "ReplicaFailure").get("status") == "True"
+    ]
+
+
+def _within_limit(plan: Plan, lists: Sequence[list[Affected]]) -> Iterator[PlanStep]:
+    """Yield the steps with their lists. Only the most affected workloads are observed."""
+    names = dict.fromkeys(entry.name for entries in lists for entry in entries)
+    worst = (w.name for w in (plan.blast_radius.affected if plan.blast_radius else ()))
+    ranked = dict.fromkeys((*(step.described for step in plan.steps), *worst, *names))
+    observed = [name for name in ranked if name in names][:MAX_NAMES]
+    for step, entries in zip(plan.steps, lists, strict=True):
+        kept = [entry for entry in entries if entry.name in observed]
+        kept += (
+            Affected(name=entry.name, how=entry.how, unobserved="TooMany")
+            for entry in entries
+            if entry.name not in observed
+        )
+        yield step.model_copy(update={"affects": tuple(kept[:MAX_AFFECTED])})
+
+
+def _as_read(
+    entry: Affected, step: PlanStep, draft: Draft, snapshots: Mapping[Workload, Snapshot]
+) -> Affected:
+    """Complete an entry with what reading its workload has shown."""
+    snapshot = snapshots.get(entry.workload)
+    if snapshot is None or snapshot.live is None:
+        is_needed = entry.how == "Eviction" and not entry.unobserved
+        return entry.model_copy(update={"unobserved": "Unreadable"}) if is_needed else entry
+    stuck = _stuck_pods(step, draft, snapshot) if entry.how == "Spec" else entry.unready_pods
+    return entry.model_copy(update={"pod_labels": "", "unready_pods": stuck})
+
+
+def _stuck_pods(step: PlanStep, draft: Draft, snapshot: Snapshot) -> tuple[str, ...]:
+    """Return the pods that would keep a StatefulSet from rolling out a step."""
+    kind, after = step.target.kind, draft.after or draft.live or {}
+    if kind != "StatefulSet" or not waits_for_ready_pods(after) or not wanted_pods(kind, after):
+        return ()
+    if not (step.changes_template or continued_rollout(kind, draft.changes, draft.live or {}).pods):
+        return ()
+    by_name = {pods.name_of(pod)[1]: pod for pod in snapshot.pods if gets_template(pod, after)}
+    stuck = (
+        name for name, pod in by_name.items() if name in snapshot.faults or not pods.is_ready(pod)
+    )
+    return tuple(sorted(stuck))[:MAX_LISTED]

@@ -1,0 +1,109 @@
+"""What a plan records about workloads: how a step affects them, and their health."""
+
+from __future__ import annotations
+
+from typing import Annotated, Literal
+
+from pydantic import Field
+
+from countersign.cluster.pods import Workload
+from countersign.schema.models import LeanModel, Model
+
+FAULT_LIMIT = 128
+MAX_LISTED = 32
+LABELS_LIMIT = 1024
+
+Names = Annotated[
+    tuple[str, ...],
+    Field(max_length=MAX_LISTED, json_schema_extra={"items": {"type": "string", "maxLength": 253}}),
+]
+How = Literal["Spec", "Configuration", "Unblocking", "Deletion", "Eviction", "Traffic"]
+
+
+class WorkloadState(Model):
+    """The health of a workload at one time."""
+
+    name: str = Field(description="For example, Deployment shop/web.", max_length=400)
+    ready: int = Field(description="The number of its ready pods.", ge=0)
+    desired: int = Field(description="The number of pods that it should have.", ge=0)
+    fault: str | None = Field(
+        default=None,
+        description="The most common reason why its pods are failing, for example "
+        "ImagePullBackOff. Absent if no pod is failing.",
+        max_length=FAULT_LIMIT,
+    )
+
+    @property
+    def described(self) -> str:
+        """The state in a sentence without a full stop."""
+        fault = f" ({self.fault})" if self.fault else ""
+        return f"{self.name} has {self.ready} of {self.desired} pods ready{fault}"
+
+
+class Endpoints(LeanModel):
+    """The ready pods that a Service sends traffic to, as counted when the plan was made."""
+
+    before: int | None = Field(
+        default=None,
+        description="Their number before the step. Absent if the Service is new, or had no "
+        "selector.",
+        ge=0,
+    )
+    after: int | None = Field(
+        default=None,
+        description="Their number after the step. Absent if that depends on an earlier step, or "
+        "if the Service has no selector.",
+        ge=0,
+    )
+    depends_on: int | None = Field(
+        default=None,
+        description="The index of an earlier step that changes those pods, or of a later step "
+        "without which the Service has none.",
+        ge=0,
+    )
+    required_ports: Names = Field(
+        default=(),
+        description="While the Service has one of these target ports, a pod counts only if it "
+        "declares or probes that port.",
+    )
+    undeclared_ports: Names = Field(
+        default=(), description="The new target ports that no selected pod declares or probes."
+    )
+    removed_ports: Names = Field(
+        default=(), description="The ports that the Service no longer offers to its clients."
+    )
+
+
+class Affected(LeanModel):
+    """A workload or Service in which a step takes effect."""
+
+    name: str = Field(description="For example, Deployment shop/web.", max_length=400)
+    how: How = Field(
+        description="Spec: the step changes the workload. Configuration: it changes an object that "
+        "the pods use. Unblocking: it changes an object that the workload may be waiting for. "
+        "Deletion: it deletes or evicts one pod. Eviction: it removes the pods from a node. "
+        "Traffic: it changes where a Service sends traffic."
+    )
+    unobserved: Literal["Unreadable", "TooMany"] | None = Field(
+        default=None, description="Why it is not observed. The step is then not verified."
+    )
+    pod_labels: str = Field(
+        default="",
+        description="A label selector for its pods. It is used in a large namespace, if the "
+        "workload itself cannot be read.",
+        max_length=LABELS_LIMIT,
+    )
+    unready_pods: Names = Field(
+        default=(),
+        description="For a Deletion: the pod, if it was not ready when the plan was made. For a "
+        "Spec: the pods that were not ready, and block the rollout of this StatefulSet.",
+    )
+    endpoints: Endpoints | None = Field(default=None, description="For a Service: its ready pods.")
+
+    @property
+    def workload(self) -> Workload:
+        return Workload.parse(self.name)
+
+    @property
+    def removes_pods(self) -> bool:
+        return self.how in ("Deletion", "Eviction")

@@ -1,0 +1,107 @@
+"""What a plan says about the workloads and Services in which its steps take effect."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from countersign.evidence.changed_workloads import all_affected
+from countersign.i18n.language import Language
+from countersign.i18n.phrase import Phrase
+from countersign.operations.model.plan import MAX_NAMES, Plan
+from countersign.operations.model.workloads import Endpoints
+from countersign.view.title import some
+
+_NAMED_SERVICES = 3
+
+
+def emptied_services(plan: Plan) -> list[str]:
+    """Return the Services that lose all their ready pods, even if only between two steps."""
+    services = _services(plan).items()
+    return [name for name, steps in services if any(e.before and e.after == 0 for e in steps)]
+
+
+def indirect_effects(plan: Plan, language: Language) -> Iterator[Phrase]:
+    """Yield the sentences about stuck pods, and about the pods of Services."""
+    if stuck := dict.fromkeys(pod for step in plan.steps for pod in step.replaces_stuck_pods or ()):
+        yield Phrase(
+            "Deletes pod {names} if it is not ready and blocks the rollout.",
+            "Deletes pods {names} if they are not ready and block the rollout.",
+        ).of(count=len(stuck), names=language.listed(stuck))
+    for name, steps in list(_services(plan).items())[:_NAMED_SERVICES]:
+        before, after, depends_on = steps[0].before, steps[-1].after, steps[-1].depends_on
+        if before is not None:
+            yield _counts(steps[-1]).of(
+                name=name, count=before, after=after or 0, step=(depends_on or 0) + 1
+            )
+        elif after and depends_on is None:
+            selects = Phrase(
+                "{name} selects {count} ready pod.", "{name} selects {count} ready pods."
+            )
+            yield selects.of(name=name, count=after)
+
+
+def _counts(last: Endpoints) -> Phrase:
+    if last.depends_on is not None:
+        return Phrase(
+            "{name} selects {count} ready pod before the change; afterward, that depends on "
+            "step {step}.",
+            "{name} selects {count} ready pods before the change; afterward, that depends on "
+            "step {step}.",
+        )
+    if last.after is None:
+        return Phrase(
+            "{name} selects {count} ready pod before the change, and has no selector afterward.",
+            "{name} selects {count} ready pods before the change, and has no selector afterward.",
+        )
+    return Phrase(
+        "{name} selects {count} ready pod before the change, and {after} afterward.",
+        "{name} selects {count} ready pods before the change, and {after} afterward.",
+    )
+
+
+def affected_warnings(plan: Plan, language: Language) -> Iterator[Phrase]:
+    for name, steps in _services(plan).items():
+        last = steps[-1]
+        if ports := last.undeclared_ports:
+            text = Phrase(
+                "No pod of {name} declares port {ports}. Check that the pods listen there."
+            )
+            yield text.of(name=name, ports=language.listed(ports))
+        elif last.after == 0 and not steps[0].before and last.depends_on is None:
+            yield Phrase("{name} has no ready pod after this change.").of(name=name)
+        if ports := last.removed_ports:
+            text = Phrase("Clients can no longer reach {name} on port {ports}.")
+            yield text.of(name=name, ports=language.listed(ports))
+    entries = list(all_affected(plan))
+    stuck = {
+        entry.name: entry.unready_pods
+        for index, entry in entries
+        if entry.how == "Spec" and entry.unready_pods and not plan.steps[index].replaces_stuck_pods
+    }
+    for name, pods in stuck.items():
+        yield Phrase(
+            "The rollout of {name} waits for pods that are not ready: {pods}. Delete them after "
+            "the change. A request does that itself only if verification is on, and its service "
+            "account may delete pods."
+        ).of(name=name, pods=language.listed(pods))
+    if unread := [entry.name for _, entry in entries if entry.unobserved == "Unreadable"]:
+        yield Phrase(
+            "{names} is not observed, because the request cannot read it. The result "
+            "will not be verified.",
+            "{names} are not observed, because the request cannot read them. The result "
+            "will not be verified.",
+        ).of(count=len({*unread}), names=some(unread, language))
+    if any(entry.unobserved == "TooMany" for _, entry in entries):
+        text = Phrase(
+            "Only {limit} of the affected workloads are observed, so the result will not "
+            "be verified."
+        )
+        yield text.of(limit=MAX_NAMES)
+
+
+def _services(plan: Plan) -> dict[str, list[Endpoints]]:
+    services: dict[str, list[Endpoints]] = {}
+    for _, entry in all_affected(plan):
+        if entry.endpoints is not None:
+            services.setdefault(entry.name, []).append(entry.endpoints)
+    return services
