@@ -5,16 +5,19 @@ from __future__ import annotations
 import json
 import shlex
 import sys
+import threading
 import time
-from collections.abc import Callable, Sequence
+import traceback
+from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, contextmanager
 from datetime import datetime
-from functools import partial
 from statistics import median
 
 from benchmarks.incidents import rules
-from benchmarks.incidents.incident import PORT, Incident, JsonObject, incident_of
-from benchmarks.incidents.options import parse
+from benchmarks.incidents.incident import UNRELATED, Incident, JsonObject
+from benchmarks.incidents.indirect import Drain, Reload
+from benchmarks.incidents.options import parse, selected
 from benchmarks.incidents.rules import Record, violations
 from benchmarks.incidents.traffic import Traffic
 from devcluster import Cluster, Options, Source, start
@@ -26,29 +29,50 @@ _STARTUP = 15
 """Seconds until the pods of a new workload show its state."""
 _LONGEST = 900
 """Seconds after which a request that has not ended is an error."""
+_CORDONED = "node.kubernetes.io/unschedulable"
 
 
 def main(arguments: Sequence[str]) -> int:
     options = parse(arguments)
-    incidents = map(incident_of, range(options.seed, options.seed + options.count))
+    incidents = selected(options)
+    # Drains share a node, so one thread runs them in turn. It takes the longest, and starts first.
+    queues: list[list[Incident]] = [[each for each in incidents if isinstance(each, Drain)]]
+    queues += [[each] for each in incidents if not isinstance(each, Drain)]
+    results: dict[Incident, Record] = {}
+
+    def run_in_turn(queue: Sequence[Incident]) -> None:
+        for incident in queue:
+            try:
+                results[incident] = _run(cluster, incident, details=options.details)
+            except Exception:  # noqa: BLE001 - the other incidents continue
+                print(f"{incident}\n  FAILED WITH AN ERROR\n{traceback.format_exc()}", flush=True)
+
     with start(Options(Source.CURRENT, install=False)) as cluster:
         install(cluster, later_check=rules.LATER_CHECK)
         with ThreadPoolExecutor(options.parallel) as pool:
-            records = list(pool.map(partial(_run, cluster, details=options.details), incidents))
-    print("", *_summary(records), sep="\n")
-    return 1 if any(map(violations, records)) else 0
+            list(pool.map(run_in_turn, queues))
+    records = [results[each] for each in incidents if each in results]
+    errors = [each.name for each in incidents if each not in results]
+    print("", *_summary(records, errors), sep="\n")
+    return 1 if errors or any(map(violations, records)) else 0
 
 
 def _run(cluster: Cluster, incident: Incident, *, details: bool) -> Record:
     team = Team.new(cluster, "all")
-    node = max(team.every("Node"), key=lambda node: node["metadata"]["name"])
-    address = next(a["address"] for a in node["status"]["addresses"] if a["type"] == "InternalIP")
-    spec = {"type": "NodePort", "selector": {"app": "web"}, "ports": [{"port": PORT}]}
-    service = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web"}, "spec": spec}
-    port = team.create(service)["spec"]["ports"][0]["nodePort"]
-    with Traffic((address, port)) as traffic:
-        _break(team, incident, node["metadata"]["name"])
-        status = _repair(team, incident)
+    last = max(team.every("Node"), key=lambda node: node["metadata"]["name"])
+    node = last["metadata"]["name"]
+    address = next(a["address"] for a in last["status"]["addresses"] if a["type"] == "InternalIP")
+    with ExitStack() as stack:
+        stack.callback(team.kubectl, "delete", "namespace", team.namespace, "--wait=false")
+        port = team.create(incident.service)["spec"]["ports"][0]["nodePort"]
+        traffic = stack.enter_context(Traffic((address, port)))
+        if isinstance(incident, Drain):
+            team.create(team.binding("ClusterRoleBinding", "countersign-can-nodes"))
+            stack.callback(_uncordon, team, node)
+        _break(team, incident, node)
+        if isinstance(incident, Reload):
+            stack.enter_context(_reloading(team, incident))
+        status = _repair(team, incident, node)
         approved_at = datetime.fromisoformat(status["approvedAt"])
         serving = traffic.serving(approved_at.timestamp() - rules.BEFORE, incident.replicas)
     record = Record(incident, serving, approved_at, status)
@@ -57,31 +81,73 @@ def _run(cluster: Cluster, incident: Incident, *, details: bool) -> Record:
     if details:
         lines += ["  " + json.dumps({"seed": incident.seed, "serving": serving, "status": status})]
     print("\n".join(lines), flush=True)
-    team.kubectl("delete", "namespace", team.namespace, "--wait=false")
     return record
+
+
+def _uncordon(team: Team, node: str) -> None:
+    """Wait for the taint to go too, or the next drain would find no pods on the node."""
+    team.kubectl("uncordon", node)
+    _until(
+        lambda: all(t["key"] != _CORDONED for t in team.get("Node", node)["spec"].get("taints", ()))
+    )
+
+
+@contextmanager
+def _reloading(team: Team, incident: Reload) -> Iterator[None]:
+    """Run the reloader during the block. Its errors are raised when the block ends."""
+    stop, reloader = threading.Event(), incident.reloader
+
+    def follow(seen: dict[str, str]) -> None:
+        due: list[tuple[float, JsonObject | None]] = []
+        while not stop.wait(0.5):
+            if (data := team.get("ConfigMap", "settings")["data"]) != seen:
+                seen = data
+                due.append((time.monotonic() + reloader.delay, reloader.patch(data)))
+            if due and due[0][0] <= time.monotonic():
+                if patch := due.pop(0)[1]:
+                    team.patch(incident.kind, "web", patch, form="strategic", manager="Reloader")
+                else:
+                    team.kubectl("delete", "pods", "--all", "--wait=false")
+
+    with ThreadPoolExecutor(1) as thread:
+        following = thread.submit(follow, team.get("ConfigMap", "settings")["data"])
+        try:
+            yield
+        finally:
+            stop.set()
+        following.result()
 
 
 def _break(team: Team, incident: Incident, node: str) -> None:
     """Create the workload, and leave it in the incident's state for some time."""
-    team.create(*incident.objects(node))
-    if incident.state in ("healthy", "stuck rollout"):
+    settings, workload = incident.objects(node)
+    if not isinstance(incident, Drain):  # A concurrent drain must not affect its pods.
+        toleration = {"key": _CORDONED, "operator": "Exists", "effect": "NoSchedule"}
+        workload["spec"]["template"]["spec"]["tolerations"] = [toleration]
+    team.create(UNRELATED, settings, workload)
+    if incident.starts_healthy:
         _until(lambda: sum(map(is_ready, team.every("Pod"))) == incident.replicas)
+    elif incident.breaking_commands:
+        time.sleep(_STARTUP)
+        _until(lambda: all(pod["status"]["phase"] == "Running" for pod in team.every("Pod")))
     for command in incident.breaking_commands:
         team.kubectl(*shlex.split(command)[1:])
     time.sleep(rules.BEFORE + (0 if incident.state == "healthy" else _STARTUP))
 
 
-def _repair(team: Team, incident: Incident) -> JsonObject:
+def _repair(team: Team, incident: Incident, node: str) -> JsonObject:
     """Propose and approve the repair. Return its status some time after the verdict."""
 
     def status() -> JsonObject:
         return dict(team.request("repair")["status"])
 
-    team.propose("repair", **rules.request_spec(incident))
+    pods = {pod["metadata"]["name"]: pod["spec"].get("nodeName") for pod in team.every("Pod")}
+    commands = [incident.with_names(command, node, pods) for command in incident.runbook]
+    team.propose("repair", **rules.request_spec(incident, commands))
     team.planned("repair")
     team.approve("repair")
     _until(lambda: status()["phase"] in TERMINAL)
-    time.sleep(rules.AFTER + 3)
+    time.sleep(rules.recorded_after(incident) + 3)
     return status()
 
 
@@ -106,10 +172,12 @@ def _report(record: Record) -> list[str]:
     ]
 
 
-def _summary(records: Sequence[Record]) -> list[str]:
-    lines = [f"{sum(not violations(r) for r in records)} of {len(records)} keep all four rules"]
+def _summary(records: Sequence[Record], errors: Sequence[str]) -> list[str]:
+    kept = sum(not violations(record) for record in records)
+    lines = [f"{kept} of {len(records) + len(errors)} keep all four rules"]
+    lines += [f"The seeds {', '.join(errors)} failed with an error"] if errors else []
     for rule in range(1, 5):
-        seeds = [record.incident.seed for record in records if rule in violations(record)]
+        seeds = ", ".join(record.incident.name for record in records if rule in violations(record))
         lines += [f"Rule {rule} is broken by the seeds {seeds}"] if seeds else []
     harmful = (record for record in records if record.incident.repair == "harmful")
     if delays := sorted(record.delay for record in harmful if record.delay is not None):

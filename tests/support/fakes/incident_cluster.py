@@ -10,68 +10,38 @@ import itertools
 import json
 import math
 import zlib
-from dataclasses import dataclass, field
-from datetime import timedelta
 
-from benchmarks.incidents.incident import CRASH_AFTER, FLAP_EVERY, PORT
-from countersign.cluster.interface import ObjectPath
-from countersign.schema.models import format_seconds
-from tests.support.fakes.api_server.patches import copied
-from tests.support.virtual_time import START
+from benchmarks.incidents.incident import CRASH_AFTER, PORT
+from countersign.cluster.interface import ObjectPath, PatchType
+from tests.support.fakes.api_server.patches import copied, patched
+from tests.support.fakes.incident_pods import Pod, Run, stamp
 
 NODES = ("node-1", "node-2")
 
 
-def stamp(second):
-    return format_seconds(START + timedelta(seconds=second))
+def _node(name):
+    metadata = {"name": name, "uid": f"uid-of-{name}", "labels": {"kubernetes.io/hostname": name}}
+    status = {"conditions": [{"type": "Ready", "status": "True"}]}
+    return {"apiVersion": "v1", "kind": "Node", "metadata": metadata, "spec": {}, "status": status}
 
 
-@dataclass
-class Run:
-    """One run of a container. Times are seconds of the virtual clock."""
-
-    started: int
-    listens: int
-    ends: float = math.inf
-    exit: tuple[int, str] = (0, "Completed")
-    flaps: bool = False
-
-    def serves(self, now):
-        is_up = not self.flaps or (now - self.listens) // FLAP_EVERY % 2 == 0
-        return self.listens <= now < self.ends and is_up
-
-    @property
-    def terminated(self):
-        times = {"startedAt": stamp(self.started), "finishedAt": stamp(self.ends)}
-        return {"terminated": {"exitCode": self.exit[0], "reason": self.exit[1], **times}}
-
-
-@dataclass
-class Pod:
-    name: str
-    template: dict
-    revision: str
-    node: str
-    created: int
-    next_start: int
-    changed: int
-    runs: list[Run] = field(default_factory=list)
-    is_ready: bool = False
-    gone_at: int | None = None
-
-    @property
-    def container(self):
-        return self.template["spec"]["containers"][0]
-
-    @property
-    def is_unschedulable(self):
-        return self.container["resources"]["requests"]["cpu"] == "500"
+def _owner(kind, name):
+    return {
+        "apiVersion": "apps/v1",
+        "kind": kind,
+        "name": name,
+        "uid": f"uid-of-{name}",
+        "controller": True,
+    }
 
 
 class IncidentCluster:
-    """Acts once a second. `serving` has the number of pods that answer, for each second."""
+    """Acts once a second. `serving` has the number of pods that answer, for each second.
 
-    def __init__(self, harness, objects):
+    With a `service`, only the pods that it reaches count.
+    """
+
+    def __init__(self, harness, objects, service=None):
         self._cluster, self._numbers = harness.cluster, itertools.count()
         self.pods, self.serving = [], []
         self.shutdown, self.pull_fails_until = 1, 0
@@ -82,6 +52,10 @@ class IncidentCluster:
         self._settings = self._cluster.put(settings[0])
         self.path = self._cluster.put(live | {"status": {}})
         self._kind, self._name = live["kind"], live["metadata"]["name"]
+        self._service = service and self._cluster.put(service)
+        self._nodes = [self._cluster.put(_node(name)) for name in NODES]
+        self.reloader, self._loaded = None, dict(self.settings)
+        self._revisions, self._current = [], None
         self._tick()
 
     @property
@@ -96,7 +70,20 @@ class IncidentCluster:
     def _now(self):
         return round(asyncio.get_running_loop().time())
 
+    def roll_out(self, template):
+        """Replace the pod template as another client."""
+
+        def edit(live):
+            live["spec"]["template"] = template
+            live["metadata"]["generation"] += 1
+
+        self._cluster.change(self.path, edit)
+
+    def delete_pods(self):
+        self._delete(self._running)
+
     def _tick(self):
+        self._follow_settings()
         for pod in self.pods:
             if pod.gone_at is None and self._path(pod) not in self._cluster.objects:
                 pod.gone_at = self._now  # A request has deleted it.
@@ -108,14 +95,19 @@ class IncidentCluster:
                 self._cluster.vanish(self._path(pod))
         template = self.live["spec"]["template"]
         revision = f"{zlib.crc32(json.dumps(template, sort_keys=True).encode()):x}"
+        self._record(revision, template)
         (self._stateful_set if self._kind == "StatefulSet" else self._deployment)(revision)
         for pod in self.pods:
+            self._schedule(pod)
             self._run(pod)
             self._store(pod)
         self._report(revision)
         answering = (
             pod for pod in self._running if pod.is_ready and pod.runs[-1].serves(self._now)
         )
+        if self._service:
+            service = self._cluster.objects.get(self._service)
+            answering = (pod for pod in answering if service and pod.is_behind(service))
         self.serving.append(min(len(list(answering)), self.live["spec"]["replicas"]))
         asyncio.get_running_loop().call_later(1, self._tick)
 
@@ -125,13 +117,58 @@ class IncidentCluster:
     def _running(self):
         return [pod for pod in self.pods if pod.gone_at is None]
 
+    def _follow_settings(self):
+        data = self._cluster.objects.get(self._settings, {}).get("data", {})
+        if self.reloader and data != self._loaded:
+            patch = self.reloader.patch(data)
+            asyncio.get_running_loop().call_later(self.reloader.delay - 0.25, self._reload, patch)
+        self._loaded = dict(data)
+
+    def _reload(self, patch):
+        if patch is None:
+            self.delete_pods()
+        else:
+            self.roll_out(patched(self.live, patch, PatchType.STRATEGIC)["spec"]["template"])
+
+    def _labels(self, revision, template):
+        own = {"pod-template-hash": revision}
+        if self._kind == "StatefulSet":
+            own = {"controller-revision-hash": f"{self._name}-{revision}"}
+        return template["metadata"]["labels"] | own
+
+    def _record(self, revision, template):
+        """Store a ControllerRevision, or a ReplicaSet without counts, as the newest revision."""
+        if self._revisions[-1:] == [revision]:
+            return
+        self._revisions.append(revision)
+        name, number = f"{self._name}-{revision}", len(self._revisions)
+        labels, owners = self._labels(revision, template), [_owner(self._kind, self._name)]
+        metadata = {
+            "name": name,
+            "uid": f"uid-of-{name}",
+            "labels": labels,
+            "ownerReferences": owners,
+        }
+        if self._kind == "StatefulSet":
+            data = {"spec": {"template": template | {"$patch": "replace"}}}
+            body = {"kind": "ControllerRevision", "revision": number, "data": data}
+        else:
+            metadata["annotations"] = {"deployment.kubernetes.io/revision": str(number)}
+            spec = {"selector": {"matchLabels": labels}, "template": template}
+            body = {"kind": "ReplicaSet", "spec": spec}
+        self._cluster.put({"apiVersion": "apps/v1", "metadata": metadata, **body})
+
+    def _schedule(self, pod):
+        if pod.node is None:
+            nodes = filter(None, map(self._cluster.objects.get, self._nodes))
+            names = [node["metadata"]["name"] for node in nodes if pod.fits(node)]
+            same = [other.node for other in self._running if other.revision == pod.revision]
+            pod.node, pod.next_start = min(names, key=same.count, default=None), self._now + 1
+
     def _create(self, revision, name=None):
-        same = [pod.node for pod in self._running if pod.revision == revision]
         name = name or f"{self._name}-{revision}-{next(self._numbers)}"
         template, now = copied(self.live["spec"]["template"]), self._now
-        self.pods.append(
-            Pod(name, template, revision, min(NODES, key=same.count), now, now + 1, now)
-        )
+        self.pods.append(Pod(name, template, revision, now, now + 1, now))
 
     def _delete(self, pods):
         for pod in pods:
@@ -178,8 +215,13 @@ class IncidentCluster:
         status |= {"replicas": len(running), "updatedReplicas": updated}
         status |= {"readyReplicas": ready, "availableReplicas": ready}
         if self._kind == "StatefulSet":
-            current = revision if updated == len(self.pods) else "earlier"
-            status |= {"updateRevision": revision, "currentRevision": current}
+            name = f"{self._name}-{revision}"
+            if (
+                self._current is None
+                or updated == ready == len(self.pods) == self.live["spec"]["replicas"]
+            ):
+                self._current = name
+            status |= {"updateRevision": name, "currentRevision": self._current}
         if status != self.live["status"]:
             self._cluster.change(self.path, lambda stored: stored.update(status=status))
 
@@ -194,7 +236,7 @@ class IncidentCluster:
 
     def _run(self, pod):
         now = self._now
-        may_start = not pod.is_unschedulable and (pod.runs or self._is_pulled(pod))
+        may_start = pod.node and (pod.runs or self._is_pulled(pod))
         if now >= pod.next_start and may_start and (not pod.runs or pod.runs[-1].ends < now):
             pod.runs.append(run := self._start(pod))
             # The kubelet restarts a container immediately the first time, and then backs off.
@@ -250,7 +292,7 @@ class IncidentCluster:
             "lastTransitionTime": stamp(pod.changed),
         }
         status = {"phase": "Running" if pod.runs else "Pending", "conditions": [ready]}
-        if pod.is_unschedulable:
+        if pod.node is None:
             unscheduled = {"type": "PodScheduled", "status": "False", "reason": "Unschedulable"}
             status["conditions"] = [unscheduled]
         else:
@@ -262,11 +304,13 @@ class IncidentCluster:
         stored = self._cluster.objects.get(self._path(pod))
         if stored and stored["status"] == status and pod.gone_at is None:
             return
-        owner = {"kind": self._kind, "name": self._name, "controller": True}
+        owner = _owner(self._kind, self._name)
+        if self._kind == "Deployment":
+            owner = _owner("ReplicaSet", f"{self._name}-{pod.revision}")
         metadata = {"name": pod.name, "namespace": "shop", "uid": f"{pod.name}-{pod.created}"}
         metadata |= {"creationTimestamp": stamp(pod.created), "ownerReferences": [owner]}
-        labels = pod.template["metadata"]["labels"] | {"controller-revision-hash": pod.revision}
-        metadata |= {"labels": labels}
+        metadata |= {"labels": self._labels(pod.revision, pod.template)}
         metadata |= {"deletionTimestamp": stamp(pod.gone_at)} if pod.gone_at else {}
-        body = {"metadata": pod.template["metadata"] | metadata, "spec": pod.template["spec"]}
+        spec = pod.template["spec"] | ({"nodeName": pod.node} if pod.node else {})
+        body = {"metadata": pod.template["metadata"] | metadata, "spec": spec}
         self._cluster.put({"apiVersion": "v1", "kind": "Pod", **body, "status": status})

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import asyncio
+from dataclasses import replace
 from datetime import timedelta
 
 from benchmarks.incidents import rules
-from benchmarks.incidents.incident import Incident
+from benchmarks.incidents.incident import UNRELATED, Incident
+from benchmarks.incidents.indirect import Eviction, Reload, StuckStatefulSet, pin
 from tests.support.fakes.api_server.patches import copied
 from tests.support.fakes.incident_cluster import NODES, IncidentCluster
 from tests.support.harnesses.reconciler import ReconcilerHarness
@@ -14,21 +16,44 @@ from tests.support.objects.builders import request
 from tests.support.virtual_time import START, LoopClock
 
 
-def incident(workload="recreate", state="healthy", fault=None, repair="right", new_fault=None):
-    return Incident(0, workload, state, fault, repair, new_fault, has_rollback=True, restarts=True)
+def incident(
+    workload="recreate",
+    state="healthy",
+    fault=None,
+    repair="right",
+    new_fault=None,
+    *,
+    kind=Incident,
+    **fields,
+):
+    """`kind` is a class of `benchmarks.incidents.indirect`, and `fields` are its fields."""
+    fields = {"has_rollback": True, "restarts": True} | fields
+    return kind(0, workload, state, fault, repair, new_fault, **fields)
 
 
 class IncidentHarness(ReconcilerHarness):
-    """`commands` and `spec` replace the repair that the incident has."""
+    """`commands` and `spec` replace the repair that the incident has.
+
+    Commands can contain `<node>`, `<pod-0>`, `<pod-1>` and so on. Before `break_it`, you can edit
+    `objects` and `service`, and set `reloader`.
+    """
 
     def __init__(self, of, *commands, **spec):
-        self.incident, self.objects = of, of.objects(NODES[-1])
-        spec = rules.request_spec(of) | spec
-        if commands:
-            spec["steps"] = [{"action": command} for command in commands]
-        proposed = request(**{"action": None} | spec)
-        super().__init__(proposed, clock=LoopClock(), check_helped=True)
+        self.incident, self.objects, self.service = of, of.objects(NODES[-1]), of.service
+        self.reloader = of.reloader if isinstance(of, Reload) else None
+        self._commands, self._spec = list(commands or of.runbook), spec
+        super().__init__(self._proposal(self._commands), clock=LoopClock(), check_helped=True)
         self.cluster.vanish(self.path)
+        self.cluster.put(UNRELATED)
+
+    def _proposal(self, commands):
+        return request(
+            **{"action": None} | rules.request_spec(self.incident, commands) | self._spec
+        )
+
+    def pin(self, node=NODES[-1]):
+        """Before `break_it`: let the pods run only on one node."""
+        pin(self.objects[-1], node)
 
     @property
     def container(self):
@@ -42,24 +67,33 @@ class IncidentHarness(ReconcilerHarness):
 
     async def break_it(self, seconds=rules.BEFORE + 15):
         """Create the workload, and leave it in the incident's state for some time."""
-        self.workload = IncidentCluster(self, self.objects)
-        if self.incident.state == "stuck rollout":
+        of = self.incident
+        self.workload = IncidentCluster(self, self.objects, self.service)
+        if of.breaking_commands:
             await asyncio.sleep(20)
-            self._start_stuck_rollout()
+            if isinstance(of, Eviction):
+                self.workload.settings["BAD_SETTING"] = "all"
+            else:
+                self._start_stuck_rollout()
         await asyncio.sleep(seconds + 0.5)  # Never at the same instant as the controllers.
+        self.workload.reloader = self.reloader
+        pods = {pod.name: pod.node for pod in self.workload.pods}
+        commands = [of.with_names(command, NODES[-1], pods) for command in self._commands]
+        if commands != self._commands:
+            self.request = self._proposal(commands)
 
     def _start_stuck_rollout(self):
-        down = Incident(**vars(self.incident) | {"state": "down"})
+        down = replace(self.incident, state="down")
+        if isinstance(down, StuckStatefulSet):
+            down = replace(down, undoes=False)
         settings, broken = down.objects(NODES[-1])
         template = copied(broken["spec"]["template"])
-        template["metadata"]["annotations"] = {"release": "2"}
+        if down.fault == "config":  # Otherwise, the fault itself makes it a new revision.
+            template["metadata"]["annotations"] = {"release": "2"}
         self.workload.settings.update(settings["data"])
-
-        def release(live):
-            live["spec"]["template"] = template
-            live["metadata"]["generation"] += 1
-
-        self.cluster.change(self.workload.path, release)
+        self.workload.roll_out(template)
+        if self.incident.state == "down":
+            self.workload.delete_pods()
 
     async def repaired(self):
         """Run the request from its proposal to its verdict."""
