@@ -130,7 +130,7 @@ def service_progress(
     if not has_selector(snapshot.live):
         return Progress("unverified", f"{snapshot.workload.described} has no selector")
     if snapshot.ready and snapshot.doubt:
-        return Progress("unverified", f"{state}, but {snapshot.doubt}")
+        return Progress("unverified", f"{state}; {snapshot.doubt}")
     if snapshot.ready:
         return Progress("unverified" if snapshot.faults else "done", state)
     before = baseline.ready if baseline else next((e.before for e in snapshot.planned), None)

@@ -203,7 +203,7 @@ class Verifier:
             leaves, back = self.step.operation.leaves, back and f" ({back} undoes it)"
             return f"{leaves}{back}" if leaves else ""
         if self.step.target.kind == "Service" and not self.step.is_deletion:
-            return back and f"to undo it: {back}"
+            return back and f"To undo it: {back}"
         if self.step.operation.restores_revision:
             # Its undo would restore the broken revision.
             return "Kubernetes continues to apply the change"

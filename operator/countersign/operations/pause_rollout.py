@@ -75,7 +75,7 @@ class ResumeRollout(_Paused):
 
     def affected_pods(self, changes: Sequence[Change], live: JsonObject) -> AffectedPods:
         return AffectedPods(
-            disruption=affected_pods.continued_rollout(self.one.kind, changes, live)
+            disruption=affected_pods.continued_rollout(self.one.kind, self.changes(live), live)
         )
 
     def summary(self, live: JsonObject) -> str:

@@ -152,7 +152,8 @@ async def test_a_drain_that_times_out_reports_what_it_has_seen_and_what_stays(
         harness.cluster.put(live)
     await harness.approve()
     harness.cluster.faults["evict"].extend([ApiError("a budget", code=429)] * 99)
-    harness.cluster.faults["select"].extend([None, None, *[fault] * 99])
+    before_the_first_poll = [None] * 4  # Two lists for the baseline, and two for the step.
+    harness.cluster.faults["select"].extend([*before_the_first_poll, *[fault] * 99])
     with capture_logs() as logs:
         await harness.reconcile()
     assert harness.message.partition(" (spec.verify.timeout)")[2] == end

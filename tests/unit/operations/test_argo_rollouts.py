@@ -265,6 +265,6 @@ async def test_the_template_of_a_deployment_affects_the_rollout_that_refers_to_i
     deployment["spec"]["replicas"], deployment["status"] = 0, {}
     made.cluster.put(deployment)
     change = patch({"spec": {"template": {"metadata": {"annotations": {"a": "b"}}}}})
-    radius, _ = await measure(made.api, [(change, await change.plan(made.api))])
+    radius, *_ = await measure(made.api, [(change, await change.plan(made.api))])
     assert radius.workloads == workloads
     assert (radius.unknown is None) is bool(workloads)

@@ -17,8 +17,8 @@ POD = ObjectPath("v1", "pods", "shop", "db-0")
 RELEASE = [{"action": "kubectl set image statefulset/db main=db:2"}]
 
 
-def stateful_set(image="db:1"):
-    """Its pod has ``image``. Only db:1 becomes ready, and only a ready pod is replaced."""
+def stateful_set():
+    """Only db:1 becomes ready, and only a ready pod is replaced."""
     spec = {"action": None, "steps": RELEASE, "rollbackOnFailure": True}
     harness = ReconcilerHarness(clock=LoopClock(), verify={"timeout": "10s"}, **spec)
     cluster, labels = harness.cluster, {"app": "db"}
@@ -47,7 +47,7 @@ def stateful_set(image="db:1"):
         cluster.change(path, lambda stored: stored.update(status=status))
         asyncio.get_running_loop().call_later(1, tick)
 
-    start(image, after(-3600))
+    start("db:1", after(-3600))
     tick()
     return harness
 
@@ -74,10 +74,15 @@ async def test_a_stuck_pod_is_deleted_as_an_operation_of_its_own():
 @pytest.mark.parametrize("obstacle", ["not approved", "older", "forbidden", "not allowed"])
 @in_virtual_time
 async def test_a_stuck_pod_that_may_not_be_deleted_is_left_to_the_user(obstacle):
-    harness = stateful_set("db:0" if obstacle == "older" else "db:1")
+    harness = stateful_set()
     cluster = harness.cluster
     cluster.allowed_operations = ("SetImage",) if obstacle == "not approved" else None
     await harness.approve()
+    if obstacle == "older":  # It breaks after the plan was made, so the plan does not name it.
+        pod = cluster.objects[POD]
+        pod["spec"]["containers"][0]["image"] = "db:0"
+        pod["metadata"]["labels"]["controller-revision-hash"] = "db:0"
+        pod["status"]["conditions"][0]["status"] = "False"
     cluster.allowed_operations = ("SetImage",) if obstacle == "not allowed" else None
     cluster.faults["delete"].extend([forbidden()] * 50 if obstacle == "forbidden" else [])
     state = await recovery(harness)

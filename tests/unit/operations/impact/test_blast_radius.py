@@ -130,7 +130,7 @@ def draft(
 
 async def measured(cluster: Lists, *drafts: tuple[Operation, Draft]) -> MeasuredRadius:
     """The blast radius without ``affected``, which must agree with ``workloads``."""
-    radius, _ = await measure(cast("Api", cluster), drafts)
+    radius, *_ = await measure(cast("Api", cluster), drafts)
     for each, line in zip(radius.affected, radius.workloads, strict=True):
         assert line.startswith(f"{each.name}: {each.pods} pod" if each.pods else each.name)
         assert each.all_replicas is line.endswith("all ready replicas")

@@ -340,8 +340,13 @@ PATCHES: dict[str, tuple[tuple[Operation, tuple[Change, ...]], Json, tuple[int, 
     ),
     "a strategy alone takes nothing": (
         _patch("Deployment", ("spec.strategy.type", "Recreate")),
-        _live(),
+        _live() | {"status": _live()["status"] | {"updatedReplicas": 4}},
         (0, False),
+    ),
+    "a strategy lets a pending rollout replace the other pods": (
+        _patch("Deployment", ("spec.strategy.rollingUpdate.maxUnavailable", "1")),
+        _live() | {"status": _live()["status"] | {"updatedReplicas": 1}},
+        (3, False),
     ),
     "resuming by patch is resuming": (
         _patch("Deployment", ("spec.paused", None)),
