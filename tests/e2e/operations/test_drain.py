@@ -7,7 +7,14 @@ from typing import Any
 import pytest
 
 from tests.support.cluster.team import JsonObject, Team, condition
-from tests.support.objects.workloads import disruption_budget, node, on_node, pod, workload
+from tests.support.objects.workloads import (
+    disruption_budget,
+    node,
+    on_node,
+    pod,
+    spare_node,
+    workload,
+)
 
 REQUEST = "drain-it"
 REPLICA_SET = {
@@ -71,6 +78,7 @@ def held_up(team: Team) -> None:
 
 
 def test_a_drain_evicts_pods_but_not_those_of_a_daemonset(busy: Team) -> None:
+    busy.add(spare_node(busy.node))
     agents = pods_there(busy, "agent")
     busy.propose(REQUEST, operation=operation(busy, **DRAIN))
     status = busy.planned(REQUEST)
@@ -87,7 +95,7 @@ def test_a_drain_evicts_pods_but_not_those_of_a_daemonset(busy: Team) -> None:
 def test_a_drain_continues_once_the_budget_allows_it(busy: Team) -> None:
     held_up(busy)
     assert len(pods_there(busy, "web")) == 1
-    busy.patch("PodDisruptionBudget", "web", {"spec": {"minAvailable": 0}})
+    busy.add(spare_node(busy.node))
     status = busy.ended(REQUEST)
     assert status["phase"] == "Succeeded", status["message"]
     assert pods_there(busy, "web") == set()
@@ -111,6 +119,7 @@ def test_a_drain_that_a_budget_blocks_names_the_budget_and_can_be_canceled(busy:
 
 
 def test_a_pod_that_keeps_a_namespace_from_being_deleted_holds_no_drain(busy: Team) -> None:
+    busy.add(spare_node(busy.node))
     other = Team.new(busy.cluster, account="none")
     stuck = pod("stuck", node=busy.node, owner=REPLICA_SET)
     stuck["metadata"]["finalizers"] = ["example.com/never-removed"]

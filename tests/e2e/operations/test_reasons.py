@@ -105,17 +105,15 @@ def test_a_release_that_is_paused_before_it_was_complete_is_a_failure(team: Team
     assert (verified["status"], verified["reason"]) == ("False", "Superseded")
 
 
-def test_a_stateful_set_that_waits_for_a_broken_pod_reports_which_one_to_delete(team: Team) -> None:
+def test_the_repair_of_a_stateful_set_deletes_the_broken_pod_that_it_waits_for(team: Team) -> None:
     team.add(workload("StatefulSet", replicas=2))
     broken = {"spec": {"template": {"spec": NOWHERE}}}
     team.patch("StatefulSet", "web", broken)
     the_new_pods(team, 1)
     action = "kubectl rollout undo statefulset/web"
-    message = team.executed(REQUEST, action=action, verify={"timeout": "3s"})["message"]
-    delete = f"kubectl delete pod/web-1 --namespace={team.namespace}"
-    assert delete in message, message
-    assert "undoes it" not in message
-    assert team.executed("delete-it", action=delete)["phase"] == "Succeeded"
+    status = team.executed(REQUEST, action=action)
+    assert status["phase"] == "Succeeded", status["message"]
+    assert status["plan"]["steps"][-1]["replacesStuckPods"] == ["web-1"]
     team.settled(kind="StatefulSet")
 
 

@@ -21,7 +21,7 @@ from tests.support.cluster.caller import Answer, Caller, JsonObject, place
 from tests.support.cluster.pod_accounts import request_token
 from tests.support.cluster.team import EXECUTOR, Team
 from tests.support.cluster.users import RBAC
-from tests.support.objects.workloads import node, on_node, workload
+from tests.support.objects.workloads import node, on_node, spare_node, workload
 
 pytestmark = [pytest.mark.core, pytest.mark.oldest]
 _CREDENTIALS = "or change its protection with these credentials"
@@ -130,10 +130,12 @@ def test_an_approved_drain_evicts_pods_of_a_protected_namespace(shop: Team) -> N
     with unprotected(shop):
         shop.add(body)
     [before] = shop.every("Pod", "app=drained")
+    team.add(spare_node(team.node))
     executor = {"kind": "ServiceAccount", "name": EXECUTOR, "namespace": team.namespace}
     with may_drain(shop, executor):
         ended = team.executed("drain", action=f"kubectl drain {team.node} --ignore-daemonsets")
     assert ended["phase"] == "Succeeded", ended
+    assert f"Deployment {shop.namespace}/drained is not observed" in ended["message"]
     assert shop.find("Pod", before["metadata"]["name"]) is None
     team.clean_up()
 

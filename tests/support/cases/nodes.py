@@ -7,7 +7,7 @@ from typing import Any
 
 from tests.support.cases.case import Case
 from tests.support.cluster.team import JsonObject, Team
-from tests.support.objects.workloads import node, on_node, workload
+from tests.support.objects.workloads import node, preferring, workload
 
 _CAN = "countersign-can-nodes"
 
@@ -22,7 +22,7 @@ def _own_node(name: str, **spec: Any) -> Callable[[Team], tuple[JsonObject, ...]
 
 def _node_with_a_pod(team: Team) -> tuple[JsonObject, ...]:
     name, body = f"{team.node}-drain", workload("Deployment", "drained")
-    body["spec"]["template"]["spec"] |= on_node(name)
+    body["spec"]["template"]["spec"] |= preferring(name)
     return (node(name), body)
 
 

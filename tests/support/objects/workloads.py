@@ -145,6 +145,28 @@ def on_node(name: str) -> JsonObject:
     }
 
 
+def preferring(name: str) -> JsonObject:
+    """Part of the spec of a single pod: it runs there, or on a shared node after a drain."""
+    match = {"matchFields": [{"key": "metadata.name", "operator": "In", "values": [name]}]}
+    preferred = [{"weight": 100, "preference": match}]
+    return {
+        "affinity": {
+            "nodeAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": preferred}
+        },
+        "tolerations": [
+            {"key": "countersign.dev/test", "value": name},
+            {"key": "node.kubernetes.io/not-ready", "operator": "Exists"},  # A new node has it.
+        ],
+    }
+
+
+def spare_node(name: str) -> JsonObject:
+    """Another node for the pods that `on_node` has placed."""
+    spare = node(name)
+    spare["metadata"]["name"] = f"{name}-spare"
+    return spare
+
+
 def _pod_spec() -> JsonObject:
     return {
         "containers": [{"name": "main", "image": "example/web:1"}],
