@@ -63,6 +63,7 @@ class Verifier:
     """The seconds that an earlier attempt has already used of the timeout."""
     _live: JsonObject | None = None
     """The latest version of the target."""
+    _is_target_done: bool = False
 
     async def verify(self, outcome: Outcome, seconds: float, stop: Stop) -> Progress:
         """Wait until the change succeeds or fails; it is still ``underway`` after a timeout.
@@ -151,7 +152,9 @@ class Verifier:
         ``continues`` is the next step, unless the rollout waits for pods to be deleted.
         """
         cause = ""
-        if outcome.live is not None:
+        # What is left on a drained node does not explain why replacements are not ready.
+        is_drained = self._is_target_done and self.step.operation.empties_node
+        if outcome.live is not None and not is_drained:
             found = await self._pods(outcome.live)
             state = found.state or state
             broken = [pod for pod in found.new if cannot_start(pod)]
@@ -221,6 +224,7 @@ class Verifier:
         own = await self._wait_for_target(outcome, seconds)
         if own.state not in ("done", "unverified"):
             return own
+        self._is_target_done = True
         effects = IndirectEffects(self.api, self.plan, self.step, self.position)
         began, pause = self.context.approved_at, _POLL_SECONDS
         while True:

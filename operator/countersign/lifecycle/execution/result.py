@@ -122,11 +122,13 @@ def verifying_message(plan: Plan, ref: StepRef, seen: str) -> str:
 
 
 def with_health(message: str, workloads: Sequence[WorkloadRecord]) -> str:
-    """Add the health of the workload that is doing worst."""
+    """Add the health of the workload that is doing worst, unless that would repeat it."""
     worst = min(
         workloads, key=lambda w: (not w.trouble, not w.fault, w.ready - w.desired), default=None
     )
-    return message if worst is None else clip_before(message, f" {worst.described}.")
+    if worst is None or worst.described in message:
+        return message
+    return clip_before(message, f" {worst.described}.")
 
 
 def error_message(plan: Plan, ref: StepRef, error: Exception) -> str:
