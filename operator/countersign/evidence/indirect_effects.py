@@ -17,6 +17,7 @@ from countersign.evidence.changed_workloads import (
 )
 from countersign.evidence.completion import relocation_of, removal_of, replacement_of
 from countersign.evidence.history import Period
+from countersign.evidence.pod_state import RECOVERY
 from countersign.evidence.position import Position
 from countersign.evidence.reading import Evidence, leaving_pods, pods_of
 from countersign.evidence.services import ServiceSnapshot, service_progress
@@ -148,7 +149,10 @@ class IndirectEffects:
             deleted = [self.plan.steps[i] for i, other in own.items() if other.how == "Deletion"]
             return replacement_of(deleted, self.position.following, snapshot, period.began)
         progress = relocation_of(snapshot, baseline)
-        return unobserved if progress.state == "done" and snapshot.live is None else progress
+        # If no replacement appears, a workload that cannot be read may have been deleted or scaled.
+        is_unknown = snapshot.ready == snapshot.desired and period.now - period.since >= RECOVERY
+        is_over = progress.state == "done" or (is_unknown and not self.position.following)
+        return unobserved if is_over and snapshot.live is None else progress
 
 
 def _deletes_pod(step: PlanStep) -> bool:

@@ -226,9 +226,9 @@ class Verifier:
             return own
         self._is_target_done = True
         effects = IndirectEffects(self.api, self.plan, self.step, self.position)
-        began, pause = self.context.approved_at, _POLL_SECONDS
+        began, since, pause = self.context.approved_at, self.clock.now(), _POLL_SECONDS
         while True:
-            period = Period(began, began, self.clock.now(), timedelta(seconds=seconds))
+            period = Period(began, since, self.clock.now(), timedelta(seconds=seconds))
             progress = await effects.look(own, self._live, period)
             if progress.state != "underway":
                 return progress

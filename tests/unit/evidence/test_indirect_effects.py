@@ -21,9 +21,9 @@ def stuck(*commands, **spec):
     return IncidentHarness(of, *commands, **spec)
 
 
-@pytest.mark.parametrize("is_pinned", [False, True])
+@pytest.mark.parametrize(("is_pinned", "replicas"), [(False, 3), (True, 3), (False, 0)])
 @in_virtual_time
-async def test_a_drain_is_not_verified_if_only_the_pods_can_be_read(is_pinned):
+async def test_a_drain_is_not_verified_if_only_the_pods_can_be_read(is_pinned, replicas):
     harness = IncidentHarness(incident(), DRAIN)
     get = harness.cluster.get
 
@@ -35,11 +35,13 @@ async def test_a_drain_is_not_verified_if_only_the_pods_can_be_read(is_pinned):
     harness.cluster.get = without_deployments
     if is_pinned:
         harness.pin()
+    await harness.break_it()
+    harness.later(0.1, lambda live: live["spec"].update(replicas=replicas), harness.workload.path)
     await harness.repaired()
     assert any("shop/web is not observed" in text for text in view_of(harness.request).warnings)
     expected = ("Failed", "False/Degraded") if is_pinned else ("Succeeded", None)
     assert (harness.phase, harness.condition("Verified")) == expected
-    assert harness.workload.serving[-1] == 3
+    assert harness.workload.serving[-1] == replicas
 
 
 @in_virtual_time
