@@ -134,18 +134,9 @@ def _is_invisible(incident: Incident) -> bool:
     return is_number and incident.workload == "worker"
 
 
-def _is_left_to_the_later_check(incident: Incident) -> bool:
-    """A deliberate difference: without a rollback, nothing waits for a last step's replacement."""
-    return isinstance(incident, Eviction) and not (incident.later_step or incident.has_rollback)
-
-
 def _harmful_is_rolled_back(record: Record) -> str | None:
     incident = record.incident
-    if (
-        incident.repair != "harmful"
-        or _is_invisible(incident)
-        or _is_left_to_the_later_check(incident)
-    ):
+    if incident.repair != "harmful" or _is_invisible(incident):
         return None
     if isinstance(incident, Eviction):
         return _eviction_stops(record, incident)
@@ -190,7 +181,6 @@ def _verdicts_are_true(record: Record) -> str | None:
     conditions = {condition["type"]: condition["status"] for condition in status["conditions"]}
     # Without an observation, a fault that is new and comes late is left to the later check.
     could_know = incident.has_rollback or incident.repair != "harmful" or not incident.is_rollout
-    could_know = could_know and not _is_left_to_the_later_check(incident)
     if conditions.get("Verified") == "True" and could_know and not is_healthy:
         return f"it was verified, but {fmean(afterward):.1f} of {incident.replicas} pods answered"
     if status["phase"] == "Failed" and incident.repair == "right":

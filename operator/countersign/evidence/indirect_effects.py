@@ -124,10 +124,10 @@ class IndirectEffects:
         ]
 
     async def _needs_replacements(self) -> bool:
-        """Whether a step follows that does more than to delete a pod that is not ready."""
+        """Whether to wait for replacements. Deleting a pod that is not ready needs none."""
         following = next((step for step in self.position.following if step.changes), None)
         if following is None or not _deletes_pod(following):
-            return following is not None
+            return True
         return any(
             pods.is_ready(pod) and pod["metadata"].get("uid") == following.target.uid
             for pod in await matching(self.api, following.operation.one)
@@ -147,8 +147,11 @@ class IndirectEffects:
             return service_progress(snapshot, baseline, period)
         if entry.how == "Deletion":
             deleted = [self.plan.steps[i] for i, other in own.items() if other.how == "Deletion"]
-            return replacement_of(deleted, self.position.following, snapshot, period.began)
-        progress = relocation_of(snapshot, baseline)
+            progress = replacement_of(deleted, self.position.following, snapshot, period.began)
+            if progress.state == "done":
+                return progress
+        else:
+            progress = relocation_of(snapshot, baseline)
         # If no replacement appears, a workload that cannot be read may have been deleted or scaled.
         is_unknown = snapshot.ready == snapshot.desired and period.now - period.since >= RECOVERY
         is_over = progress.state == "done" or (is_unknown and not self.position.following)

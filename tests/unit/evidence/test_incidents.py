@@ -113,3 +113,9 @@ async def test_a_stuck_stateful_set_of_the_fake_recovers_once_its_pods_are_delet
     harness.workload.delete_pods()
     await asyncio.sleep(20)
     assert harness.workload.serving[-1] == 3
+
+
+@pytest.mark.parametrize("seed", [889, 1243])
+def test_a_harmful_eviction_fails_as_the_last_step_without_a_rollback(seed):
+    record = record_of(indirect_incident_of(seed), 0, after=330)
+    assert (record.status["phase"], violations(record)) == ("Failed", {})
