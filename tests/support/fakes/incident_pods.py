@@ -57,6 +57,7 @@ class Pod:
         return (
             self.container["resources"]["requests"]["cpu"] != "500"
             and not node["spec"].get("unschedulable")
+            and not node["spec"].get("taints")
             and selector.items() <= node["metadata"]["labels"].items()
         )
 

@@ -2,15 +2,21 @@
 
 from __future__ import annotations
 
+import asyncio
+import json
+
 import pytest
 
 from benchmarks.incidents.indirect import Selector, StuckStatefulSet
+from countersign.cluster.kinds import Resource
 from countersign.operations.model.plan import plan_digest
 from countersign.operations.objects.conventions import _reconciled, has_new_error
 from countersign.policy.facts import facts_of
 from countersign.view.request import view_of
 from tests.support.fakes.api_server import forbidden
 from tests.support.harnesses.incidents import IncidentHarness, incident
+from tests.support.objects.builders import policy, under
+from tests.support.objects.workloads import autoscaler, config_map
 from tests.support.virtual_time import in_virtual_time
 
 DRAIN = "kubectl drain node-2"
@@ -19,6 +25,36 @@ DRAIN = "kubectl drain node-2"
 def stuck(*commands, **spec):
     of = incident("statefulset", "stuck rollout", "env", kind=StuckStatefulSet, undoes=True)
     return IncidentHarness(of, *commands, **spec)
+
+
+def affected(harness):
+    return [(entry.name, entry.how) for entry in harness.request.status.plan.steps[0].affects]
+
+
+@pytest.mark.parametrize("is_blocked", [True, False])
+@in_virtual_time
+async def test_a_changed_quota_affects_the_deployments_that_cannot_create_pods(is_blocked):
+    patch = json.dumps({"spec": {"hard": {"pods": "9"}}})
+    harness = IncidentHarness(incident(), f"kubectl patch resourcequota pods -p '{patch}'")
+    quota = {"kind": "ResourceQuota", "metadata": {"name": "pods"}, "spec": {"hard": {"pods": "2"}}}
+    harness.cluster.put(quota)
+    await harness.break_it()
+    failure = {"type": "ReplicaFailure", "status": str(is_blocked)}
+    harness.workload.live["status"]["conditions"] = [failure]
+    await harness.approve()
+    assert affected(harness) == ([("Deployment shop/web", "Unblocking")] if is_blocked else [])
+
+
+@pytest.mark.parametrize(("name", "is_needed"), [("missing", True), ("other", False)])
+@in_virtual_time
+async def test_a_new_config_map_affects_the_workloads_whose_pods_wait_for_it(name, is_needed):
+    operation = {"type": "Apply", "apply": {"manifest": json.dumps(config_map(name))}}
+    harness = IncidentHarness(incident(), steps=[{"operation": operation}])
+    volume = {"name": "files", "configMap": {"name": "missing"}}
+    harness.objects[-1]["spec"]["template"]["spec"]["volumes"] = [volume]
+    await harness.break_it()
+    await harness.approve()
+    assert affected(harness) == ([("Deployment shop/web", "Unblocking")] if is_needed else [])
 
 
 @pytest.mark.parametrize(("is_pinned", "replicas"), [(False, 3), (True, 3), (False, 0)])
@@ -61,6 +97,67 @@ async def test_the_plan_of_a_service_counts_its_pods_before_and_after():
     assert harness.request.outcome == "Failed, rolled back"
 
 
+@pytest.mark.parametrize("is_used", [True, False])
+@pytest.mark.parametrize("field", ["metadata/labels/incident", "spec/containers/0/ports/0/name"])
+@in_virtual_time
+async def test_a_rollout_fails_if_it_takes_all_pods_from_a_service(field, is_used):
+    patch = json.dumps([{"op": "replace", "path": f"/spec/template/{field}", "value": "new"}])
+    harness = IncidentHarness(incident(), f"kubectl patch deployment/web --type=json -p '{patch}'")
+    if is_used:
+        harness.service["spec"]["selector"]["incident"] = harness.incident.label
+        harness.service["spec"]["ports"][0]["targetPort"] = "http"
+    await harness.repaired()
+    assert (("Service shop/web", "Traffic") in affected(harness)) == is_used
+    assert harness.request.outcome == ("Failed, rolled back" if is_used else "Succeeded")
+    assert harness.workload.serving[-1] == 3
+
+
+@pytest.mark.parametrize(
+    ("state", "fault", "outcome"),
+    [("down", "service", "Failed, change kept"), ("healthy", None, "Failed, rolled back")],
+)
+@in_virtual_time
+async def test_a_service_change_outlasts_a_failed_step_only_if_it_has_helped(state, fault, outcome):
+    of = incident(state=state, fault=fault, kind=Selector)
+    harness = IncidentHarness(of, *of.runbook, "kubectl annotate configmap notes on=1")
+    await harness.break_it()
+    await harness.approve()
+    patch = harness.cluster.patch
+
+    async def without_config_maps(path, *arguments, **options):
+        if path.plural == "configmaps" and not options.get("dry_run"):
+            raise forbidden()
+        return await patch(path, *arguments, **options)
+
+    harness.cluster.patch = without_config_maps
+    await harness.reconcile()
+    await harness.pass_time(2)
+    assert (harness.request.outcome, harness.workload.serving[-1]) == (outcome, 3), harness.message
+
+
+@in_virtual_time
+async def test_an_emergency_stop_holds_back_the_deletion_of_a_stuck_pod():
+    harness = stuck()
+    await harness.break_it()
+    await harness.approve()
+    usual, patch = harness.policies.circumstances, harness.cluster.patch
+
+    async def with_emergency_stop(*arguments, **options):
+        if not options.get("dry_run"):
+            harness.policies.circumstances = under(policy(suspend=True))
+        return await patch(*arguments, **options)
+
+    harness.cluster.patch = with_emergency_stop
+    attempt = asyncio.create_task(harness.reconcile())
+    await harness.pass_time(15)
+    assert harness.request.progress.steps[0].state == "Applied"
+    assert harness.cluster.count("delete") == 0
+    harness.policies.circumstances = usual
+    await attempt
+    assert harness.phase == "Succeeded", harness.message
+    assert harness.request.progress.steps[0].deleted_pods == ("web-2",)
+
+
 @in_virtual_time
 async def test_approvals_and_policies_cover_the_deletion_of_a_stuck_pod():
     single = {"steps": None, "rollbackOnFailure": None, "observeFor": None}
@@ -99,6 +196,52 @@ async def test_only_a_step_on_the_owner_explains_a_revert(owner, phase):
     harness.later(12, lambda live: live["spec"].update(replicas=3), harness.workload.path)
     await harness.repaired()
     assert harness.phase == phase, harness.message
+    assert harness.condition("Verified") != "True/Done"
+
+
+def managed_by(manager, **metadata):
+    entry = {"manager": manager, "operation": "Apply", "fieldsV1": {"f:spec": {"f:replicas": {}}}}
+    return {"managedFields": [entry], **metadata}
+
+
+FLUX = "kustomize.toolkit.fluxcd.io"
+OWNERS = {
+    Resource("Kustomization", f"{FLUX}/v1", "kustomizations"): managed_by(
+        "kustomize-controller", labels={f"{FLUX}/name": "own", f"{FLUX}/namespace": "shop"}
+    ),
+    Resource("Application", "argoproj.io/v1alpha1", "applications"): managed_by(
+        "argocd-controller",
+        annotations={"argocd.argoproj.io/tracking-id": "own:apps/Deployment:shop/web"},
+    ),
+    Resource("HorizontalPodAutoscaler", "autoscaling/v2", "horizontalpodautoscalers"): {},
+}
+"""The metadata of a Deployment whose owner is of that kind and has the name `own`."""
+
+
+@pytest.mark.parametrize(
+    ("name", "expected"), [("own", (1, "Succeeded")), ("other", (None, "Failed"))]
+)
+@pytest.mark.parametrize("owner", OWNERS, ids=lambda owner: owner.kind)
+@in_virtual_time
+async def test_a_step_on_its_gitops_source_or_autoscaler_explains_a_revert(owner, name, expected):
+    resume = f"kubectl annotate {owner.plural}.{owner.group} {name} on=1"
+    harness = IncidentHarness(
+        incident(has_rollback=False), "kubectl scale deployment/web --replicas=0", resume
+    )
+    harness.objects[-1]["metadata"] |= OWNERS[owner]
+    if owner.kind == "HorizontalPodAutoscaler":
+        own = autoscaler("own", 3, 9)
+        own["spec"]["scaleTargetRef"]["name"] = "web"
+        harness.cluster.put(own)
+        harness.cluster.put(autoscaler("other", 3, 9))
+    else:
+        harness.cluster.custom.append(owner)
+        harness.cluster.put({"kind": owner.kind, "metadata": {"name": name}})
+    await harness.break_it()
+    harness.later(12, lambda live: live["spec"].update(replicas=3), harness.workload.path)
+    await harness.repaired()
+    step = harness.request.status.plan.steps[0]
+    assert (step.owner_step, harness.phase) == expected, harness.message
     assert harness.condition("Verified") != "True/Done"
 
 
