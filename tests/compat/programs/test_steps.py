@@ -83,6 +83,25 @@ def test_its_operator_executes_no_part_of_a_sequence(upgraded, release):
     assert team.get("Deployment", "web")["metadata"]["generation"] == 1
 
 
+def test_the_operator_of_0_4_0_executes_no_part_of_an_action_that_deletes_stuck_pods(upgraded):
+    team = Team.new(upgraded, "all")
+    db = workload("StatefulSet", "db")
+    db["spec"]["template"]["spec"]["containers"][0]["resources"] = {"requests": {"cpu": "9000"}}
+    team.create(db)
+    stuck = team.becomes("Pod", "db-0", lambda pod: "Unschedulable" in str(pod), "to be stuck")
+    for name in ("planned", "approved"):
+        team.propose(name, action="kubectl set resources statefulset/db --requests=cpu=10m")
+        assert team.planned(name)["plan"]["steps"][-1]["replacesStuckPods"] == ["db-0"]
+    with upgraded.operators_stopped():
+        record_approval(team, "approved")
+        with released.operator(upgraded, "0.4.0"):
+            team.approve("planned")
+            ended = team.all_ended()
+    assert [request["status"]["phase"] for request in ended.values()] == ["Failed"] * 2
+    assert team.get("StatefulSet", "db")["metadata"]["generation"] == 1
+    assert team.get("Pod", "db-0")["metadata"]["uid"] == stuck["metadata"]["uid"]
+
+
 def test_a_request_that_0_3_0_planned_keeps_its_rollback(upgraded):
     """It reverses a changed list with `rollout undo`, and omits that a policy requires it."""
     team = Team.new(upgraded, "all")
