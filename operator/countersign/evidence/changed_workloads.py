@@ -18,7 +18,7 @@ from countersign.evidence.net_change import net_steps
 from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.model.affected_pods import USED_BY_PODS
 from countersign.operations.model.change import digest_of_changes
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import MAX_NAMES, Plan, PlanStep
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.model.workloads import Affected, How
 from countersign.operations.objects.differences import differences
@@ -151,7 +151,8 @@ def with_arrivals(plan: Plan, names: Iterable[str]) -> Plan:
     Those are the ``names`` that the plan does not know, and the workloads of earlier steps.
     """
     known = {entry.name for _, entry in all_affected(plan)}
-    arrived = {name: Affected(name=name, how="Eviction") for name in names if name not in known}
+    new = [name for name in names if name not in known][: max(0, MAX_NAMES - len(known))]
+    arrived = {name: Affected(name=name, how="Eviction") for name in new}
     steps = list(plan.steps)
     for index, step in enumerate(plan.steps):
         own = {entry.name: entry for entry in step.affects or ()}
@@ -161,6 +162,14 @@ def with_arrivals(plan: Plan, names: Iterable[str]) -> Plan:
             if (entry.removes_pods or entry.how == "Spec") and entry.workload.kind != "DaemonSet":
                 arrived[name] = entry.model_copy(update={"how": "Eviction", "unready_pods": ()})
     return plan.model_copy(update={"steps": tuple(steps)})
+
+
+def has_outgrown(plan: Plan, names: Iterable[str]) -> bool:
+    """Whether the workloads on drained nodes are now too many, and the plan does not warn of it."""
+    entries = [entry for _, entry in all_affected(plan)]
+    is_warned = any(entry.unobserved == "TooMany" for entry in entries)
+    known = {entry.name for entry in entries}
+    return not is_warned and len(known.union(names)) > max(MAX_NAMES, len(known))
 
 
 def is_followed_drain(step: PlanStep) -> bool:

@@ -72,7 +72,8 @@ def reaches(service: JsonObject, pod: JsonObject, required: Collection[str] = ()
 def serving_pods(
     service: JsonObject, candidates: Iterable[JsonObject], required: Collection[str] = ()
 ) -> list[JsonObject]:
-    is_served = runs if part(service, "spec").get("publishNotReadyAddresses") else pods.is_ready
+    publishes_all = part(service, "spec").get("publishNotReadyAddresses")
+    is_served = _has_address if publishes_all else pods.is_ready
     return [pod for pod in candidates if is_served(pod) and reaches(service, pod, required)]
 
 
@@ -166,6 +167,10 @@ def _is_on_its_way(snapshot: ServiceSnapshot, pod: JsonObject, period: Period) -
     is_stopping = pod_state.is_after(pod["metadata"], "deletionTimestamp", period.now)
     is_reached = reaches(snapshot.live or {}, pod, snapshot.required_ports)
     return is_reached and (is_stopping or (is_starting and runs(pod)))
+
+
+def _has_address(pod: JsonObject) -> bool:
+    return pods.is_ready(pod) or (runs(pod) and bool(part(pod, "status").get("podIP")))
 
 
 def _containers(pod: JsonObject) -> list[JsonObject]:

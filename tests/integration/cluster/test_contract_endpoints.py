@@ -73,3 +73,8 @@ def test_the_serving_pods_are_the_ready_endpoints_that_have_a_port(shop):
     add_running_pods(shop)
     for name, case in SERVICES.items():
         assert_serving(shop, name, *case)
+
+
+def test_a_pod_without_an_address_does_not_serve_even_if_unready_pods_are_published(shop):
+    add_pod(shop, "unscheduled", nodeSelector={"no": "node"})
+    assert_serving(shop, "web", [8080], {"publishNotReadyAddresses": True}, set())

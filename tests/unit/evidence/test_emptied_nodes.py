@@ -101,3 +101,20 @@ async def test_a_drain_of_more_than_32_workloads_is_not_verified(count, verified
     )
     assert len(observed(harness)) == 32
     assert_valid_statuses(harness)
+
+
+@in_virtual_time
+async def test_a_plan_is_stale_if_arrivals_exceed_the_limit_without_a_warning():
+    harness = await drained(arriving=70)
+    assert harness.phase == "Pending"
+    assert "more workloads than can be observed" in harness.message
+
+
+@in_virtual_time
+async def test_arrivals_beyond_a_limit_that_the_plan_warns_of_are_not_observed():
+    harness = await drained(planned=33, arriving=70)
+    assert (harness.phase, harness.condition("Verified")) == ("Succeeded", None), harness.message
+    planned = harness.request.status.plan.steps[0].affects
+    assert {*observed(harness)} == {entry.name for entry in planned if not entry.unobserved}
+    await harness.follow_up()
+    assert_valid_statuses(harness)

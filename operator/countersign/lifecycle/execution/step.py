@@ -20,7 +20,7 @@ from countersign.errors import (
     StaleError,
     is_transient,
 )
-from countersign.evidence.changed_workloads import with_arrivals
+from countersign.evidence.changed_workloads import has_outgrown, with_arrivals
 from countersign.evidence.position import Position, position_of
 from countersign.evidence.reading import Evidence
 from countersign.evidence.verification import Verifier
@@ -192,7 +192,10 @@ class StepRunner:
         if not is_judged or not all(entry.has_done_nothing for entry in journal.progress.steps):
             return False
         evidence = Evidence(self._execution.cluster.acting_as(journal.request.service_account))
-        journal.plan = with_arrivals(journal.plan, await evidence.workloads_to_evict(journal.plan))
+        evicted = await evidence.workloads_to_evict(journal.plan)
+        if has_outgrown(journal.plan, evicted):
+            raise StaleError("The node now has more workloads than can be observed.")
+        journal.plan = with_arrivals(journal.plan, evicted)
         await evidence.add_baselines(journal.plan, journal.clock.now())
         journal.note_workloads(evidence.records.values())
         return True
