@@ -147,7 +147,7 @@ class TestOtherNamespaces:
         assert (status["phase"], planned["reason"]) == ("Failed", "Forbidden"), status["message"]
         account = f"system:serviceaccount:{team.namespace}:{EXECUTOR}"
         assert f'User "{account}" cannot' in planned["message"]
-        way = rf"setup -n {team.namespace} --allow|Propose it in namespace|Countersign cannot grant"
+        way = rf"setup -n {team.namespace} --allow|propose it there|Countersign cannot grant"
         assert re.search(way, planned["message"])
 
     def test_a_request_cannot_create_other_requests(self, team: Team, people: People) -> None:

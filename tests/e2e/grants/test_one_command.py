@@ -139,7 +139,7 @@ def test_there_is_no_command_if_one_step_cannot_be_granted(
     name = f"repair-{len(team.requests())}"
     message = rejection(team, name, steps=steps("kubectl delete pvc books", step))
     assert advised(message) is None
-    assert "cannot grant" in message or "Propose it in namespace default" in message
+    assert "cannot grant" in message or "If namespace default exists" in message
 
 
 def test_a_cluster_scoped_object_cannot_be_created_with_its_grant(team: Team) -> None:

@@ -16,6 +16,7 @@ from countersign.cluster.kinds import BUILT_IN, Resource, resource_name
 from countersign.cluster.objects import allowed_operations, listed
 from countersign.errors import ApiError, NoAccountError, RejectedError, is_transient
 from countersign.lifecycle.planning.planner import Wanted
+from countersign.operations.apply import Apply
 from countersign.operations.bases.manifest import read_manifest
 from countersign.operations.grants.grants import Grants, ResourceGrant, is_managed_by_helm
 from countersign.operations.grants.limits import NAMESPACES, ROLES, why_never
@@ -132,6 +133,8 @@ class _Survey:
         if not resource.namespaced:
             target = target.model_copy(update={"namespace": None})
         is_new = await self._is_new(resource, target) if operation.manifest else False
+        if is_new is None and isinstance(operation, Apply) and operation.parameters.create_only:
+            is_new = True
         needed = list(_permissions(operation, resource, target, creates=is_new is not False))
         is_permitted = await self._has(needed)
         try:
@@ -157,12 +160,15 @@ class _Survey:
             raise _by_hand("Countersign cannot grant deleting a Namespace.")
         if is_new and not resource.namespaced:
             raise _by_hand(_NO_CREATION)
-        self._check_namespace(target.name if is_namespace else target.namespace)
         if operation.custom_kinds and not resource.is_built_in:
-            return [operation.type, self._grant_of(resource, target.name)]
-        if operation.kinds is not None or resource.full_name in _resources_of(operation.role):
-            return [operation.type]
-        return [self._grant_of(resource, target.name)]
+            grants = [operation.type, self._grant_of(resource, target.name)]
+        elif operation.kinds is not None or resource.full_name in _resources_of(operation.role):
+            grants = [operation.type]
+        else:
+            grants = [self._grant_of(resource, target.name)]
+        # Last, because another namespace does not help with what is never granted.
+        self._check_namespace(target.name if is_namespace else target.namespace)
+        return grants
 
     def _grant_of(self, resource: Resource, name: str | None) -> str | ResourceGrant:
         """The narrowest grant of a kind or an object. Raises ``_NotGrantableError``."""
@@ -181,9 +187,10 @@ class _Survey:
 
     def _check_namespace(self, namespace: str | None) -> None:
         if namespace not in (None, self._namespace):
+            # The operator could look it up, but would reveal which namespaces exist.
             raise _NotGrantableError(
-                f"Propose it in namespace {namespace}, whose executor service account can be "
-                "granted the permission."
+                f"If namespace {namespace} exists and is not terminating, propose it there. "
+                "Otherwise, ask an administrator to make the change, or to write a role for it."
             )
 
     async def _add_rules(self, role: JsonObject, namespace: str | None) -> None:

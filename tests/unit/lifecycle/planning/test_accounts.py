@@ -120,8 +120,8 @@ async def test_planning_fails_if_the_account_does_not_allow_the_operation() -> N
 async def test_no_extra_permissions_are_suggested_for_an_account_of_another_namespace() -> None:
     harness = ReconcilerHarness(action=f"{SCALE} -n payments")
     advice = (
-        ". Propose it in namespace payments, whose executor service account can be granted the "
-        "permission."
+        ". If namespace payments exists and is not terminating, propose it there. Otherwise, ask "
+        "an administrator to make the change, or to write a role for it."
     )
     harness.cluster.faults["get"].append(forbidden())
     harness.cluster.denied.add(("get", "deployments"))
@@ -132,6 +132,24 @@ async def test_no_extra_permissions_are_suggested_for_an_account_of_another_name
     harness.cluster.denied.add(("get", "deployments"))
     await harness.reconcile()
     assert harness.message.endswith(f"not Scale{advice}")
+
+
+async def test_a_namespace_is_not_suggested_for_its_own_creation() -> None:
+    manifest = "{apiVersion: v1, kind: Namespace, metadata: {name: fresh}}"
+    operation = {"type": "Apply", "apply": {"manifest": manifest, "createOnly": True}}
+    harness = ReconcilerHarness(action=None, operation=operation)
+    harness.cluster.faults["get"] += [forbidden(), forbidden()]
+    harness.cluster.denied.add(("get", "namespaces"))
+    await harness.reconcile()
+    assert "cannot grant creating a cluster-scoped object" in harness.message
+
+
+async def test_another_namespace_is_not_suggested_for_a_kind_that_is_never_granted() -> None:
+    harness = ReconcilerHarness(action="kubectl delete secret key -n payments")
+    harness.cluster.faults["get"].append(forbidden())
+    harness.cluster.denied.add(("get", "secrets"))
+    await harness.reconcile()
+    assert "cannot grant access to secrets" in harness.message
 
 
 @in_virtual_time
