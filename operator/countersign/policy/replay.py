@@ -19,6 +19,7 @@ from countersign.policy.approval_index import ApprovalIndex, RememberingPolicy
 from countersign.policy.assessment import Assessment, PolicyContext
 from countersign.policy.facts import PastApproval, RequestFacts, facts_of, past_approval
 from countersign.policy.requirement import Denial
+from countersign.policy.requirements.justification import visible_description
 from countersign.schema.models import format_seconds
 
 _TEXTS = {"action", "operation", "steps", "blast_radius"}
@@ -73,7 +74,7 @@ def finished_request(
     annotations = {ORIGINAL: original} if original is not None else None
     metadata = request.metadata.model_copy(update={"annotations": annotations})
     # Policies only check whether there is a description, so one character of it is enough.
-    spec = request.spec.model_copy(update={"description": request.spec.description.strip()[:1]})
+    spec = request.spec.model_copy(update={"description": visible_description(request.spec)[:1]})
     stored = request.model_copy(update={"metadata": metadata, "spec": spec}).model_dump_json(
         by_alias=True, exclude_defaults=True, exclude={"spec": _TEXTS, "status": True}
     )

@@ -48,6 +48,8 @@ def test_one_denial_names_everything_to_add() -> None:
         (GIVEN | {"description": " \n\t\u3000"}, Deny),
         (GIVEN | {"links": [TICKET | {"name": "runbook"}]}, Deny),
         (GIVEN | {"links": [TICKET | {"url": "https://other.example.com/1"}, TICKET]}, Wait),
+        (GIVEN | {"description": "\u3164 \u200b\u2800"}, Deny),
+        (GIVEN | {"description": "\ufe0f"}, Deny),
         ({"dry_run": True}, FinishDryRun),
     ],
 )
@@ -78,6 +80,12 @@ def test_a_request_needs_text_and_a_link_of_that_name(spec: dict[str, Any], outc
         (f"{TICKETS}/ops/", f"{TICKETS}/ops/v1...v2", True),
         (f"{TICKETS}/browse/OPS-", f"{TICKETS}/browse/OPS-12", True),
         (f"{TICKETS}/browse/OPS-", f"{TICKETS}/browse/DEV-12", False),
+        (f"{TICKETS}/browse/", f"{TICKETS}/browse/", False),
+        (f"{TICKETS}/browse/", f"{TICKETS}/browse//%20?#", False),
+        (f"{TICKETS}/browse/OPS-", f"{TICKETS}/browse/OPS-", False),
+        (f"{TICKETS}/browse/OPS-", f"{TICKETS}/browse/OPS-?tab=1", False),
+        (f"{TICKETS}/browse/", f"{TICKETS}/browse/?id=1", True),
+        (f"{TICKETS}/browse/OPS-1", f"{TICKETS}/browse/OPS-1", True),
         (f"{TICKETS}/ops", f"{TICKETS}/ops-evil/1", False),
         (f"{TICKETS}/ops", f"{TICKETS}/OPS/1", False),
         (f"{TICKETS}/ops", f"{TICKETS}?/ops", False),
@@ -132,7 +140,7 @@ def test_the_explanation_lists_what_is_met_and_what_is_missing() -> None:
 
 def test_a_replay_stops_only_the_requests_that_lacked_something() -> None:
     specs = {
-        "complete": GIVEN | {"description": "\n It leaks memory."},
+        "complete": GIVEN | {"description": "\n\u3164 It leaks memory."},
         "no-link": GIVEN | {"links": []},
         "blank": GIVEN | {"description": " "},
     }

@@ -14,6 +14,7 @@ from pydantic import Field
 from countersign.api.approval_request_spec import LINK_NAME, ApprovalRequestSpec
 from countersign.policy.requirement import Blocker, Denial, Requirement, Review
 from countersign.schema.models import LeanModel, schema
+from countersign.text.untrusted import one_line
 
 _PREFIX = r"^https?://[-.A-Za-z0-9]+(:[0-9]{1,5})?(/[-/._~%+:@A-Za-z0-9]*)?$"
 _DEFAULT_PORTS = {"http": ":80", "https": ":443"}
@@ -43,14 +44,19 @@ class RequiredLink(LeanModel):
 
 
 def _is_under(url: str, prefix: str) -> bool:
-    """Whether a URL is that of ``prefix``, or of a page below it."""
+    """Whether a URL is below ``prefix``, or equals one that does not end with ``/`` or ``-``."""
     try:
         (origin, path), (required_origin, start) = _origin_and_path(url), _origin_and_path(prefix)
     except ValueError:  # The host has brackets, but is not an IPv6 address.
         return False
     if origin != required_origin or _PARENT_SEGMENT.search(_decoded(path)):
         return False
-    return path == start or path.startswith(start if start.endswith(("/", "-")) else f"{start}/")
+    if not prefix.endswith(("/", "-")):
+        return path == start or path.startswith(f"{start.removesuffix('/')}/")
+    ticket, parts = path.removeprefix(start), urlsplit(url)
+    if prefix.endswith("/"):
+        ticket += parts.query + parts.fragment
+    return path.startswith(start) and any(map(str.isalnum, one_line(_decoded(ticket))))
 
 
 def _origin_and_path(url: str) -> tuple[str, str]:
@@ -65,6 +71,11 @@ def _decoded(path: str) -> str:
     while (decoded := unquote(path)) != path:
         path = decoded
     return path
+
+
+def visible_description(spec: ApprovalRequestSpec) -> str:
+    """The description from its first visible character; empty if there is none."""
+    return one_line(spec.description).lstrip(" \ufe0e\ufe0f")  # These only style an emoji.
 
 
 class Justification(Requirement):
@@ -89,12 +100,12 @@ class Justification(Requirement):
 
     def provided(self, spec: ApprovalRequestSpec) -> Iterator[str]:
         """What is required and the request has, for example "link ticket"."""
-        if self.description and spec.description.strip():
+        if self.description and visible_description(spec):
             yield "description"
         yield from (f"link {each.name}" for each in self.links if each.is_in(spec))
 
     def _lacking(self, spec: ApprovalRequestSpec) -> Iterator[str]:
-        if self.description and not spec.description.strip():
+        if self.description and not visible_description(spec):
             yield (
                 "A description is required. Create a new request with --description TEXT "
                 "(spec.description)."
