@@ -39,6 +39,14 @@ _TIMEOUT = 10.0
 _WITH_PODS = frozenset(
     {"Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController", "Job"}
 )
+_JOB_FAILURES = (
+    "BackoffLimitExceeded",
+    "DeadlineExceeded",
+    "FailedIndexes",
+    "MaxFailedIndexesExceeded",
+    "PodFailurePolicy",
+)
+"""Reasons of Events that repeat a Job's condition Failed, which its state already reports."""
 
 
 async def diagnose(
@@ -98,6 +106,7 @@ async def _diagnose_workload(api: Api, kind: str, live: JsonObject) -> list[str]
     reasons = _describe_pods(unready, warnings)
     if len(reasons) > _MAX_REASONS:
         return [*reasons[:_MAX_REASONS], f"{len(reasons) - _MAX_REASONS} more"]
+    warnings = [event for event in warnings if event.get("reason") not in _JOB_FAILURES]
     # If pods cannot be created, the Events are about the workload or its ReplicaSet.
     own = [describe_event(each) for each in warnings if is_about_workload(each, kind, name)]
     return [*reasons, *own[:1]][:_MAX_REASONS]

@@ -380,3 +380,12 @@ async def test_objects_with_missing_fields_are_accepted(broken: Json) -> None:
     assert await diagnosis_of(cluster) == ""
     assert await diagnosis_of(cluster, live={"kind": "Deployment", **broken}) == ""
     assert (await diagnosis_of(cluster, step("DrainNode", "Node"))).endswith("still exists")
+
+
+async def test_the_event_that_repeats_the_failure_of_a_job_is_left_out() -> None:
+    job = workload("Job")  # As it was created, without a status.
+    events = [
+        event("web", "active too long", kind="Job", reason="DeadlineExceeded"),
+        event("web", "exceeded quota", kind="Job", reason="FailedCreate", at="09:00:00Z"),
+    ]
+    assert await diagnosis_of(Readings(events=events), live=job) == "FailedCreate: exceeded quota"
