@@ -96,7 +96,7 @@ def change_progress(planned: PlannedChange, live: JsonObject) -> Progress:
     kind, changes = planned.target.kind, planned.changes
     only_metadata = bool(changes) and all(each.field.startswith("metadata.") for each in changes)
     if only_metadata:
-        return Progress("done", "it is changed")
+        return Progress("done", "")
     if kind not in _ROLLED_OUT:
         return status_progress(planned, live) if changes else Progress("done", "")
     kept, has_new_template = keeps_pods(kind, live), changes_template(changes)

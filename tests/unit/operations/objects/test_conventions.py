@@ -114,3 +114,10 @@ def test_readiness_alone_decides_neither_way(conditions, uid, expected):
     }
     progress = change_progress(PlannedChange("Patch", target, (OTHER,), None), live)
     assert (progress.state, progress.inconclusive) == expected
+
+
+def test_a_change_of_metadata_is_done_without_a_remark() -> None:
+    target = ObjectReference(api_version="v1", kind="ConfigMap", name="state")
+    change = OTHER.model_copy(update={"field": "metadata.finalizers"})
+    progress = change_progress(PlannedChange("Patch", target, (change,), None), {})
+    assert (progress.state, progress.message) == ("done", "")
