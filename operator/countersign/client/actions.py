@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shlex
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
@@ -25,6 +26,8 @@ from countersign.schema.resources import API_VERSION, KIND
 from countersign.text.files import FILE_LIMIT, read_yaml
 
 _QUOTES = ('"', "'")
+_COMMAND = re.compile(r"^(?:\$ )?kubectl +[-a-z]", re.MULTILINE)
+"""A line of a runbook. A script inside a manifest is indented."""
 
 
 def from_text(text: str) -> Operation:
@@ -170,9 +173,19 @@ def _documents(file: ManifestFile) -> list[Any]:
         if file.text.lstrip().startswith("{"):
             with suppress(DocumentError):  # JSON may have tabs and several objects, unlike YAML.
                 return list(strict_documents(file.text, FILE_LIMIT))
-        return read_yaml(file.text)
+        documents = read_yaml(file.text)
     except ConfigError as error:
-        raise ClientError(f"Cannot read {file.name}: {error}.") from error
+        raise ClientError(f"Cannot read {file.name}: {error}.{_runbook_hint(file)}") from error
+    has_kind = any(isinstance(document, dict) and "kind" in document for document in documents)
+    if not has_kind and (hint := _runbook_hint(file)):
+        raise ClientError(f"There are no Kubernetes objects in {file.name}.{hint}")
+    return documents
+
+
+def _runbook_hint(file: ManifestFile) -> str:
+    if not _COMMAND.search(file.text):
+        return ""
+    return ' If it is a runbook, propose its text: kubectl countersign propose "$(cat FILE)"'
 
 
 def _apply(parameters: JsonObject) -> JsonObject:

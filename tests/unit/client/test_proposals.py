@@ -206,6 +206,25 @@ def test_a_file_that_holds_something_else_is_rejected(text: str, says: str) -> N
         actions.from_file(text)
 
 
+@for_each(
+    "text",
+    [
+        "# Repair\nkubectl scale deploy/web --replicas=2\nkubectl rollout status deploy/web",
+        "set -e\nkubectl apply -f - <<EOF\napiVersion: v1\nkind: ConfigMap\nEOF",
+        "kubectl patch deploy/web -p 'spec: 1'",
+    ],
+)
+def test_a_runbook_in_a_file_gets_the_command_that_proposes_its_text(text: str) -> None:
+    with pytest.raises(ClientError) as error:
+        actions.from_file(text)
+    assert str(error.value).endswith('kubectl countersign propose "$(cat FILE)"')
+
+
+def test_a_broken_manifest_that_contains_a_script_is_not_taken_for_a_runbook() -> None:
+    with pytest.raises(ClientError, match=r"is not YAML\.$"):
+        actions.from_file("kind: Job\nscript: |\n  kubectl get pods\nspec: [")
+
+
 def test_objects_in_a_file_are_proposed_to_be_applied() -> None:
     one = "{apiVersion: v1, kind: ConfigMap, metadata: {name: web, namespace: shop}}"
     body = actions.from_file(one)
