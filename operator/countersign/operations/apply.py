@@ -92,6 +92,10 @@ class Apply(DryRunOperation):
         )
 
     @property
+    def only_creates(self) -> bool:
+        return bool(self.parameters.create_only)
+
+    @property
     def manifest(self) -> str:
         return self.parameters.manifest
 

@@ -16,7 +16,6 @@ from countersign.cluster.kinds import BUILT_IN, Resource, resource_name
 from countersign.cluster.objects import allowed_operations, listed
 from countersign.errors import ApiError, NoAccountError, RejectedError, is_transient
 from countersign.lifecycle.planning.planner import Wanted
-from countersign.operations.apply import Apply
 from countersign.operations.bases.manifest import read_manifest
 from countersign.operations.grants.grants import Grants, ResourceGrant, is_managed_by_helm
 from countersign.operations.grants.limits import NAMESPACES, ROLES, why_never
@@ -133,7 +132,7 @@ class _Survey:
         if not resource.namespaced:
             target = target.model_copy(update={"namespace": None})
         is_new = await self._is_new(resource, target) if operation.manifest else False
-        if is_new is None and isinstance(operation, Apply) and operation.parameters.create_only:
+        if is_new is None and operation.only_creates:
             is_new = True
         needed = list(_permissions(operation, resource, target, creates=is_new is not False))
         is_permitted = await self._has(needed)

@@ -91,6 +91,11 @@ class Operation(Definition, ABC):
         return f"{self.type} {', '.join(each.short for each in self.all_targets)}".rstrip()
 
     @property
+    def only_creates(self) -> bool:
+        """Whether its target must not exist yet."""
+        return False
+
+    @property
     def manifest(self) -> str:
         """The manifest that it applies, which can create its target; otherwise empty."""
         return ""
