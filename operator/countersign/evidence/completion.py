@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from countersign.api.workloads import Baseline
 from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
-from countersign.cluster.objects import number, part
+from countersign.cluster.objects import listed, number, part
 from countersign.evidence import pod_state
 from countersign.evidence.baseline import Snapshot, usual_startup
 from countersign.evidence.changed_workloads import is_created_since, workload_of
@@ -25,6 +25,8 @@ from countersign.operations.objects.rollout_status import (
 )
 
 _NOT_REPLACED = "the replacements are not ready"
+_SHORTEST_READINESS = timedelta(seconds=5)
+"""Without a readiness probe, even a container that crashes at startup is ready for a moment."""
 _PLACEMENT = [f"spec.template.spec.{name}" for name in ("nodeSelector", "affinity", "tolerations")]
 
 
@@ -82,6 +84,19 @@ def relocation_of(snapshot: Snapshot, baseline: Baseline | None) -> Progress:
     may_be_scaled = snapshot.live is None and 0 < _ready(snapshot) == snapshot.desired
     message = f"{_NOT_REPLACED}: {state}"
     return Progress("underway", message, inconclusive=may_be_scaled or not is_worse)
+
+
+def maturity_of(snapshot: Snapshot, began: datetime) -> Progress:
+    """Judge whether ready replacements have stayed ready for as long as a rollout would require."""
+    least = timedelta(seconds=number(part(snapshot.live, "spec"), "minReadySeconds"))
+    for pod in (
+        pod for pod in snapshot.pods if pods.is_ready(pod) and is_created_since(pod, began)
+    ):
+        is_probed = any("readinessProbe" in own for own in listed(part(pod, "spec"), "containers"))
+        needed = least if is_probed else max(least, _SHORTEST_READINESS)
+        if needed and not pod_state.has_been_ready_for(pod, needed, snapshot.now):
+            return Progress("underway", "the replacements have not been ready for long enough")
+    return Progress("done", "")
 
 
 def _ready(snapshot: Snapshot) -> int:

@@ -15,7 +15,7 @@ from countersign.evidence.changed_workloads import (
     scales_down,
     workload_of,
 )
-from countersign.evidence.completion import relocation_of, removal_of, replacement_of
+from countersign.evidence.completion import maturity_of, relocation_of, removal_of, replacement_of
 from countersign.evidence.history import Period
 from countersign.evidence.pod_state import RECOVERY
 from countersign.evidence.position import Position
@@ -148,13 +148,15 @@ class IndirectEffects:
         if entry.how == "Deletion":
             deleted = [self.plan.steps[i] for i, other in own.items() if other.how == "Deletion"]
             progress = replacement_of(deleted, self.position.following, snapshot, period.began)
-            if progress.state == "done":
-                return progress
         else:
             progress = relocation_of(snapshot, baseline)
+        if progress.state == "done":
+            progress = maturity_of(snapshot, period.began)
+            is_unread = snapshot.live is None and entry.how == "Eviction"
+            return unobserved if is_unread and progress.state == "done" else progress
         # If no replacement appears, a workload that cannot be read may have been deleted or scaled.
         is_unknown = snapshot.ready == snapshot.desired and period.now - period.since >= RECOVERY
-        is_over = progress.state == "done" or (is_unknown and not self.position.following)
+        is_over = is_unknown and not self.position.following
         return unobserved if is_over and snapshot.live is None else progress
 
 

@@ -101,8 +101,10 @@ def _unchecked(request: ApprovalRequest) -> Iterator[Phrase]:
     plan = request.status.plan
     if plan is None or not request.successful or request.status.helped is not None:
         return
-    has_drained = any(step.planned.operation.empties_node for step in request.changed_steps)
-    if has_drained and not plan.safeguards.observe_seconds:
+    drains = (step for step in request.changed_steps if step.planned.operation.empties_node)
+    # Older plans were verified without looking at the replacements.
+    are_seen = (s.planned.affects is not None and s.forward and s.forward.verified for s in drains)
+    if not all(are_seen) and not plan.safeguards.observe_seconds:
         yield Phrase("Check that the evicted pods run on other nodes.")
     if request.awaits_check:
         yield Phrase("Whether it helped is not known yet.")

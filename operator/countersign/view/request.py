@@ -111,7 +111,14 @@ def _warnings(plan: Plan, radius: MeasuredRadius, language: Language) -> Iterato
     if deleted := [language.translate(name) for each in plan.steps for name in each.deletes]:
         yield Phrase("Deletes {names}. The data can be lost.").of(names=language.listed(deleted))
     yield from affected_warnings(plan, language)
-    if budgets := radius.disruption_budgets:
+    others = [step for step in plan.steps if not step.operation.empties_node]
+    only_drains = all(step.target.kind == "Node" and step.affects == () for step in others)
+    if (budgets := radius.disruption_budgets) and only_drains and len(others) < len(plan.steps):
+        yield Phrase(
+            "The drain waits for the PodDisruptionBudget {names}, and can time out.",
+            "The drain waits for the PodDisruptionBudgets {names}, and can time out.",
+        ).of(count=len(budgets), names=language.listed(budgets))
+    elif budgets:
         yield Phrase(
             "Violates the PodDisruptionBudget {names}.",
             "Violates the PodDisruptionBudgets {names}.",

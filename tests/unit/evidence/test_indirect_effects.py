@@ -261,3 +261,29 @@ def test_a_current_error_outweighs_ready(type_, status, reason, generation, is_e
     live = {"metadata": {"generation": 2}, "status": {"conditions": [ready, other]}}
     assert _reconciled(live, is_new=False).state == ("underway" if is_error else "done")
     assert (has_new_error(live, {}), has_new_error(live, live)) == (is_error, False)
+
+
+@pytest.mark.parametrize("command", [DRAIN, "kubectl delete pod <pod-0>"])
+@pytest.mark.parametrize(("kind", "seconds", "least"), [("rolling", 40, 40), ("worker", 0, 5)])
+@in_virtual_time
+async def test_a_replacement_counts_only_once_it_has_stayed_ready(command, kind, seconds, least):
+    harness = IncidentHarness(incident(kind, has_rollback=False), command)
+    harness.objects[-1]["spec"]["minReadySeconds"] = seconds
+    await harness.repaired()
+    assert harness.condition("Verified") == "True/Done", harness.message
+    assert least <= harness.record.ended < least + 15
+
+
+@pytest.mark.parametrize("required", [0, 1])
+@in_virtual_time
+async def test_a_budget_keeps_a_drain_from_taking_all_ready_pods(required):
+    harness = IncidentHarness(incident(), DRAIN)
+    status = {"desiredHealthy": required, "disruptionsAllowed": 3 - required}
+    budget = {"kind": "PodDisruptionBudget", "metadata": {"name": "web"}, "status": status}
+    harness.cluster.put(budget | {"spec": {"selector": {}}})
+    harness.pin()
+    await harness.break_it()
+    await harness.approve()
+    view = view_of(harness.request)
+    assert ("loses all its ready pods" in view.dangers) == (not required)
+    assert ("waits for the PodDisruptionBudget" in str(view.warnings)) == bool(required)

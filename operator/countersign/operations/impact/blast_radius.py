@@ -18,7 +18,7 @@ import structlog
 
 from countersign.cluster import pods
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.objects import matches, part, selects
+from countersign.cluster.objects import matches, number, part, selects
 from countersign.errors import ApiError
 from countersign.operations.impact.argo_rollout_pods import using_template
 from countersign.operations.impact.disruption_budgets import is_violated
@@ -133,7 +133,9 @@ async def measure(
     disruptions = _per_workload([*wholes, *of_rollouts], _single_pods(found))
     namespaces = await _read_namespaces(lists, disruptions, _ready_pods(found))
     without_replicas = {loss.workload for loss in disruptions if loss.all_replicas}
-    without_replicas |= _stopped_workloads(found, namespaces)
+    without_replicas |= _stopped_workloads(found, namespaces) - _protected(
+        drafts, found, namespaces
+    )
     using = [pod for of_step in found for pod in of_step.using]
     outdated = outdated_workloads([draft for _, draft in drafts], affected, using)
     counts = _count_pods(disruptions, without_replicas, outdated)
@@ -320,6 +322,25 @@ def _bound_volumes(found: Sequence[FoundPods]) -> list[str]:
         for pod in each.stopping
         if pods.references(part(pod, "spec"), "PersistentVolumeClaim")
     ]
+
+
+def _protected(
+    drafts: Sequence[tuple[Operation, Draft]],
+    of_steps: Sequence[FoundPods],
+    namespaces: Iterable[_Namespace],
+) -> set[str]:
+    """Return the workloads that only drains take pods from, and of which a budget keeps some."""
+    budgets = {namespace.name: namespace.budgets for namespace in namespaces}
+    protected, exposed = set[str](), set[str]()
+    for (operation, _), own in zip(drafts, of_steps, strict=True):
+        for pod in own.stopping:
+            is_kept = operation.empties_node and any(
+                number(part(budget, "status"), "desiredHealthy")
+                and matches(part(budget, "spec").get("selector"), pods.labels_of(pod))
+                for budget in budgets.get(pods.name_of(pod)[0], ())
+            )
+            (protected if is_kept else exposed).add(workload_name(pod))
+    return protected - exposed
 
 
 def _stopped_workloads(found: Sequence[FoundPods], namespaces: Iterable[_Namespace]) -> set[str]:
