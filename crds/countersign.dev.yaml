@@ -67,30 +67,32 @@ spec:
               rule: '!has(oldSelf.holdEnded) || has(self.holdEnded)'
             - messageExpression: '''spec.'' + (has(self.action) != has(oldSelf.action) ? ''action'' :
                 has(self.operation) != has(oldSelf.operation) ? ''operation'' : has(self.steps) != has(oldSelf.steps)
-                ? ''steps'' : has(self.rollbackOnFailure) != has(oldSelf.rollbackOnFailure) ? ''rollbackOnFailure''
-                : has(self.observeFor) != has(oldSelf.observeFor) ? ''observeFor'' : has(self.hold) !=
-                has(oldSelf.hold) ? ''hold'' : has(self.description) != has(oldSelf.description) ? ''description''
-                : has(self.links) != has(oldSelf.links) ? ''links'' : has(self.incident) != has(oldSelf.incident)
-                ? ''incident'' : has(self.playbook) != has(oldSelf.playbook) ? ''playbook'' : has(self.undoes)
-                != has(oldSelf.undoes) ? ''undoes'' : has(self.requestedBy) != has(oldSelf.requestedBy)
-                ? ''requestedBy'' : has(self.requesterGroups) != has(oldSelf.requesterGroups) ? ''requesterGroups''
-                : has(self.submittedBy) != has(oldSelf.submittedBy) ? ''submittedBy'' : has(self.riskLevel)
-                != has(oldSelf.riskLevel) ? ''riskLevel'' : has(self.confidence) != has(oldSelf.confidence)
-                ? ''confidence'' : has(self.requiredSignatures) != has(oldSelf.requiredSignatures) ? ''requiredSignatures''
-                : has(self.blastRadius) != has(oldSelf.blastRadius) ? ''blastRadius'' : has(self.expiresAfter)
-                != has(oldSelf.expiresAfter) ? ''expiresAfter'' : has(self.notBefore) != has(oldSelf.notBefore)
-                ? ''notBefore'' : '''') + '' cannot be changed after creation; create a new request.'''
+                ? ''steps'' : has(self.leftOut) != has(oldSelf.leftOut) ? ''leftOut'' : has(self.rollbackOnFailure)
+                != has(oldSelf.rollbackOnFailure) ? ''rollbackOnFailure'' : has(self.observeFor) != has(oldSelf.observeFor)
+                ? ''observeFor'' : has(self.hold) != has(oldSelf.hold) ? ''hold'' : has(self.description)
+                != has(oldSelf.description) ? ''description'' : has(self.links) != has(oldSelf.links)
+                ? ''links'' : has(self.incident) != has(oldSelf.incident) ? ''incident'' : has(self.playbook)
+                != has(oldSelf.playbook) ? ''playbook'' : has(self.undoes) != has(oldSelf.undoes) ? ''undoes''
+                : has(self.requestedBy) != has(oldSelf.requestedBy) ? ''requestedBy'' : has(self.requesterGroups)
+                != has(oldSelf.requesterGroups) ? ''requesterGroups'' : has(self.submittedBy) != has(oldSelf.submittedBy)
+                ? ''submittedBy'' : has(self.riskLevel) != has(oldSelf.riskLevel) ? ''riskLevel'' : has(self.confidence)
+                != has(oldSelf.confidence) ? ''confidence'' : has(self.requiredSignatures) != has(oldSelf.requiredSignatures)
+                ? ''requiredSignatures'' : has(self.blastRadius) != has(oldSelf.blastRadius) ? ''blastRadius''
+                : has(self.expiresAfter) != has(oldSelf.expiresAfter) ? ''expiresAfter'' : has(self.notBefore)
+                != has(oldSelf.notBefore) ? ''notBefore'' : '''') + '' cannot be changed after creation;
+                create a new request.'''
               rule: '!(has(self.action) != has(oldSelf.action) || has(self.operation) != has(oldSelf.operation)
-                || has(self.steps) != has(oldSelf.steps) || has(self.rollbackOnFailure) != has(oldSelf.rollbackOnFailure)
-                || has(self.observeFor) != has(oldSelf.observeFor) || has(self.hold) != has(oldSelf.hold)
-                || has(self.description) != has(oldSelf.description) || has(self.links) != has(oldSelf.links)
-                || has(self.incident) != has(oldSelf.incident) || has(self.playbook) != has(oldSelf.playbook)
-                || has(self.undoes) != has(oldSelf.undoes) || has(self.requestedBy) != has(oldSelf.requestedBy)
-                || has(self.requesterGroups) != has(oldSelf.requesterGroups) || has(self.submittedBy)
-                != has(oldSelf.submittedBy) || has(self.riskLevel) != has(oldSelf.riskLevel) || has(self.confidence)
-                != has(oldSelf.confidence) || has(self.requiredSignatures) != has(oldSelf.requiredSignatures)
-                || has(self.blastRadius) != has(oldSelf.blastRadius) || has(self.expiresAfter) != has(oldSelf.expiresAfter)
-                || has(self.notBefore) != has(oldSelf.notBefore))'
+                || has(self.steps) != has(oldSelf.steps) || has(self.leftOut) != has(oldSelf.leftOut)
+                || has(self.rollbackOnFailure) != has(oldSelf.rollbackOnFailure) || has(self.observeFor)
+                != has(oldSelf.observeFor) || has(self.hold) != has(oldSelf.hold) || has(self.description)
+                != has(oldSelf.description) || has(self.links) != has(oldSelf.links) || has(self.incident)
+                != has(oldSelf.incident) || has(self.playbook) != has(oldSelf.playbook) || has(self.undoes)
+                != has(oldSelf.undoes) || has(self.requestedBy) != has(oldSelf.requestedBy) || has(self.requesterGroups)
+                != has(oldSelf.requesterGroups) || has(self.submittedBy) != has(oldSelf.submittedBy) ||
+                has(self.riskLevel) != has(oldSelf.riskLevel) || has(self.confidence) != has(oldSelf.confidence)
+                || has(self.requiredSignatures) != has(oldSelf.requiredSignatures) || has(self.blastRadius)
+                != has(oldSelf.blastRadius) || has(self.expiresAfter) != has(oldSelf.expiresAfter) ||
+                has(self.notBefore) != has(oldSelf.notBefore))'
             properties:
               action:
                 type: string
@@ -954,8 +956,9 @@ spec:
                   properties:
                     action:
                       type: string
-                      description: The step as one command or sentence, like spec.action. After a change,
-                        it can also be kubectl wait, kubectl rollout status or sleep.
+                      description: 'The step as one command or sentence, like spec.action. It can also
+                        be a check: kubectl get, kubectl wait, kubectl rollout status or sleep. Checks
+                        can share an entry with one change, separated by && or a semicolon.'
                       maxLength: 4096
                       x-kubernetes-validations:
                       - message: 'A line cannot begin like the status in kubectl describe (Status:, Phase:
@@ -1758,6 +1761,38 @@ spec:
                               default: false
                       required:
                       - type
+              leftOut:
+                type: array
+                description: The lines of a pasted text that became neither a step nor a check, as the
+                  requester's client reports them. Approvers see them, and the operator ignores them.
+                maxItems: 24
+                x-kubernetes-validations:
+                - message: spec.leftOut cannot be changed after creation; create a new request.
+                  rule: self == oldSelf
+                items:
+                  type: object
+                  description: Lines of a pasted text that the request does not run.
+                  properties:
+                    lines:
+                      type: string
+                      description: Their numbers, for example 1-3, 7.
+                      pattern: ^[-0-9, .]+$
+                      maxLength: 120
+                    reason:
+                      type: string
+                      description: Why they are left out, for example Comment, Output or Read.
+                      pattern: ^[A-Za-z]+$
+                      maxLength: 32
+                    command:
+                      type: string
+                      description: Their text, if they are a command. Other text is not stored.
+                      maxLength: 120
+                      x-kubernetes-validations:
+                      - message: The text must be one line, without control characters or invisible characters.
+                        rule: '!self.matches(''[\\p{Cc}\\p{Zl}\\p{Zp}\\x{200b}\\x{200e}\\x{200f}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]'')'
+                  required:
+                  - lines
+                  - reason
               rollbackOnFailure:
                 type: boolean
                 description: If true, the plan includes the undo of each step that has one. A failed step
@@ -3869,8 +3904,8 @@ spec:
                           maxItems: 9
                           items:
                             type: object
-                            description: A pause, or a wait for objects. If it times out, the step before
-                              it fails.
+                            description: A pause, or a check of objects. If it times out, the request
+                              fails.
                             properties:
                               until:
                                 type: string
@@ -3931,11 +3966,116 @@ spec:
                                   - kind
                               condition:
                                 type: string
-                                description: The condition and its status, as Ready=True.
+                                description: The condition and its status, as Ready=True. With exists
+                                  or jsonPath, it only describes those.
                                 maxLength: 400
+                              exists:
+                                type: boolean
+                                description: True if the condition is that the objects exist.
+                              jsonPath:
+                                type: string
+                                description: A field in the status of the objects, for example .status.phase.
+                                  The condition is that it has the value.
+                                maxLength: 256
+                              value:
+                                type: string
+                                description: With jsonPath. Absent if any value passes.
+                                maxLength: 128
                             required:
                             - until
                             - seconds
+                        waitsBefore:
+                          type: array
+                          description: 'For the first step: what the request checks or waits for before
+                            it.'
+                          maxItems: 9
+                          items:
+                            type: object
+                            description: A pause, or a check of objects. If it times out, the request
+                              fails.
+                            properties:
+                              until:
+                                type: string
+                                description: 'What ends the wait: time (sleep), condition or deleted (kubectl
+                                  wait), or rolledOut (kubectl rollout status).'
+                                enum:
+                                - time
+                                - condition
+                                - deleted
+                                - rolledOut
+                              seconds:
+                                type: integer
+                                description: The length of the pause, or the timeout.
+                                minimum: 0
+                              objects:
+                                type: array
+                                description: The objects. Selectors are evaluated during the wait.
+                                maxItems: 16
+                                items:
+                                  type: object
+                                  description: The object to operate on, identified by name, or the objects
+                                    that match a label selector.
+                                  properties:
+                                    apiVersion:
+                                      type: string
+                                      description: API version of the object, for example apps/v1. Required
+                                        for kinds that are not built into Kubernetes.
+                                      pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?v[0-9][a-z0-9]*$
+                                      maxLength: 128
+                                    kind:
+                                      type: string
+                                      description: Kind of the object, for example Deployment.
+                                      pattern: ^[A-Z][A-Za-z0-9]{0,62}$
+                                      minLength: 1
+                                      maxLength: 63
+                                    name:
+                                      type: string
+                                      description: Name of the object. In a playbook, $(LABEL) is replaced
+                                        by the value of that alert label.
+                                      pattern: ^([A-Za-z0-9]([-A-Za-z0-9.:]*[A-Za-z0-9])?|\$\([A-Za-z_][A-Za-z0-9_]*\))$
+                                      minLength: 1
+                                      maxLength: 253
+                                    selector:
+                                      type: string
+                                      description: Label selector, for example app=web,tier!=db. Selects
+                                        the objects that match when the plan is made. Mutually exclusive
+                                        with name.
+                                      minLength: 1
+                                      maxLength: 1024
+                                    namespace:
+                                      type: string
+                                      description: Namespace of the object. Defaults to the namespace
+                                        of the request.
+                                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                                      minLength: 1
+                                      maxLength: 63
+                                  required:
+                                  - kind
+                              condition:
+                                type: string
+                                description: The condition and its status, as Ready=True. With exists
+                                  or jsonPath, it only describes those.
+                                maxLength: 400
+                              exists:
+                                type: boolean
+                                description: True if the condition is that the objects exist.
+                              jsonPath:
+                                type: string
+                                description: A field in the status of the objects, for example .status.phase.
+                                  The condition is that it has the value.
+                                maxLength: 256
+                              value:
+                                type: string
+                                description: With jsonPath. Absent if any value passes.
+                                maxLength: 128
+                            required:
+                            - until
+                            - seconds
+                        timeoutSeconds:
+                          type: integer
+                          description: How long the step is verified, if a wait for it names a longer
+                            time than spec.verify.timeout.
+                          minimum: 1
                       required:
                       - operation
                       - target

@@ -7,6 +7,7 @@ These differences are kept on purpose:
 - A failure anywhere in an `&&` list ends the request. The script has `|| exit` after the list.
 - Reads that are left out count as successful. The script has `|| true` after them.
 - What would fail halfway is rejected at planning. That counts as a rejection.
+- `set env` adds variables in alphabetical order. It is rejected if one needs another order.
 - Each step is verified. No change here breaks a workload, so that only makes a request wait for
   rollouts that bash overtakes, and revision numbers are not compared.
 """
@@ -72,6 +73,10 @@ def _state(side: Twin):
     state = without(ROLLOUT_COUNTERS, side.state())
     for live in state.values():
         live["metadata"].setdefault("annotations", {})  # The revision may have been the only one.
+        for container in (
+            live.get("spec", {}).get("template", {}).get("spec", {}).get("containers", ())
+        ):
+            container.get("env", []).sort(key=lambda variable: variable["name"])
     if held := side.team.find("ConfigMap", "held"):
         state["ConfigMap/held"]["metadata"] |= {
             "finalizers": held["metadata"].get("finalizers"),

@@ -1220,6 +1220,43 @@ spec:
                 - message: spec.incident cannot be changed after creation; create
                     a new request.
                   rule: self == oldSelf
+              leftOut:
+                description: The lines of a pasted text that became neither a step
+                  nor a check, as the requester's client reports them. Approvers see
+                  them, and the operator ignores them.
+                items:
+                  description: Lines of a pasted text that the request does not run.
+                  properties:
+                    command:
+                      description: Their text, if they are a command. Other text is
+                        not stored.
+                      maxLength: 120
+                      type: string
+                      x-kubernetes-validations:
+                      - message: The text must be one line, without control characters
+                          or invisible characters.
+                        rule: '!self.matches(''[\\p{Cc}\\p{Zl}\\p{Zp}\\x{200b}\\x{200e}\\x{200f}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]'')'
+                    lines:
+                      description: Their numbers, for example 1-3, 7.
+                      maxLength: 120
+                      pattern: ^[-0-9, .]+$
+                      type: string
+                    reason:
+                      description: Why they are left out, for example Comment, Output
+                        or Read.
+                      maxLength: 32
+                      pattern: ^[A-Za-z]+$
+                      type: string
+                  required:
+                  - lines
+                  - reason
+                  type: object
+                maxItems: 24
+                type: array
+                x-kubernetes-validations:
+                - message: spec.leftOut cannot be changed after creation; create a
+                    new request.
+                  rule: self == oldSelf
               links:
                 description: Links that help approvers review the request, for example
                   to a dashboard or a runbook.
@@ -2362,9 +2399,10 @@ spec:
                   description: One step. Set exactly one of action and operation.
                   properties:
                     action:
-                      description: The step as one command or sentence, like spec.action.
-                        After a change, it can also be kubectl wait, kubectl rollout
-                        status or sleep.
+                      description: 'The step as one command or sentence, like spec.action.
+                        It can also be a check: kubectl get, kubectl wait, kubectl
+                        rollout status or sleep. Checks can share an entry with one
+                        change, separated by && or a semicolon.'
                       maxLength: 4096
                       type: string
                       x-kubernetes-validations:
@@ -3326,7 +3364,8 @@ spec:
               rule: '!has(oldSelf.holdEnded) || has(self.holdEnded)'
             - messageExpression: '''spec.'' + (has(self.action) != has(oldSelf.action)
                 ? ''action'' : has(self.operation) != has(oldSelf.operation) ? ''operation''
-                : has(self.steps) != has(oldSelf.steps) ? ''steps'' : has(self.rollbackOnFailure)
+                : has(self.steps) != has(oldSelf.steps) ? ''steps'' : has(self.leftOut)
+                != has(oldSelf.leftOut) ? ''leftOut'' : has(self.rollbackOnFailure)
                 != has(oldSelf.rollbackOnFailure) ? ''rollbackOnFailure'' : has(self.observeFor)
                 != has(oldSelf.observeFor) ? ''observeFor'' : has(self.hold) != has(oldSelf.hold)
                 ? ''hold'' : has(self.description) != has(oldSelf.description) ? ''description''
@@ -3346,16 +3385,16 @@ spec:
                 a new request.'''
               rule: '!(has(self.action) != has(oldSelf.action) || has(self.operation)
                 != has(oldSelf.operation) || has(self.steps) != has(oldSelf.steps)
-                || has(self.rollbackOnFailure) != has(oldSelf.rollbackOnFailure) ||
-                has(self.observeFor) != has(oldSelf.observeFor) || has(self.hold)
-                != has(oldSelf.hold) || has(self.description) != has(oldSelf.description)
-                || has(self.links) != has(oldSelf.links) || has(self.incident) !=
-                has(oldSelf.incident) || has(self.playbook) != has(oldSelf.playbook)
-                || has(self.undoes) != has(oldSelf.undoes) || has(self.requestedBy)
-                != has(oldSelf.requestedBy) || has(self.requesterGroups) != has(oldSelf.requesterGroups)
-                || has(self.submittedBy) != has(oldSelf.submittedBy) || has(self.riskLevel)
-                != has(oldSelf.riskLevel) || has(self.confidence) != has(oldSelf.confidence)
-                || has(self.requiredSignatures) != has(oldSelf.requiredSignatures)
+                || has(self.leftOut) != has(oldSelf.leftOut) || has(self.rollbackOnFailure)
+                != has(oldSelf.rollbackOnFailure) || has(self.observeFor) != has(oldSelf.observeFor)
+                || has(self.hold) != has(oldSelf.hold) || has(self.description) !=
+                has(oldSelf.description) || has(self.links) != has(oldSelf.links)
+                || has(self.incident) != has(oldSelf.incident) || has(self.playbook)
+                != has(oldSelf.playbook) || has(self.undoes) != has(oldSelf.undoes)
+                || has(self.requestedBy) != has(oldSelf.requestedBy) || has(self.requesterGroups)
+                != has(oldSelf.requesterGroups) || has(self.submittedBy) != has(oldSelf.submittedBy)
+                || has(self.riskLevel) != has(oldSelf.riskLevel) || has(self.confidence)
+                != has(oldSelf.confidence) || has(self.requiredSignatures) != has(oldSelf.requiredSignatures)
                 || has(self.blastRadius) != has(oldSelf.blastRadius) || has(self.expiresAfter)
                 != has(oldSelf.expiresAfter) || has(self.notBefore) != has(oldSelf.notBefore))'
           status:
@@ -4861,6 +4900,11 @@ spec:
                           - kind
                           - name
                           type: object
+                        timeoutSeconds:
+                          description: How long the step is verified, if a wait for
+                            it names a longer time than spec.verify.timeout.
+                          minimum: 1
+                          type: integer
                         undo:
                           description: The operation that undoes this step, if there
                             is one. Not part of the digest.
@@ -5504,12 +5548,23 @@ spec:
                           description: What the request waits for after this step,
                             in order.
                           items:
-                            description: A pause, or a wait for objects. If it times
-                              out, the step before it fails.
+                            description: A pause, or a check of objects. If it times
+                              out, the request fails.
                             properties:
                               condition:
                                 description: The condition and its status, as Ready=True.
+                                  With exists or jsonPath, it only describes those.
                                 maxLength: 400
+                                type: string
+                              exists:
+                                description: True if the condition is that the objects
+                                  exist.
+                                type: boolean
+                              jsonPath:
+                                description: A field in the status of the objects,
+                                  for example .status.phase. The condition is that
+                                  it has the value.
+                                maxLength: 256
                                 type: string
                               objects:
                                 description: The objects. Selectors are evaluated
@@ -5572,6 +5627,104 @@ spec:
                                 - condition
                                 - deleted
                                 - rolledOut
+                                type: string
+                              value:
+                                description: With jsonPath. Absent if any value passes.
+                                maxLength: 128
+                                type: string
+                            required:
+                            - until
+                            - seconds
+                            type: object
+                          maxItems: 9
+                          type: array
+                        waitsBefore:
+                          description: 'For the first step: what the request checks
+                            or waits for before it.'
+                          items:
+                            description: A pause, or a check of objects. If it times
+                              out, the request fails.
+                            properties:
+                              condition:
+                                description: The condition and its status, as Ready=True.
+                                  With exists or jsonPath, it only describes those.
+                                maxLength: 400
+                                type: string
+                              exists:
+                                description: True if the condition is that the objects
+                                  exist.
+                                type: boolean
+                              jsonPath:
+                                description: A field in the status of the objects,
+                                  for example .status.phase. The condition is that
+                                  it has the value.
+                                maxLength: 256
+                                type: string
+                              objects:
+                                description: The objects. Selectors are evaluated
+                                  during the wait.
+                                items:
+                                  description: The object to operate on, identified
+                                    by name, or the objects that match a label selector.
+                                  properties:
+                                    apiVersion:
+                                      description: API version of the object, for
+                                        example apps/v1. Required for kinds that are
+                                        not built into Kubernetes.
+                                      maxLength: 128
+                                      pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?v[0-9][a-z0-9]*$
+                                      type: string
+                                    kind:
+                                      description: Kind of the object, for example
+                                        Deployment.
+                                      maxLength: 63
+                                      minLength: 1
+                                      pattern: ^[A-Z][A-Za-z0-9]{0,62}$
+                                      type: string
+                                    name:
+                                      description: Name of the object. In a playbook,
+                                        $(LABEL) is replaced by the value of that
+                                        alert label.
+                                      maxLength: 253
+                                      minLength: 1
+                                      pattern: ^([A-Za-z0-9]([-A-Za-z0-9.:]*[A-Za-z0-9])?|\$\([A-Za-z_][A-Za-z0-9_]*\))$
+                                      type: string
+                                    namespace:
+                                      description: Namespace of the object. Defaults
+                                        to the namespace of the request.
+                                      maxLength: 63
+                                      minLength: 1
+                                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                                      type: string
+                                    selector:
+                                      description: Label selector, for example app=web,tier!=db.
+                                        Selects the objects that match when the plan
+                                        is made. Mutually exclusive with name.
+                                      maxLength: 1024
+                                      minLength: 1
+                                      type: string
+                                  required:
+                                  - kind
+                                  type: object
+                                maxItems: 16
+                                type: array
+                              seconds:
+                                description: The length of the pause, or the timeout.
+                                minimum: 0
+                                type: integer
+                              until:
+                                description: 'What ends the wait: time (sleep), condition
+                                  or deleted (kubectl wait), or rolledOut (kubectl
+                                  rollout status).'
+                                enum:
+                                - time
+                                - condition
+                                - deleted
+                                - rolledOut
+                                type: string
+                              value:
+                                description: With jsonPath. Absent if any value passes.
+                                maxLength: 128
                                 type: string
                             required:
                             - until

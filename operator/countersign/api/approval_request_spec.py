@@ -11,6 +11,7 @@ from countersign.api.duration import Duration
 from countersign.api.metadata import OBJECT_NAME
 from countersign.api.signature import MAX_SIGNATURES, USER_NAME_LIMIT, Signature
 from countersign.operations.model.operation import Operation
+from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import NO_SAFEGUARDS, Safeguards, rollback_after
 from countersign.schema.models import (
@@ -108,6 +109,10 @@ class Verify(Model):
         json_schema_extra={"default": "5m"},
     )
 
+    def timeout_of(self, step: PlanStep) -> timedelta:
+        """Return how long a step is verified."""
+        return timedelta(seconds=step.timeout_seconds) if step.timeout_seconds else self.timeout
+
     def under(self, safeguards: Safeguards) -> Verify:
         """It is enabled if a policy requires that."""
         return self.model_copy(update={"enabled": True}) if safeguards.verify else self
@@ -147,8 +152,9 @@ class RequestStep(LeanModel):
 
     action: str | None = Field(
         default=None,
-        description="The step as one command or sentence, like spec.action. After a change, it "
-        "can also be kubectl wait, kubectl rollout status or sleep.",
+        description="The step as one command or sentence, like spec.action. It can also be a "
+        "check: kubectl get, kubectl wait, kubectl rollout status or sleep. Checks can share an "
+        "entry with one change, separated by && or a semicolon.",
         max_length=4096,
         json_schema_extra=SEVERAL_LINES,
     )
@@ -156,6 +162,30 @@ class RequestStep(LeanModel):
         default=None,
         description="The step in structured form, like spec.operation.",
         json_schema_extra=_WITHOUT_PLACEHOLDERS,
+    )
+
+
+MAX_LEFT_OUT, LEFT_OUT_LIMIT = 24, 120
+
+
+class LeftOutLines(LeanModel):
+    """Lines of a pasted text that the request does not run."""
+
+    lines: str = Field(
+        description="Their numbers, for example 1-3, 7.",
+        max_length=LEFT_OUT_LIMIT,
+        pattern="^[-0-9, .]+$",
+    )
+    reason: str = Field(
+        description="Why they are left out, for example Comment, Output or Read.",
+        max_length=32,
+        pattern="^[A-Za-z]+$",
+    )
+    command: str = Field(
+        default="",
+        description="Their text, if they are a command. Other text is not stored.",
+        max_length=LEFT_OUT_LIMIT,
+        json_schema_extra=ONE_LINE,
     )
 
 
@@ -242,6 +272,12 @@ class ApprovalRequestSpec(Model):
         min_length=1,
         max_length=MAX_REQUEST_STEPS,
         json_schema_extra=schema(list_type="atomic"),
+    )
+    left_out: tuple[LeftOutLines, ...] | None = Field(
+        default=None,
+        description="The lines of a pasted text that became neither a step nor a check, as the "
+        "requester's client reports them. Approvers see them, and the operator ignores them.",
+        max_length=MAX_LEFT_OUT,
     )
     rollback_on_failure: bool | None = Field(
         default=None,

@@ -9,6 +9,7 @@ from collections.abc import AsyncIterator, Callable, Collection, Iterable, Seque
 from contextlib import AbstractAsyncContextManager, asynccontextmanager, suppress
 from contextvars import ContextVar
 from datetime import UTC, datetime
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from countersign.api.phase import Phase
@@ -29,7 +30,7 @@ from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import part
 from countersign.cluster.transport.connecting import connect_as_user
-from countersign.cluster.transport.kubeconfig import KubeconfigError
+from countersign.cluster.transport.kubeconfig import Context, KubeconfigError, read_context
 from countersign.errors import ApiError
 from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL, PLAYBOOK_PLURAL, PLURAL
 from countersign.timing.clock import Clock, ServerClock
@@ -63,8 +64,11 @@ class Client:
         default: str,
         namespace: str | None = None,
         clock: Clock | None = None,
+        read_context: Callable[[str], Context] | None = None,
     ) -> None:
         self.connection = connection
+        self.read_context = read_context
+        """Reads a context of the user's kubeconfig. A server that acts for users has none."""
         self._clock = clock
         self.chosen_namespace = namespace
         """The namespace that the user has chosen."""
@@ -75,7 +79,7 @@ class Client:
         """The same client in a namespace, or this one if the namespace is empty."""
         if not namespace:
             return self
-        return Client(self.connection, self.namespace, namespace, self._clock)
+        return Client(self.connection, self.namespace, namespace, self._clock, self.read_context)
 
     def now(self) -> datetime:
         """The API server's time, after its first answer; else that of this machine."""
@@ -264,7 +268,9 @@ async def connect(
             groups=groups,
         ) as (connection, default):
             try:
-                yield Client(connection, default, namespace, clock)
+                yield Client(
+                    connection, default, namespace, clock, partial(read_context, kubeconfig)
+                )
             except ApiError as error:
                 if user is not None and "cannot impersonate" in str(error):
                     raise ClientError(

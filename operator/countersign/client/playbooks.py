@@ -71,7 +71,7 @@ async def repair_body(
             f"Nothing was proposed: {'; '.join(objections)}. To propose it regardless, add "
             "--anyway. Approvers will see that you did."
         )
-    from countersign.client.steps import ProposedStep, steps_body
+    from countersign.client.steps import ProposedStep, Runbook, steps_body
     from countersign.incidents.matching import describe, fill
 
     try:
@@ -88,7 +88,7 @@ async def repair_body(
         ),
         "description": describe(playbook, incident, spec.get("description"), remark),
     }
-    body = steps_body(steps, {**spec, **links}, name)
+    body = steps_body(Runbook(steps), {**spec, **links}, name)
     body["metadata"]["namespace"] = namespace
     return body
 

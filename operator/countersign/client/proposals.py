@@ -71,6 +71,9 @@ async def propose(client: Client, body: JsonObject) -> JsonObject:
     try:
         return await client.create(namespace, body)
     except ApiError as error:
+        if 'unknown field "spec.leftOut"' in str(error):  # The CRD is of 0.4.0 or earlier.
+            del spec["leftOut"]
+            return await propose(client, body)
         if 'unknown field "spec.steps"' in str(error):
             raise NoStepsError(
                 "This cluster's Countersign supports neither steps nor safeguards such as a "
@@ -187,7 +190,8 @@ def _operations(spec: JsonObject, namespace: str) -> list[Operation | Wait] | No
         steps = [RequestStep.model_validate(each) for each in written]
     except (ValidationError, TypeError):
         return None
-    parsed = parse_steps([step.operation or step.action or "" for step in steps])
+    actions = parse_steps([step.operation or step.action or "" for step in steps])
+    parsed = [action.meaning for action in actions]
     if any(isinstance(step, Rejection | Foreign) for step in parsed):
         return None
     return [step.in_namespace(namespace) for step in parsed if isinstance(step, Operation | Wait)]

@@ -3,27 +3,36 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
+from countersign.api.approval_request_spec import MAX_REQUEST_STEPS
 from countersign.client import actions
 from countersign.client.errors import ClientError
 from countersign.client.proposals import request_body
-from countersign.client.proposing.apply_command import apply_command
+from countersign.client.proposing import equivalents, left_out
+from countersign.client.proposing.apply_command import FileOptions, apply_command
+from countersign.client.proposing.generator_command import generator_command, literal_config_map
 from countersign.client.proposing.manifests import ManifestFile
 from countersign.cluster.interface import JsonObject
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.target import Target
 from countersign.operations.model.wait import Wait
-from countersign.parsing import Foreign, Rejection, steps
+from countersign.parsing import Foreign, Rejection
+from countersign.parsing.characters import MAX_TEXT
+from countersign.parsing.pasted.outline import Command, Outline, outline_of
+from countersign.parsing.pasted.statements import LineError
 from countersign.parsing.rejection import ParseError
-from countersign.parsing.runbook import ReadOnly, RunbookStep, is_read_only, parse_steps
-from countersign.parsing.script import here_document
+from countersign.parsing.runbook import ReadOnly, kubectl_call, parse_step
 
 _MANIFEST = re.compile(r'(?:[\s{"]|---|#.*+)*+(?:apiVersion|kind)"?:')
 """The start of a manifest in YAML or JSON."""
+_NO_INPUT = (
+    "A here-document or a pipe can only be the manifest of kubectl apply -f -. To give a text to "
+    "a program in a container, pass it as an argument, as in psql -c 'SQL'."
+)
 
 
 @dataclass(frozen=True)
@@ -34,9 +43,11 @@ class ProposedStep:
     """
 
     written: JsonObject
-    meaning: RunbookStep
+    meaning: Operation | Wait
     files: Sequence[ManifestFile] = ()
     namespace: str | None = None
+    separated: str = ""
+    """For a command: its plain text with the ``&&`` or ``;`` that follows it."""
 
     @classmethod
     def of(cls, operation: Operation) -> ProposedStep:
@@ -74,9 +85,33 @@ class ProposedStep:
         return self.applying(self.files, self.namespace, force_conflicts=True)
 
 
-Expand = Callable[[str, Sequence[ProposedStep]], ProposedStep | str]
-"""Returns the step for a command that needs local files or programs, or else the text to parse.
-Its second argument has the earlier steps that apply objects."""
+@dataclass(frozen=True)
+class Runbook:
+    """The changes and checks for a request, and the outline of the text that they are from."""
+
+    steps: Sequence[ProposedStep]
+    outline: Outline = field(default_factory=Outline)
+
+
+class Machine:
+    """Where a text is read. This one has no files and no programs, unlike that of the plugin.
+
+    Its methods raise ``ClientError``.
+    """
+
+    def read(self, command: Command, files: FileOptions) -> list[ManifestFile]:  # noqa: ARG002
+        """Read the files that a command names, or that is piped to it."""
+        raise ClientError(
+            "Files and URLs are not read here. Write -f - <<'EOF' at the end of the command, then "
+            "the manifest, then a line with EOF."
+        )
+
+    def expand(self, text: str, earlier: Sequence[ProposedStep]) -> ProposedStep | str:  # noqa: ARG002
+        """Return the step for a command that needs programs, or else the text to parse."""
+        if (command := generator_command(text)) is None:
+            return text
+        files = [literal_config_map(command)]
+        return ProposedStep.applying(files, command.namespace, create_only=command.create_only)
 
 
 def split_steps(text: str) -> list[JsonObject]:
@@ -84,32 +119,37 @@ def split_steps(text: str) -> list[JsonObject]:
 
     Raises ``ClientError`` if a step is not valid, or if there are too many.
     """
-    return [step.written for step in _kept(read_steps([text]))]
+    runbook = read_steps([text])
+    if any(command.pipeline.context for command in runbook.outline.commands):
+        raise ClientError("Remove --context, and create the request in that cluster.")
+    return _entries(runbook.steps)
 
 
-def read_steps(
-    given: Sequence[str | JsonObject], expand: Expand = lambda text, _: text
-) -> list[ProposedStep]:
+def read_steps(given: Sequence[str | JsonObject]) -> Runbook:
     """Read operations, and texts with one or more actions. Raises ``ClientError``."""
+    return runbook_of(read_outline(given), Machine())
+
+
+def read_outline(given: Sequence[str | JsonObject]) -> Outline:
+    """Find the changes and checks, without reading any file. Raises ``ClientError``."""
     if not given:
         raise ClientError("The list of steps is empty. Add at least one action.")
-    singles: list[str | JsonObject] = []
-    for action in given:
+    read: list[str | Operation] = []
+    for number, action in enumerate(given, start=1):
         _reject_manifest(action)
-        singles += texts_of(action) if isinstance(action, str) else [action]
-        if rejection := steps.too_many(singles):
-            raise ClientError(rejection.message)
-    read: list[ProposedStep | str] = []
-    for number, action in enumerate(singles, 1):
-        with _in_action(number, len(singles)):
-            if not isinstance(action, str):
-                read.append(ProposedStep.of(actions.from_json(action)))
-            elif is_read_only(action):
-                read.append(action)
-            else:
-                earlier = [step for step in read if isinstance(step, ProposedStep)]
-                read.append(_with_here_document(action) or expand(action, earlier))
-    return list(_parsed(read))
+        with _errors_at(f"Action {number}" if len(given) > 1 else ""):
+            read.append(action if isinstance(action, str) else actions.from_json(action))
+    with _errors_at(""):
+        return outline_of(read)
+
+
+def runbook_of(outline: Outline, machine: Machine) -> Runbook:
+    """Return the step for each command. Raises ``ClientError``."""
+    steps: list[ProposedStep] = []
+    for command in outline.commands:
+        with _errors_at(command.place):
+            steps.append(_step(command, machine, steps))
+    return Runbook(steps, outline)
 
 
 def _reject_manifest(action: str | JsonObject) -> None:
@@ -121,67 +161,78 @@ def _reject_manifest(action: str | JsonObject) -> None:
         )
 
 
-def _parsed(read: Sequence[ProposedStep | str]) -> Iterator[ProposedStep]:
-    meanings = parse_steps([step if isinstance(step, str) else step.meaning for step in read])
-    for number, (step, meaning) in enumerate(zip(read, meanings, strict=True), 1):
-        with _in_action(number, len(read)):
-            if isinstance(meaning, Rejection | Foreign):
-                raise ClientError(f"The action was rejected: {meaning.message}")
-        yield ProposedStep({"action": step}, meaning) if isinstance(step, str) else step
+def _step(command: Command, machine: Machine, earlier: Sequence[ProposedStep]) -> ProposedStep:
+    text, written = command.pipeline.text, command.written
+    if isinstance(command.meaning, Operation) and not written:
+        return ProposedStep.of(command.meaning)
+    if isinstance(command.meaning, Rejection | Foreign) or command.pipeline.has_input:
+        expanded = _expanded(command, machine, earlier)
+        if isinstance(expanded, ProposedStep):
+            return expanded
+        text, written = expanded, written if expanded == text else expanded
+    meaning = parse_step(written)
+    if isinstance(meaning, Rejection | Foreign | ReadOnly):
+        raise ParseError(meaning.note if isinstance(meaning, ReadOnly) else meaning.message)
+    separated = f"{text} &&" if command.is_chained else f"{text};"
+    is_first = not any(isinstance(step.meaning, Operation) for step in earlier)
+    if isinstance(meaning, Wait) and (is_first or meaning.exists):
+        written = separated  # An operator of 0.4.0 rejects this, but might skip the plain check.
+    return ProposedStep({"action": written}, meaning, separated=separated)
 
 
-def _with_here_document(text: str) -> ProposedStep | None:
-    try:
-        document = here_document(text)
-    except ParseError as error:
-        raise ClientError(f"The action was rejected: {error}") from error
-    if document is None:
-        return None
-    command = apply_command(document.command)
-    if command is None or command.kustomize or command.files not in (["-"], ["/dev/stdin"]):
+def _expanded(
+    command: Command, machine: Machine, earlier: Sequence[ProposedStep]
+) -> ProposedStep | str:
+    """Return the step for a command that the operator does not accept, or another command."""
+    text = command.pipeline.text
+    verb, arguments = kubectl_call(text)
+    if verb in equivalents.FILE_VERBS and (files := FileOptions.of(arguments)):
+        return equivalents.with_names(verb, arguments, _manifests(command, files, machine))
+    if verb == "replace":
         raise ClientError(
-            "A here-document can only be the manifest of kubectl apply -f -. To give a text to a "
-            "program in a container, pass it as an argument, as in psql -c 'SQL'."
+            "kubectl replace is not supported. Use kubectl apply. In place of --force, run kubectl "
+            "delete for the object before that."
         )
-    return ProposedStep.applying(
-        [ManifestFile("the here-document", document.content)],
-        command.namespace,
-        force_conflicts=command.force_conflicts,
-        create_only=command.create_only,
-    )
+    if apply := apply_command(text):
+        return ProposedStep.applying(
+            _manifests(command, apply, machine),
+            apply.namespace,
+            force_conflicts=apply.force_conflicts,
+            create_only=apply.create_only,
+        )
+    if command.pipeline.has_input:
+        raise ClientError(_NO_INPUT)
+    if verb == "set selector":
+        return equivalents.selector_patch(arguments)
+    return machine.expand(text, earlier)
 
 
-def notes_of(proposed: Sequence[ProposedStep]) -> list[str]:
-    """A sentence for each kind of line that the request does not contain."""
-    left_out = (step.meaning for step in proposed if isinstance(step.meaning, ReadOnly))
-    return list(dict.fromkeys(line.note for line in left_out))
-
-
-def _kept(proposed: Sequence[ProposedStep]) -> list[ProposedStep]:
-    return [step for step in proposed if not isinstance(step.meaning, ReadOnly)]
-
-
-def texts_of(text: str) -> tuple[str, ...]:
-    """The text of each step. Raises ``ClientError``."""
-    found = steps.split(text)
-    if isinstance(found, Rejection):
-        raise ClientError(f"The action was rejected: {found.message}")
-    return found
+def _manifests(command: Command, options: FileOptions, machine: Machine) -> list[ManifestFile]:
+    pipeline = command.pipeline
+    if pipeline.has_input and (options.kustomize or options.files not in (["-"], ["/dev/stdin"])):
+        raise ClientError(_NO_INPUT)
+    if pipeline.stdin is None:
+        return machine.read(command, options)
+    return [ManifestFile("the here-document", pipeline.stdin)]
 
 
 @contextmanager
-def _in_action(number: int, count: int) -> Iterator[None]:
-    """Name the step in a ``ClientError``, if there are several."""
+def _errors_at(place: str) -> Iterator[None]:
+    """Raise all errors as ``ClientError``, with the line or action that they are about."""
     try:
         yield
+    except ParseError as error:
+        place = error.place if isinstance(error, LineError) else place
+        message = f"The action was rejected: {error}"
+        raise ClientError(f"{place}: {message}" if place else message) from error
     except ClientError as error:
-        if count == 1:
+        if not place:
             raise
-        raise ClientError(f"Action {number}: {error}") from error
+        raise ClientError(f"{place}: {error}") from error
 
 
 def steps_body(
-    proposed: Sequence[ProposedStep],
+    runbook: Runbook,
     spec: Mapping[str, Any],
     name: str | None = None,
     namespace: str | None = None,
@@ -189,33 +240,59 @@ def steps_body(
     """The body of a new request. A single step is written as older versions expect it.
 
     The request is named after its first step. Unless the user has chosen a ``namespace``, it has
-    one only if all steps name the same. Raises ``ClientError``.
+    one only if all changes name the same. Raises ``ClientError``.
     """
-    kept = _kept(proposed)
-    first = next(step.meaning for step in kept if isinstance(step.meaning, Operation))
-    own = kept[0].written if len(kept) == 1 else {"steps": [step.written for step in kept]}
-    body = request_body(first, {**own, **spec}, name)
+    steps = runbook.steps
+    first = next(step.meaning for step in steps if isinstance(step.meaning, Operation))
+    own = steps[0].written if len(steps) == 1 else {"steps": _entries(steps)}
+    body = request_body(first, {**own, **left_out.spec_of(runbook.outline), **spec}, name)
     body["metadata"].pop("namespace", None)
     named = {
-        target.namespace for step in kept for target in _targets(step) if _is_namespaced(target)
+        target.namespace for step in steps for target in _targets(step) if _is_namespaced(target)
     }
-    named |= {step.namespace for step in kept if step.namespace}
+    named |= {step.namespace for step in steps if step.namespace}
     if namespace := namespace or (named.pop() if len(named) == 1 else None):
         body["metadata"]["namespace"] = namespace
-    for number, step in enumerate(proposed, 1):
+    for step, command in zip(steps, runbook.outline.commands, strict=False):
         if step.namespace not in (None, namespace):
             raise ClientError(
-                f"Action {number} applies files in namespace {step.namespace}, so the request must "
-                f"be created there. Propose it with -n {step.namespace}, and name the namespace in "
-                "each step that is for another one."
+                f"{command.place or 'The action'} applies files in namespace {step.namespace}, so "
+                f"the request must be created there. Propose it with -n {step.namespace}, and name "
+                "the namespace in each step that is for another one."
             )
     return body
 
 
-def _targets(step: ProposedStep) -> tuple[Target, ...]:
+def _entries(steps: Sequence[ProposedStep]) -> list[JsonObject]:
+    """Return ``spec.steps``. If that would be too long, checks share the entry of a command."""
+    if len(steps) <= MAX_REQUEST_STEPS:
+        return [step.written for step in steps]
+    groups = [[steps[0]]]
+    for step in steps[1:]:
+        together = [*groups[-1], step]
+        changes = sum(isinstance(own.meaning, Operation) for own in together)
+        texts = [own.separated for own in together]
+        if changes <= 1 and all(texts) and len(" ".join(texts)) <= MAX_TEXT:
+            groups[-1] = together
+        else:
+            groups.append([step])
+    if len(groups) > MAX_REQUEST_STEPS:
+        raise ClientError(
+            f"A request can have at most {MAX_REQUEST_STEPS} steps, and this has {len(groups)}, "
+            "because the checks between two manifests count as one. Move the checks together, or "
+            "use several requests."
+        )
+    return [
+        {"action": " ".join(step.separated for step in group)} if group[1:] else group[0].written
+        for group in groups
+    ]
+
+
+def _targets(step: ProposedStep) -> Sequence[Target]:
+    """Return the targets that decide on the request's namespace."""
     if isinstance(step.meaning, Operation):
         return step.meaning.all_targets
-    return step.meaning.targets if isinstance(step.meaning, Wait) else ()
+    return [target for target in step.meaning.targets if target.namespace is None]
 
 
 def _is_namespaced(target: Target) -> bool:

@@ -38,7 +38,10 @@ def _net(step: PlanStep, earlier: Sequence[PlanStep], later: Sequence[PlanStep])
     if not overriding and not preceding:
         return step
     replaced = [change for other in overriding for change in other.in_full]
-    if any(other.is_deletion for other in (step, *overriding)):
+    kept: tuple[Change, ...]
+    if any(is_terminating(step, other) for other in preceding):
+        kept = ()  # Its target is meant to go, which the verification of the deletion shows.
+    elif any(other.is_deletion for other in (step, *overriding)):
         kept = () if overriding else step.in_full
     elif any(change.field == MORE_CHANGES for change in replaced):
         kept = ()  # The plan does not list all fields that the later steps change.
@@ -78,7 +81,13 @@ def _reaches(later: PlanStep, step: PlanStep) -> bool:
     if later.target.kind == "Namespace" and later.target.name == step.target.namespace:
         return later.is_deletion
     is_change = later.operation.writes_fields or later.is_deletion
-    return is_change and later.target.key == step.target.key
+    return is_change and later.target.key == step.target.key and not is_terminating(later, step)
+
+
+def is_terminating(step: PlanStep, earlier: PlanStep) -> bool:
+    """Whether a step changes the very object that an earlier one has deleted."""
+    is_same = (step.target.key, step.target.uid) == (earlier.target.key, earlier.target.uid)
+    return earlier.is_deletion and is_same and step.operation.writes_fields
 
 
 def _is_watched(step: PlanStep) -> bool:

@@ -265,6 +265,8 @@ class Verifier:
 
     def _timed_out(self, seconds: float, seen: str) -> Progress:
         late = f"it did not complete within {seconds:g} s (spec.verify.timeout)"
+        if self.step.timeout_seconds:
+            late = f"it did not complete within {seconds:g} s (the timeout of its wait)"
         return Progress("underway", f"{late}: {seen}" if seen else late)
 
     async def _poll(self, operation: Polled, outcome: Outcome, seconds: float) -> Progress:

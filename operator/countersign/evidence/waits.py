@@ -17,11 +17,13 @@ from countersign.operations.model.affected_pods import POD_CONTROLLERS
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import Target
 from countersign.operations.model.wait import Wait, awaited
+from countersign.operations.objects.json_path import has_value
 from countersign.operations.objects.rollout_status import rollout_progress
 from countersign.text.untrusted import clip
 
 _MAX_OBJECTS = 500
 _READINESS = ("ready=true", "available=true", "containersready=true")
+_READY_PODS = (".status.readyReplicas", ".status.availableReplicas", ".status.numberReady")
 StartedSteps = Sequence[tuple[PlanStep, datetime]]
 """The steps that have run so far, in order, each with its start."""
 
@@ -32,6 +34,11 @@ async def why_waiting(api: Api, wait: Wait, steps: StartedSteps) -> str | None:
         objects = await matching(api, target)
         if len(objects) > _MAX_OBJECTS:
             return f"more than {_MAX_OBJECTS} objects match {awaited(target)}"
+        if wait.exists:  # As for kubectl, an object exists until its finalizers are gone.
+            if objects:
+                continue
+            return f"{awaited(target)} does not exist"
+        objects = _without_ended_pods(wait, target, objects)
         if wait.until == "deleted":
             reasons = (_why_not_deleted(target, live, steps) for live in objects)
         elif objects := [live for live in objects if not is_leaving(live)]:
@@ -45,7 +52,8 @@ async def why_waiting(api: Api, wait: Wait, steps: StartedSteps) -> str | None:
 
 async def awaited_workloads(api: Api, wait: Wait) -> set[Workload | None]:
     """Return the workloads whose readiness a wait is for, and None for anything else."""
-    if wait.until != "rolledOut" and (wait.condition or "").lower() not in _READINESS:
+    is_readiness = (wait.condition or "").lower() in _READINESS or wait.json_path in _READY_PODS
+    if wait.until != "rolledOut" and not is_readiness:
         return {None}
     workloads: set[Workload | None] = set()
     for target in wait.targets:
@@ -75,6 +83,19 @@ async def matching(api: Api, target: Target) -> list[JsonObject]:
     return await api.select(replace(path, name=""), fields=f"metadata.name={target.name}")
 
 
+def _without_ended_pods(wait: Wait, target: Target, objects: list[JsonObject]) -> list[JsonObject]:
+    """Ignore selected pods that have ended, such as evicted ones, unless the wait is for that."""
+    if target.kind != "Pod" or target.selector is None or wait.value in ("Succeeded", "Failed"):
+        return objects
+    return [
+        pod
+        for pod in objects
+        if not pods.has_ended(pod)
+        or is_leaving(pod)
+        or (wait.condition and not _why_not_reached(wait, target, pod))
+    ]
+
+
 def _why_not_deleted(target: Target, live: JsonObject, steps: StartedSteps) -> str | None:
     named = _named(target, live)
     return None if is_replacement(steps, named, live) else f"{named.described} still exists"
@@ -85,6 +106,9 @@ def _why_not_reached(wait: Wait, target: Target, live: JsonObject) -> str | None
     if wait.condition is None:
         progress = rollout_progress(target.kind, live)
         return None if progress.state == "done" else f"{name}: {progress.message}"
+    if wait.json_path:  # The requester may not be permitted to read the actual value.
+        is_met = has_value(live, wait.json_path, wait.value)
+        return None if is_met else f"{name} does not have {wait.condition}"
     type_, _, wanted = wait.condition.partition("=")
     status = part(live, "status")
     conditions = (c for c in listed(status, "conditions") if _is_word(c.get("type"), type_))

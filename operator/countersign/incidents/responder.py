@@ -18,8 +18,8 @@ from countersign.incidents.backends import Backends
 from countersign.incidents.matching import describe, responses
 from countersign.incidents.trust import per_object
 from countersign.operations.model.operation import Operation
-from countersign.parsing import parse
 from countersign.parsing.request_secrets import secret_problem
+from countersign.parsing.runbook import parse_steps
 from countersign.policy.facts import PastApproval, TargetRef, facts_of
 from countersign.policy.requirements.limits import flapping
 from countersign.schema.resources import API_VERSION, KIND, PLURAL
@@ -131,8 +131,8 @@ def _targets(request: ApprovalRequest) -> frozenset[TargetRef]:
     """The objects that a request is about, as far as they are known before its plan."""
     if request.status.plan is not None:
         return frozenset(facts_of(request, request.status.plan).targets)
-    found = (step.operation or parse(step.action or "") for step in request.spec.all_steps)
-    operations = (each for each in found if isinstance(each, Operation))
+    actions = parse_steps([step.operation or step.action or "" for step in request.spec.all_steps])
+    operations = (action.meaning for action in actions if isinstance(action.meaning, Operation))
     return targets_of(operations, request.metadata.namespace)
 
 

@@ -22,6 +22,7 @@ from countersign.client.api import Client, read, read_or_none
 from countersign.client.errors import ClientError, WaitTimeoutError
 from countersign.client.goal import Goal
 from countersign.client.playbooks import Repair
+from countersign.client.proposing import contexts, left_out
 from countersign.client.records.text_search import mentions
 from countersign.client.targets import origins
 from countersign.cluster.interface import JsonObject
@@ -151,8 +152,9 @@ class RequestTools(Tools):
                 description="A kubectl command, such as kubectl rollout restart deployment/web -n "
                 'shop; or an operation, such as {"type": "Scale", "target": {"kind": "Deployment", '
                 '"name": "web"}, "scale": {"replicas": 5}}. For up to 10 steps, send a list, or '
-                "commands that are separated by && or line breaks. After a change, a step can be "
-                "kubectl wait or sleep. Send a manifest as kubectl apply -f - <<'EOF'."
+                "commands that are separated by && or line breaks. kubectl wait, rollout status "
+                "and get KIND NAME are checks that stop it. Send a manifest as "
+                "kubectl apply -f - <<'EOF'."
             ),
         ],
         reason: Reason,
@@ -190,11 +192,13 @@ class RequestTools(Tools):
             spec |= _safeguards(observe_seconds, rollback=rollback_on_failure)
             proposed = steps.read_steps(action if isinstance(action, list) else [action])
             there = client.within(namespace)
+            contexts.check_contexts(proposed.outline.commands, there)
             body = steps.steps_body(proposed, spec, namespace=there.chosen_namespace)
             proposal = await proposals.propose_once(there, body)
             answer = await self._planned(there, proposal, brief=brief)
             warning = await playbooks.missing_incident(there, proposal.item, "incident")
-        note = " ".join(filter(None, (answer.note, warning, *steps.notes_of(proposed))))
+        notes = (f"{note}." for note in left_out.notes_of(proposed.outline))
+        note = " ".join(filter(None, (answer.note, warning, *notes)))
         return answer.model_copy(update={"note": note})
 
     async def propose_playbook(  # noqa: PLR0913 - the parameters are the tool's schema

@@ -231,6 +231,7 @@ class Label(_MetadataOperation):
     parameters: LabelParameters = Field(alias="label")
 
     headline = Phrase("Change the labels of {name}")
+    sets_labels = True
     example = {"set": {"tier": "web"}}
     command = Command(
         "label",

@@ -87,7 +87,9 @@ class SetEnv(TemplateOperation):
                 "- reads standard input, which is not available to the operator. Write NAME=value."
             )
             raise RejectedError("Unsupported", message)
-        return read_pairs(words, "name")
+        parameters = read_pairs(words, "name")
+        _check_order(dict(word.split("=", 1) for word in words if "=" in word))
+        return parameters
 
     def write_arguments(self) -> list[str]:
         return write_pairs(self.parameters.put, self.parameters.remove)
@@ -247,6 +249,16 @@ class Edit:
         # The API server rejects an entry with both value and valueFrom.
         removed = {} if self.source is None else {"valueFrom": None}
         return {"name": self.name, "value": self.after, **removed}
+
+
+def _check_order(typed: dict[str, str]) -> None:
+    """New variables are added in alphabetical order, and a value can use only earlier ones."""
+    position = {name: index for index, name in enumerate(typed)}
+    for name, value in typed.items():
+        for used in position.keys() & re.findall(r"\$\(([\w.-]+)\)", value):
+            if (position[used] < position[name]) != (used < name):
+                message = f"{name} uses {used}, so their order matters. Set them in two commands."
+                raise RejectedError("Unsupported", message)
 
 
 def _container_edits(parameters: SetEnvParameters, container: Container) -> list[Edit]:

@@ -7,8 +7,8 @@ Read the modules in this order:
   positional arguments, and ``verbs`` creates the operation.
 - ``sentences`` translates a plain sentence into a command, with the grammar in ``sentences.lark``
   and the synonyms in ``words``.
-- ``steps`` splits a text with several actions into the steps of a request, at the separators that
-  ``script`` finds. ``runbook`` parses them, including waits and lines that only read.
+- ``runbook`` parses the steps of a request, including ``waits`` and lines that only read.
+- ``pasted`` turns a text with several lines into such steps, with the tokens that ``script`` finds.
 - ``render`` writes an operation as a command.
 """
 

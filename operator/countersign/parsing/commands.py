@@ -63,7 +63,8 @@ _EXEC = "To run one command in a container, write kubectl exec POD -- COMMAND."
 _YOURSELF = "It changes no object, so run it yourself."
 _ASK = "Ask a user with permission to run it."
 _INTERACTIVE = {
-    "edit": f"Write the change as kubectl patch KIND/NAME -p 'PATCH', or edit a file. {APPLY}",
+    "edit": "Write the change as kubectl patch KIND/NAME -p 'PATCH'. In a terminal, kubectl "
+    "countersign propose opens your editor for it.",
     **dict.fromkeys(("attach", "debug", "rsh"), _EXEC),
     **dict.fromkeys(("port-forward", "proxy", "login"), _YOURSELF),
 }
@@ -126,7 +127,14 @@ def _program_and_words(text: str) -> tuple[str, list[shell.Word]]:
 
 
 def _arguments(program: str, words: Sequence[shell.Word]) -> Arguments:
-    return argocd.read_arguments(words) if program == "argocd" else parse_arguments(words)
+    if program == "argocd":
+        return argocd.read_arguments(words)
+    texts = [word.text for word in words]
+    if "logs" in texts:  # For this verb, -f is --follow and -p is --previous.
+        end = texts.index("logs") + 1
+        if parse_arguments(words[:end]).positionals == ["logs"]:
+            words = [word for word in words if word.text not in ("-f", "-p")]
+    return parse_arguments(words)
 
 
 def _read_words(program: str, words: Sequence[shell.Word]) -> Operation | Foreign:
@@ -218,7 +226,7 @@ def _for_cluster(outcome: Operation | Foreign, arguments: Arguments) -> Operatio
     described = outcome.described if isinstance(outcome, Foreign) else describe(outcome)
     return Foreign(
         described | cluster,
-        "An action runs in the cluster that contains its request, but this command names another "
-        f"cluster. Remove the flag ({' and '.join(sorted(cluster))}), or create the request in "
-        "that cluster.",
+        "An action runs in the cluster that contains its request, but this command may name "
+        f"another cluster. Remove the flag ({' and '.join(sorted(cluster))}), or create the "
+        "request in that cluster.",
     )

@@ -1,4 +1,4 @@
-"""Parses ``ssh HOST COMMAND`` and ``helm rollback``, which are shown but never executed."""
+"""Parses ``ssh HOST COMMAND`` and ``helm rollback``, and recognizes other programs. None is run."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from countersign.operations.exec import is_bare_shell
 from countersign.parsing.arguments import whole_number
 from countersign.parsing.bastion import BASTION_SSH, bastion_command
 from countersign.parsing.names import valid_name, valid_namespace
-from countersign.parsing.rejection import MAX_MESSAGE, Foreign, ParseError, RejectionClass
+from countersign.parsing.rejection import MAX_MESSAGE, Foreign, ParseError, RejectionClass, quote
 
 _SSH_MESSAGE = (
     "Countersign does not run commands on hosts. If you have a bastion pod "
@@ -22,7 +22,7 @@ _ROLLOUT_UNDO = (
     "template, not ConfigMaps or other objects of the release."
 )
 _HELM_MESSAGE = f"Countersign cannot roll back a Helm release. Run helm yourself. {_ROLLOUT_UNDO}"
-_HELM_UNSUPPORTED = f"Countersign does not run Helm. Run helm yourself. {_ROLLOUT_UNDO}"
+_HELM_UNSUPPORTED = "Countersign does not run Helm. Run helm yourself, and propose the rest."
 _DESTINATION = re.compile(
     r"(?:(?P<user>[A-Za-z_][\w.-]{0,63})@)?(?P<host>[A-Za-z0-9](?:[\w.-]{0,251}[A-Za-z0-9])?)",
     re.ASCII,
@@ -33,7 +33,30 @@ _SSH_OPTION = re.compile(
     r"RequestTTY|ServerAlive\w{1,20}|StrictHostKeyChecking|UserKnownHostsFile)[= ].*",
     re.IGNORECASE | re.ASCII,
 )
+_LOCAL_PROGRAM = re.compile(
+    r"""(?:sudo[ ]+)?(?P<name>[.~]{0,2}/[\w./-]++|\.|\[\[?|alias|ansible[\w-]*+|aws|az|bash|cat|cd
+      |chmod|cp|crictl|curl|docker|echo|eksctl|envsubst|etcdctl|eval|exit|export|gcloud|git|grep
+      |istioctl|jq|kubeadm|kubectx|kubens|kustomize|ls|mkdir|mv|nano|openssl|psql|python3?|rm|sed
+      |set(?=[ ]+[+-])|sh|sleep|source|systemctl|terraform|trap|unset|velero|vim?|virtctl|wget|xargs
+      |yq)(?=\s|\Z)""",
+    re.VERBOSE,
+)
 _MAX_PORT, _MAX_REVISION = 65_535, 2**31 - 1
+
+
+def local_program(text: str) -> str | None:
+    """Return the name of a well-known program or shell command that a text starts with."""
+    program = _LOCAL_PROGRAM.match(text)
+    return program["name"] if program else None
+
+
+def not_proposable(program: str) -> ParseError:
+    return ParseError(
+        f"{quote(program)} cannot be proposed, because a request runs no shell and no programs on "
+        "your machine. Run it yourself, and propose the kubectl commands without it. If the line "
+        "is pasted output, remove it, or put $ before each command.",
+        RejectionClass.UNSUPPORTED,
+    )
 
 
 class _Parser(argparse.ArgumentParser):

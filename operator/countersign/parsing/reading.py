@@ -14,9 +14,11 @@ from countersign.operations.model.operation import Operation
 from countersign.operations.objects.secrets import contains_secret
 from countersign.parsing import commands
 from countersign.parsing.characters import CJK, checked, reject_odd_spaces, with_plain_spaces
+from countersign.parsing.other_programs import local_program, not_proposable
 from countersign.parsing.plain_language import words
 from countersign.parsing.prose import ProseError, is_prose
 from countersign.parsing.rejection import Foreign, ParseError, Rejection, RejectionClass
+from countersign.parsing.script import without_comments
 from countersign.parsing.secret_data import NO_SECRETS, creates_secret
 from countersign.parsing.shell import USE_STEPS
 from countersign.parsing.verbs import COMMANDS
@@ -30,6 +32,8 @@ _PROMPT = r"""(?:\([\w.-]{1,40}\)\s?)?(?:
       | (?:controlplane|master|node[0-9]{1,3})(?:\x20~)?\x20?[$\#➜]  # Online playgrounds.
       | [$%❯➜]
     )\s+"""
+PROMPT = re.compile(_PROMPT, re.VERBOSE | re.IGNORECASE | re.ASCII)
+"""The prompt of a shell. A bare ``#`` is not among them, because it also starts a comment."""
 _BULLET = r"[-*+•·]\s+(?:\[\ \]\s+)?|\(?[0-9]{1,3}[.)]\s+|[0-9]{1,3}、\s*|>\s+"
 _LABEL = r"""(?:\*\*)?(?:
         (?:(?:recommended|suggested|proposed|immediate|next)\s)?
@@ -57,6 +61,15 @@ _COMMAND_START = re.compile(
 )
 _WORD = re.compile(r"""(?:'[^']*+'|"[^"]*+"|[^\s'"])++""")
 _MAX_SUGGESTION = 300
+NO_LOOPS = (
+    "Loops and conditions need a shell. Name all objects in one command, as in kubectl rollout "
+    "restart deployment web api, or select them with -l or --all. Instead of polling, add a step "
+    "with kubectl wait."
+)
+ONLY_COMMENTS = (
+    "No command would run, because # starts a comment. If it is root's prompt, replace it with $ "
+    "on the lines that should run."
+)
 
 
 def read(text: str) -> Operation | Foreign | Rejection:
@@ -83,12 +96,12 @@ def _read(text: str) -> Operation | Foreign:
             RejectionClass.UNSUPPORTED,
         )
     if _CONTROL_FLOW.match(action):
-        raise ParseError(
-            "Loops and conditions need a shell. Name all objects in one command, as in kubectl "
-            "rollout restart deployment web api, or select them with -l or --all. Instead of "
-            "polling, add a step with kubectl wait.",
-            RejectionClass.COMPOUND,
-        )
+        raise ParseError(NO_LOOPS, RejectionClass.COMPOUND)
+    if action.startswith("#") and not without_comments(action).strip():
+        raise ParseError(ONLY_COMMENTS, RejectionClass.AMBIGUOUS)
+    has_command = commands.is_command(action) or _COMMAND_START.search(action)
+    if not has_command and (program := local_program(action)):
+        raise not_proposable(program)
     try:
         if commands.is_command(action):
             return commands.read_command(action)
@@ -102,8 +115,10 @@ def _read(text: str) -> Operation | Foreign:
 
 def bare_action(text: str) -> str:
     """Remove prompts, bullets, labels and quotes around an action."""
+    has_prompt = False
     for _ in range(_MAX_PREFIXES):
         text = with_plain_spaces(text).strip()
+        has_prompt = has_prompt or PROMPT.match(text) is not None
         fence = _FENCE.match(text)
         if fence and text.endswith(fence[1]) and text.count(fence[1], fence.end()) == 1:
             text = text[fence.end() : -len(fence[1])]
@@ -113,11 +128,17 @@ def bare_action(text: str) -> str:
             text = text[prefix.end() :]
         elif suffix := _SUFFIX.search(text):
             text = text[: suffix.start()]
-        elif text.startswith("# ") and commands.is_command(text[2:].lstrip()):  # Root's prompt.
+        elif not has_prompt and has_root_prompt(text):
             text = text[2:]
         else:
             break
     return text
+
+
+def has_root_prompt(text: str) -> bool:
+    """Whether a text is ``# `` and a command. With a second # line, both are comments."""
+    is_command = text.startswith("# ") and commands.is_command(text[2:].lstrip())
+    return is_command and not any(line.lstrip()[:1] == "#" for line in text.split("\n")[1:])
 
 
 def _among_words(text: str, error: ProseError) -> ParseError:

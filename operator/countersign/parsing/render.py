@@ -30,6 +30,11 @@ def action_text(request: ApprovalRequest) -> str:
     return "\n".join(_step_text(each, namespace) for each in request.spec.all_steps)
 
 
+def on_one_line(steps: str) -> str:
+    """Join steps that have a line each with ``&&``, unless a line ends in a separator."""
+    return steps.replace("&&\n", "&& ").replace(";\n", "; ").replace("\n", " && ")
+
+
 def _step_text(step: RequestStep, namespace: str) -> str:
     operation = step.operation
     if step.action is not None or operation is None:

@@ -8,7 +8,6 @@ from typing import Any
 from countersign.api.approval_request import ApprovalRequest
 from countersign.operations.model.operation import Operation
 from countersign.operations.objects.secrets import HIDDEN, contains_secret
-from countersign.parsing import parse
 from countersign.parsing.render import action_text
 from countersign.parsing.secret_data import (
     NO_SECRETS,
@@ -33,9 +32,11 @@ def secret_problem(spec: Mapping[str, Any]) -> str | None:
 
 
 def _problem(spec: Mapping[str, Any]) -> str | None:
+    from countersign.parsing.runbook import parse_steps  # noqa: PLC0415 - it loads all operations
+
     action = str(spec.get("action") or "")
-    outcome = parse(action) if action else None
-    parsed = outcome.to_json() if isinstance(outcome, Operation) else None
+    meanings = (own.meaning for own in parse_steps([action])) if action else ()
+    parsed = next((own.to_json() for own in meanings if isinstance(own, Operation)), None)
     in_action = operation_has_secret_data(parsed) if parsed else text_has_secret_data(action)
     if in_action or operation_has_secret_data(spec.get("operation")):
         return NO_SECRETS
@@ -44,7 +45,8 @@ def _problem(spec: Mapping[str, Any]) -> str | None:
 
 def exposed_secret(request: ApprovalRequest) -> str | None:
     """The error for a stored request that contains a secret value; None if none is found."""
-    proposal = request.spec.to_json(only={"action", "operation", "steps", "description", "links"})
+    fields = {"action", "operation", "steps", "left_out", "description", "links"}
+    proposal = request.spec.to_json(only=fields)
     problem = secret_problem(proposal)
     return problem and f"{problem} The value in this request is exposed and must be replaced."
 

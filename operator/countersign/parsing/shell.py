@@ -15,7 +15,7 @@ from countersign.parsing.characters import CJK
 from countersign.parsing.prose import ProseError, is_prose
 from countersign.parsing.rejection import APPLY, ParseError, RejectionClass, quote
 
-_VARIABLE = r"\$[\w{@*\#?$!-]"
+_VARIABLE = r"\$[\w{\[@*\#?$!-]"
 _IN_DOUBLE_QUOTES = rf'(?:[^"\\`$]|\\.|(?!{_VARIABLE}|\$\()\$)*+'
 # Only some of the escapes in $'…': others can produce invisible characters.
 _IN_ANSI_QUOTES = r"""(?:[^'\\]|\\[nt\\'"?])*+"""
@@ -23,7 +23,8 @@ _PART = re.compile(
     rf"""(?P<continuation>\\\n)
       | (?P<space>[ ]+)
       | (?P<newline>\n)
-      | (?P<literal>[^\s'"\\$`;&|<>(){{}}“”‘’]+|\$(?![\w{{@*\#?$!"'(-]))
+      | (?P<literal>[^\s'"\\$`;&|<>(){{}}“”‘’]+|\$(?![\w{{\[@*\#?$!"'(-])
+                  | (?<=jsonpath=)\{{(?:\.[\w\[\]*-]++)++\}})
       | \\(?!\s+\n)(?P<escaped>[^nrt])
       | '(?P<single>[^']*+)'
       | "(?P<double>{_IN_DOUBLE_QUOTES})"
@@ -39,12 +40,15 @@ _DASHES = re.compile(r"[-‐‑‒–—―−]{1,3}(?=[A-Za-z])")
 _ANSI_C = {"n": "\n", "t": "\t"}
 _PLAIN = "Write plain commands, without pipes, redirections or substitutions."
 USE_STEPS = "Put each command into its own entry of spec.steps."
-_SUBSTITUTE = "Run the inner command yourself, and write its output in its place."
+NO_SUBSTITUTION = (
+    "The action contains a command substitution. Run the inner command yourself, and write its "
+    "output in its place."
+)
 _PIPE = (
     "If the line only reads, remove it. If one command finds objects for the other, run it "
     "yourself and write their names. For a pipe in a container, quote it as the argument of sh -c."
 )
-_OR = (
+NO_ALTERNATIVES = (
     "A failure stops the request, so remove the rest of the line. To undo the steps after a "
     "failure, propose them with --rollback-on-failure. To delete an object that may not exist, add "
     "--ignore-not-found."
@@ -53,10 +57,14 @@ _QUOTE_PATCH = (
     "{} is not quoted, or the shell has removed the quotes. Write it in single quotes, without "
     "double ones: -p '{spec: {paused: true}}'."
 )
-_JSON_PATH = "JSONPath is not supported. In kubectl wait, use --for=condition=NAME or --for=delete."
+_WRITES_FILE = (
+    "The shell operator {} writes a file, which a request cannot do. Run that line yourself first, "
+    "or remove the redirection."
+)
+_JSON_PATH = "{} is not quoted. Write it in single quotes."
 _ERRORS = (
     (r"\Z", "MALFORMED", "The command has an unclosed quote. Close it."),
-    (r"`|\$\(", "COMPOUND", f"The action contains a command substitution. {_SUBSTITUTE}"),
+    (r"`|\$\(", "COMPOUND", NO_SUBSTITUTION),
     (
         r"\$\{?\w+\}?|\$.?",
         "MALFORMED",
@@ -86,9 +94,10 @@ _ERRORS = (
         "COMPOUND",
         f"The action contains the shell operator {{}}. Save its input to a file. {APPLY}",
     ),
-    (r"\|\|", "COMPOUND", f"The action contains the shell operator {{}}. {_OR}"),
+    (r"\|\|", "COMPOUND", f"The action contains the shell operator {{}}. {NO_ALTERNATIVES}"),
     (r"\|", "COMPOUND", f"The action contains the shell operator {{}}. {_PIPE}"),
     (r"&&", "COMPOUND", f"The action contains the shell operator {{}}. {USE_STEPS}"),
+    (r">", "COMPOUND", _WRITES_FILE),
     (r"\\\Z", "MALFORMED", "The command ends in a backslash. Enter it in full."),
     (r"\\.", "MALFORMED", "The escape {} is not supported. Write the character itself."),
     (r".", "COMPOUND", f"The action contains the shell operator {{}}. {_PLAIN}"),
@@ -124,6 +133,9 @@ def split(text: str) -> list[Word]:
                 words.append(_word("".join(parts), quoted=quoted))
             ended = ended or (part.lastgroup == "newline" and bool(words))
             parts, quoted = [], False
+        elif ended and part[0].startswith("-") and part[0] != "-":
+            message = "A line starts with a flag. End the line before it with a backslash."
+            raise ParseError(message, RejectionClass.COMPOUND)
         elif ended:
             raise ParseError(f"The action has a second line. {USE_STEPS}", RejectionClass.COMPOUND)
         else:

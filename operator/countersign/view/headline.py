@@ -57,7 +57,8 @@ def _planned(request: ApprovalRequest, view: RequestView, language: Language) ->
 def is_only_planned(request: ApprovalRequest) -> bool:
     """Whether its headline is about the plan: it has not started yet, or it is a dry run."""
     if request.phase is Phase.APPROVED:
-        return request.progress is None
+        plan = request.status.plan  # Its message names what it waits for before the first step.
+        return request.progress is None and not (plan and plan.steps[0].waits_before)
     is_dry_run = request.spec.dry_run and request.phase is Phase.SUCCEEDED
     return request.phase is Phase.PENDING or is_dry_run
 

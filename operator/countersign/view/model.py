@@ -144,6 +144,7 @@ class StepView:
     """Whether a failure rolls it back, as a sentence; empty if that does not matter now."""
     waits: tuple[str, ...] = ()
     """Sentences: what the request waits for after it."""
+    waits_before: tuple[str, ...] = ()
 
     @cached_property
     def manifest(self) -> str:

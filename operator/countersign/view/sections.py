@@ -12,7 +12,7 @@ from countersign.view.model import Section
 from countersign.view.relayed import relayed_section
 from countersign.view.rollback import rollback_section
 from countersign.view.verification import verification_section
-from countersign.view.waits import notes_section, waits_section
+from countersign.view.waits import left_out_section, notes_section, waits_section
 
 SECTIONS: tuple[Callable[[ApprovalRequest, Language], Section | None], ...] = (
     waits_section,
@@ -21,6 +21,7 @@ SECTIONS: tuple[Callable[[ApprovalRequest, Language], Section | None], ...] = (
     rollback_section,
     verification_section,
     hold_section,
+    left_out_section,
     relayed_section,
 )
 """Each function returns its section of a request that has a plan, or None if it does not apply."""

@@ -14,7 +14,7 @@ from countersign.view.model import StepView
 from countersign.view.progress import step_status
 from countersign.view.rollback import step_rollbacks
 from countersign.view.title import step_title
-from countersign.view.waits import step_waits
+from countersign.view.waits import step_waits, waits_before
 
 OldValues: TypeAlias = Mapping[str, Mapping[str, str]]
 """Values that a plan hides, by the UID of the target and by field."""
@@ -42,6 +42,7 @@ def step_views(
             has_rollback=bool(step.planned.rollback),
             status=step_status(step, language, has_failed=has_failed, has_own_verdict=own_verdicts),
             rollback=language.word(rollbacks[step.index]) if step.index in rollbacks else "",
+            waits_before=waits_before(step.planned, language),
             waits=step_waits(step.planned, language),
         )
         if view.state:

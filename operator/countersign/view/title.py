@@ -9,7 +9,7 @@ from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import dangers_of_step, severity
 from countersign.operations.model.plan import Plan, PlanStep
-from countersign.parsing.render import action_text
+from countersign.parsing.render import action_text, on_one_line
 
 MOST_NAMES = 2
 _BOTH, _NAMED = 2, 3
@@ -19,7 +19,7 @@ def title(request: ApprovalRequest, language: Language = ENGLISH) -> str:
     """What a request does, even if it could not be planned: ``Set 11 variables of checkout``."""
     plan, operation = request.status.plan, request.spec.operation
     if plan is None:
-        return operation.short if operation else action_text(request).replace("\n", " && ")
+        return operation.short if operation else on_one_line(action_text(request))
     text = _plan_title(plan, language)
     if request.spec.undoes is None:
         return text

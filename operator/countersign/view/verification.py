@@ -2,12 +2,17 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from datetime import timedelta
+
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.approval_request_spec import Verify
 from countersign.api.duration import format_duration
 from countersign.evidence.changed_workloads import workloads_of
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.operation import Polled
+from countersign.operations.model.plan import Plan
 from countersign.view.model import Section
 
 
@@ -17,8 +22,22 @@ def verification_section(request: ApprovalRequest, language: Language) -> Sectio
         return None
     if not (workloads_of(plan) or any(isinstance(s.operation, Polled) for s in plan.steps)):
         return None
-    line = Phrase("None. The request does not wait for the result.")
+    lines = [Phrase("None. The request does not wait for the result.")]
     if verification.enabled:
-        waits = Phrase("A step fails if it is not complete within {timeout}.")
-        line = waits.of(timeout=format_duration(verification.timeout))
-    return Section(language.word(Phrase("Timeout")), (language.word(line),))
+        lines = list(_timeouts(plan, verification))
+    return Section(language.word(Phrase("Timeout")), tuple(map(language.word, lines)))
+
+
+def _timeouts(plan: Plan, verification: Verify) -> Iterator[Phrase]:
+    numbers: dict[timedelta, list[str]] = {}
+    for number, step in enumerate(plan.steps, start=1):
+        numbers.setdefault(verification.timeout_of(step), []).append(str(number))
+    shortest, *longer = sorted(numbers)
+    fails = Phrase("A step fails if it is not complete within {timeout}.")
+    yield fails.of(timeout=format_duration(shortest))
+    for timeout in longer:
+        own = numbers[timeout]
+        yield Phrase(
+            "Step {numbers} gets the {timeout} of its wait.",
+            "Steps {numbers} get the {timeout} of their wait.",
+        ).of(count=len(own), numbers=", ".join(own), timeout=format_duration(timeout))

@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from datetime import timedelta
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.approval_request_spec import LeftOutLines
 from countersign.api.duration import format_duration
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.wait import Wait
 from countersign.view.model import Section
 
 _WAITS = {
@@ -17,28 +18,67 @@ _WAITS = {
     "condition": Phrase("until {objects} has {condition} (at most {duration})."),
     "deleted": Phrase("until {objects} is deleted (at most {duration})."),
     "rolledOut": Phrase("until {objects} is rolled out (at most {duration})."),
+    "exists": Phrase("until {objects} exists (at most {duration})."),
+}
+_REASONS = {
+    "Comment": Phrase("comment"),
+    "Filter": Phrase("filter; all output is recorded"),
+    "Ignored": Phrase("its result is ignored"),
+    "Output": Phrase("pasted output"),
+    "Read": Phrase("only reads"),
+    "Setting": Phrase("shell option"),
+    "Variable": Phrase("variable; its value is filled in"),
 }
 
 
-def _ends(step: PlanStep) -> Iterator[Phrase]:
-    for wait in step.waits or ():
-        duration = format_duration(timedelta(seconds=wait.seconds))
-        condition = wait.condition or ""
-        yield _WAITS[wait.until].of(objects=wait.described, condition=condition, duration=duration)
+def _what(wait: Wait) -> Phrase:
+    if wait.exists and not wait.seconds:
+        exists = Phrase("checks that {objects} exists.", "checks that {objects} exist.")
+        return exists.of(count=len(wait.targets), objects=wait.described)
+    end = _WAITS.get(wait.goal, _WAITS[wait.until]).of(
+        objects=wait.described,
+        condition=wait.condition or "",
+        duration=format_duration(timedelta(seconds=wait.seconds)),
+    )
+    return Phrase("waits {end}").of(end=end)
+
+
+def waits_before(step: PlanStep, language: Language) -> tuple[str, ...]:
+    first = Phrase("First {what}")
+    return tuple(language.word(first.of(what=_what(wait))) for wait in step.waits_before or ())
 
 
 def step_waits(step: PlanStep, language: Language) -> tuple[str, ...]:
-    return tuple(language.word(Phrase("Then waits {end}").of(end=end)) for end in _ends(step))
+    then = Phrase("Then {what}")
+    return tuple(language.word(then.of(what=_what(wait))) for wait in step.waits or ())
 
 
 def waits_section(request: ApprovalRequest, language: Language) -> Section | None:
     steps = request.status.plan.steps if request.status.plan else ()
+    before, after = Phrase("Before step {number}, {what}"), Phrase("After step {number}, {what}")
     lines = tuple(
-        language.word(Phrase("After step {number}, {end}").of(number=number, end=end))
+        language.word(position.of(number=number, what=_what(wait)))
         for number, step in enumerate(steps, start=1)
-        for end in _ends(step)
+        for position, waits in ((before, step.waits_before), (after, step.waits))
+        for wait in waits or ()
     )
     return Section(language.word(Phrase("Waits")), lines, repeats=lines)
+
+
+def left_out_line(entry: LeftOutLines, language: Language) -> str:
+    """Return a text such as ``Line 3 (only reads): kubectl get pods``."""
+    place = Phrase("Line {lines} ({reason})", "Lines {lines} ({reason})").of(
+        count=1 if entry.lines.isdecimal() else 2,
+        lines=entry.lines,
+        reason=_REASONS.get(entry.reason, entry.reason),
+    )
+    with_command = Phrase("{title}: {text}").of(title=place, text=entry.command)
+    return language.word(with_command if entry.command else place)
+
+
+def left_out_section(request: ApprovalRequest, language: Language) -> Section | None:
+    lines = tuple(left_out_line(entry, language) for entry in request.spec.left_out or ())
+    return Section(language.word(Phrase("Left out")), lines)
 
 
 def notes_section(request: ApprovalRequest, language: Language) -> Section | None:

@@ -9,6 +9,7 @@ import pytest
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.changes import status_changes
+from countersign.client import split_steps
 from countersign.lifecycle.approval import transitions
 from tests.support.cluster.audit_trail import OPERATOR
 from tests.support.cluster.caller import FORMS, place
@@ -176,4 +177,31 @@ def test_the_operator_of_0_3_0_executes_no_part_of_a_request_with_a_wait(upgrade
                 team.approve(f"planned-{name}")
             ended = team.all_ended()
     assert [request["status"]["phase"] for request in ended.values()] == ["Failed"] * 6
+    assert team.get("Deployment", "web")["metadata"]["generation"] == 1
+
+
+def test_the_operator_of_0_4_0_skips_no_check(upgraded):
+    team = Team.new(upgraded, "all")
+    team.add(workload("Deployment"))
+    texts = {
+        "rollout": f"kubectl rollout status deployment/green && {SCALE}",
+        "first": f"kubectl get configmap backup\n{SCALE}",
+        "later": f"{QUEUE}\nkubectl get configmap backup\n{SCALE}",
+    }
+    for name, text in texts.items():
+        for state in ("planned", "approved"):
+            team.propose(f"{state}-{name}", steps=split_steps(text))
+            team.planned(f"{state}-{name}")
+    arguments = ("show", "planned-later", "-n", team.namespace)
+    shown = released.plugin(upgraded, "alice", *arguments, version="0.4.0")
+    assert "backup has been created" in " ".join(shown.out.split()), shown.err
+    with upgraded.operators_stopped():
+        for name in texts:
+            record_approval(team, f"approved-{name}")
+        with released.operator(upgraded, "0.4.0"):
+            for name, text in texts.items():
+                team.propose(f"new-{name}", steps=split_steps(text))
+                team.approve(f"planned-{name}")
+            ended = team.all_ended()
+    assert [request["status"]["phase"] for request in ended.values()] == ["Failed"] * 9
     assert team.get("Deployment", "web")["metadata"]["generation"] == 1

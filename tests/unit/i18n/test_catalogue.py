@@ -65,6 +65,8 @@ READ_ELSEWHERE = {
     "operations/model/target.py",
     "parsing/plain_language/examples.py",  # These are user input and commands.
     "parsing/prose.py",
+    # Only the plugin and the MCP server, which are in English, read pasted texts.
+    *(f"parsing/pasted/{name}.py" for name in ("outline", "pipelines", "statements", "variables")),
     "parsing/render.py",
     "parsing/plain_language/words.py",
     "policy/approval_policy.py",  # And these are about policies.

@@ -144,6 +144,7 @@ def test_a_message_is_bounded():
         Foreign({}, "x" * 401)
 
 
-@for_each("text", ["helm rollback web 1", "helm upgrade web chart"])
-def test_the_advice_for_helm_names_what_rollout_undo_leaves(text: str) -> None:
+def test_only_a_helm_rollback_gets_the_advice_about_rollout_undo() -> None:
+    assert "undo" not in parse("helm install web chart").message
+    text = "helm rollback web 1"
     assert "restores only the pod template, not ConfigMaps" in parse(text).message

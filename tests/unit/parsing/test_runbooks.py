@@ -11,12 +11,13 @@ from hypothesis import strategies as st
 
 from countersign.client import split_steps
 from countersign.client.errors import ClientError
-from countersign.client.steps import notes_of, read_steps, steps_body
+from countersign.client.steps import read_steps, steps_body
 from countersign.operations.model.target import ALL
 from countersign.parsing import Rejection, parse
+from countersign.parsing.pasted.variables import Variables
 from countersign.parsing.rejection import ParseError
 from countersign.parsing.render import render
-from countersign.parsing.script import here_document
+from countersign.parsing.script import read_line
 
 SCALE = "kubectl scale deployment/web --replicas=0"
 RESTART = "kubectl rollout restart deployment/web"
@@ -65,35 +66,30 @@ def applied(step):
     ],
 )
 def test_a_wait_is_sent_as_written(line, wait):
-    _, step = read_steps([f"{SCALE}\n{line}"])
+    _, step = read_steps([f"{SCALE}\n{line}"]).steps
     assert (step.written, step.meaning.to_json()) == ({"action": line}, wait)
 
 
 @pytest.mark.parametrize(
     ("text", "message"),
     [
-        (f"sleep 5 && {SCALE}", "Action 1: .* must come after a change"),
         ("kubectl wait --for=delete pod/web-0", "changes nothing"),
-        ("kubectl get pods\nkubectl rollout status deploy/web", "Action 1: .* changes nothing"),
-        (f"{SCALE}\nsleep infinity", "Action 2: .* one duration"),
-        (f"{SCALE}\nsleep 5; {RESTART}", "shell operator"),
+        ("kubectl get pods\nkubectl rollout status deploy/web", "changes nothing"),
+        (f"{SCALE}\nsleep infinity", "Line 2: .* one duration"),
         (f"{SCALE}\nsleep $DELAY", "is a variable"),
         ('kubectl create job "$JOB" --from=cronjob/a', '"[$]JOB" is a variable'),
-        (f"NS=shop\n{SCALE}", "Action 1: .* write each value where its variable is used"),
-        (f"PV=$(kubectl get pv -o name)\n{SCALE}", "write each value where its variable is used"),
-        (f"{SCALE}\nkubectl wait --for=delete role/a_b", "Action 2: .*a_b.* is not valid"),
-        (f"{SCALE}\nkubectl wait --for=create pod/a", "only --for=condition=NAME and"),
-        (f"{SCALE}\nkubectl wait --for=jsonpath='{{.a}}'=1 pod/a", "only --for=condition=NAME"),
+        (f"NS=shop {SCALE}", "write each value where its variable is used"),
+        (f"PV=$(kubectl get pv -o name)\n{SCALE}", "Line 1: .* command substitution"),
+        (f"{SCALE}\nkubectl wait --for=delete role/a_b", "Line 2: .*a_b.* is not valid"),
+        (f"{SCALE}\nkubectl wait --for=ready pod/a", "requires --for=condition=NAME"),
         (f"{SCALE}\nkubectl wait --for=delete pod/a --timeout=-1s", "not a valid duration"),
         (f"{SCALE}\nkubectl wait --for=delete pod -A --all", "--all-namespaces"),
-        (f"{SCALE}\nkubectl wait --for=delete pod/a --context=prod", "--context"),
         (f"{SCALE}\nkubectl rollout status job/a", "only on a Deployment"),
-        (f"{SCALE}\nargocd app wait shop", "each step is verified"),
+        (f"{SCALE}\nargocd app wait shop", "is verified without it"),
         (f"{SCALE}\nkubectl auth reconcile -f roles.yaml", "not supported"),
-        (f"{SCALE}\nkubectl wait --for=jsonpath={{.status.a}}=9 deploy/web", "--for=condition"),
-        (f"{SCALE}\nkubectl get pods | grep web", "If the line only reads, remove it"),
-        (f"{SCALE}\necho done > /tmp/state", "shell operator"),
-        (f"for d in a b; do\n  {RESTART}\ndone", "Action 1: .* select them with -l or --all"),
+        (f"{SCALE}\necho done > /tmp/state", "writes a file"),
+        (f"{SCALE}\nkubectl get cm a -o yaml > a.yaml", "writes a file"),
+        (f"for d in a b; do\n  {RESTART}\ndone", "Line 1: .* select them with -l or --all"),
     ],
 )
 def test_what_cannot_run_as_written_is_rejected(text, message):
@@ -103,13 +99,14 @@ def test_what_cannot_run_as_written_is_rejected(text, message):
 
 def test_lines_that_only_read_are_left_out_and_do_not_count():
     reads = ["kubectl get pods -o wide", "echo 'Scaling'", f"{SCALE} --dry-run=server"] * 5
-    text = "\n".join(("kubectl rollout status deploy/web", *reads[:5], SCALE, *reads[5:]))
-    assert body(text)["spec"] == {"action": SCALE}
-    assert [note.partition(" is left out")[0] for note in notes_of(read_steps([text]))] == [
-        *("kubectl rollout status", "kubectl get", "echo", "kubectl scale --dry-run")
-    ]
-    with pytest.raises(ClientError, match="at most 10 steps"):
-        split_steps("\n".join([SCALE, *["sleep 1"] * 10]))
+    assert body("\n".join((*reads[:5], SCALE, *reads[5:])))["spec"] == {
+        "action": SCALE,
+        "leftOut": [
+            {"lines": "1, 4, 8, 11, 14", "reason": "Read", "command": reads[0]},
+            {"lines": "2, 5, 9, 12, 15", "reason": "Read", "command": "echo"},
+            {"lines": "3, 7, 10, 13, 16", "reason": "Read", "command": reads[2]},
+        ],
+    }
 
 
 # --- All objects of a kind ------------------------------------------------------------------------
@@ -200,10 +197,12 @@ def test_the_request_is_in_the_namespace_of_the_command():
             f"kubectl apply -f - <<EOF\n{MANIFEST.replace('ConfigMap', 'Secret')}EOF",
             "Secret web has data",
         ),
-        (f"kubectl apply -n $NS -f - <<EOF\n{MANIFEST}EOF", "not a valid namespace"),
+        (f"kubectl apply -n $NS -f - <<EOF\n{MANIFEST}EOF", "is a variable"),
+        (f"kubectl apply -f - <<EOF\n{MANIFEST}  c: $[1+2]\nEOF", "would expand"),
+        (f"kubectl replace --force -f - <<EOF\n{MANIFEST}EOF", "run kubectl delete"),
         (f"kubectl apply -n ../a -f - <<EOF\n{MANIFEST}EOF", "not a valid namespace"),
         ("kubectl apply -f - <<EOF\nEOF", "only objects"),
-        ("kubectl create configmap web --from-file=/etc/hostname", "type: Apply"),
+        ("kubectl create configmap web --from-file=/etc/hostname", "needs kubectl or files"),
     ],
 )
 def test_other_here_documents_and_generators_are_rejected(text, message):
@@ -217,10 +216,13 @@ _PIECES = st.sampled_from([*"a \t\n'\"#\\$`&|;()", "EOF", "\\$", "\\\\", "$a", "
 @given(st.sampled_from(["EOF", "'EOF'", "\\EOF", "-EOF"]), st.lists(_PIECES, max_size=12))
 def test_a_here_document_that_is_accepted_has_the_content_that_bash_reads(delimiter, pieces):
     script = f"cat <<{delimiter}\nx{''.join(pieces)}x\nEOF"
+    variables = Variables()
+    variables.assign(read_line("a='$b \\\\'", 0)[0])
     try:
-        document = here_document(script)
+        tokens, end = read_line(script, 0)
+        [content] = (t.content for t in variables.expand(tokens) if t.kind == "document")
     except ParseError:
         return
-    if document is not None and document.command == "cat":
-        bash = subprocess.run(["bash", "-c", script], capture_output=True, text=True, check=True)
-        assert document.content == bash.stdout
+    if end == len(script):
+        command = ["bash", "-c", f"a='$b \\\\'; {script}"]
+        assert content == subprocess.run(command, capture_output=True, text=True, check=True).stdout

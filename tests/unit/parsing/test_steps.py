@@ -6,7 +6,7 @@ import pytest
 
 from countersign.client import ClientError, split_steps
 from countersign.parsing import Rejection, parse
-from countersign.parsing.steps import MAX_SCRIPT, split
+from countersign.parsing.pasted.outline import MAX_SCRIPT
 from tests.support.for_each import for_each
 
 A, B = "kubectl cordon a", "kubectl uncordon a"
@@ -17,6 +17,7 @@ A, B = "kubectl cordon a", "kubectl uncordon a"
     [
         f"{A} && {B}",
         f"{A}&&{B}",
+        f"{A}; {B};",
         f"\ufeff{A}\r\n\r\n{B}\r\n",
         f"#!/bin/sh\n# Don't && stop \\\n  {A}\n\t\n# {A}\n{B}",
         f"{A} &&\n\n  {B}",
@@ -50,14 +51,15 @@ def test_one_action_stays_one(action: str) -> None:
 @for_each(
     ("text", "says"),
     [
-        (f"{A}; {B}", '^The action was rejected: .* operator ";"'),
+        (f"{A};; {B}", "command is missing"),
+        (f"{A}\n  --dry-run=client", "^Line 1: .* with a backslash"),
         (f"{A} || {B}", r'operator "\|\|".* --rollback-on-failure'),
-        (f"{A} && {B} | cat", r'^Action 2: .* operator "\|"'),
+        (f"{A} | cat && {B}", "^Action 1: .* would hide a failure"),
         (f"{A} &&& {B}", "^Action 2: "),
-        (f"kubectl delete pod $(a && b)\n{B}", "^Action 1: .* substitution"),
-        ("kubectl get pods\nkubectl get nodes", "^Action 1: .* changes nothing"),
-        (f"{A}\nkubectl label pod a 'b\n{B}", "^Action 2: .* unclosed quote"),
-        (f"{A}\n{B}\u200b", "^Action 2: .* invisible"),
+        (f"kubectl delete pod $(a && b)\n{B}", "^Line 1: .* substitution"),
+        ("kubectl get pods\nkubectl get nodes", "changes nothing"),
+        (f"{A}\nkubectl label pod a 'b\n{B}", "^Line 2: .* unclosed quote"),
+        (f"{A}\n{B}\u200b", "^Line 2: .* invisible"),
         (f"{A} &&", "command is missing"),
         (f"{A}\n&& {B}", "command is missing"),
         (f"{A} && && {B}", "command is missing"),
@@ -75,7 +77,7 @@ def test_what_is_not_a_list_of_steps_is_rejected(text: str, says: str) -> None:
 
 def test_ten_steps_can_be_longer_than_one_action() -> None:
     long = f"kubectl annotate pod a note={'x' * 1000}"
-    assert split("\n".join([long] * 10)) == (long,) * 10
+    assert split_steps("\n".join([long] * 10)) == [{"action": long}] * 10
 
 
 @for_each("text", [f"{A} && {B}", f"{A}\n{B}", f"Run `{A}` and `{B}`"])

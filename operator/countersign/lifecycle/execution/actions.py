@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from countersign.api.progress import ExecutionProgress, StepProgress
+from countersign.operations.model.wait import Wait
 
 
 @dataclass(frozen=True)
@@ -49,6 +50,17 @@ class Pause:
 
     step: StepRef
     position: int
+
+
+@dataclass(frozen=True)
+class Check:
+    """Make sure that the waits before a step hold now.
+
+    The record does not keep the result, so each attempt that would start the step checks again.
+    """
+
+    step: StepRef
+    waits: tuple[Wait, ...]
 
 
 @dataclass(frozen=True)
@@ -98,4 +110,4 @@ class Finish:
     """The record has the outcome."""
 
 
-Action = Apply | Verify | Pause | Abort | Recheck | Observe | Weigh | Recover | Finish
+Action = Apply | Verify | Pause | Check | Abort | Recheck | Observe | Weigh | Recover | Finish

@@ -28,6 +28,7 @@ from countersign.lifecycle.execution.actions import (
     Abort,
     Action,
     Apply,
+    Check,
     Finish,
     Observe,
     Pause,
@@ -44,7 +45,7 @@ from countersign.lifecycle.execution.next_action import next_action
 from countersign.lifecycle.execution.observation import Observation
 from countersign.lifecycle.execution.recovery import recover
 from countersign.lifecycle.execution.step import Execution, RetryError, StepRunner, SuspendedError
-from countersign.lifecycle.execution.waiting import run_wait
+from countersign.lifecycle.execution.waiting import run_check, run_wait
 from countersign.lifecycle.execution.weighing import weigh
 from countersign.lifecycle.followups.outbox import Outbox
 from countersign.lifecycle.planning.other_holds import OtherHolds
@@ -152,7 +153,7 @@ class Engine:
         """Do what ``next_action`` chooses, until the journal has the outcome."""
         journal = execution.journal
         runner = cache(partial(StepRunner, execution))
-        is_resumed, is_rechecked = journal.request.suspension is not None, False
+        is_resumed, is_rechecked, has_waited = journal.request.suspension is not None, False, False
         while True:
             action = next_action(
                 journal.plan,
@@ -163,8 +164,9 @@ class Engine:
                 stay_up=max(unsteady_workloads(journal).values(), default=timedelta()),
                 is_resumed=is_resumed,
                 is_rechecked=is_rechecked,
+                has_waited=has_waited,
             )
-            is_resumed = False
+            is_resumed, has_waited = False, has_waited or isinstance(action, Pause | Check)
             if isinstance(action, Finish) and not _starts_rollback(journal, execution.stop):
                 return
             await self._perform(execution, action, runner)
@@ -172,7 +174,7 @@ class Engine:
             if isinstance(action, Recheck):
                 is_rechecked = action.is_final
 
-    async def _perform(
+    async def _perform(  # noqa: C901 - one case for each action
         self, execution: Execution, action: Action, runner: Callable[[StepRef], StepRunner]
     ) -> None:
         match action:
@@ -182,6 +184,8 @@ class Engine:
                 await runner(step).verify()
             case Pause():
                 await run_wait(execution, action)
+            case Check():
+                await run_check(execution, action)
             case Abort(step):
                 await runner(step).abort()
             case Recheck(is_final):

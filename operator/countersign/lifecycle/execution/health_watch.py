@@ -89,7 +89,8 @@ async def _watch(cluster: Cluster, journal: Journal, index: int) -> None:
     while workloads and journal.request.verification.enabled:
         evidence, now = new_evidence(cluster, journal), journal.clock.now()
         # A later step can start pods at any time, so none counts as having come later.
-        period = Period(journal.approved_at, now, now, journal.request.verification.timeout)
+        timeout = journal.request.verification.timeout_of(plan.steps[index])
+        period = Period(journal.approved_at, now, now, timeout)
         await poll(evidence, journal, workloads, period)
         for change, health in evidence.health.items():
             if health.state in PLAIN_HARM and health.is_own and _is_due(journal, change, index):

@@ -21,6 +21,7 @@ from countersign.api.changes import read_as
 from countersign.api.phase import Phase
 from countersign.api.progress import ExecutionProgress, Failure, StepProgress
 from countersign.api.status import StepResult
+from countersign.api.status_draft import StatusDraft
 from countersign.api.step_states import step_results
 from countersign.api.workloads import WorkloadRecord
 from countersign.cluster.interface import OUTPUT_LIMIT, ServiceAccount
@@ -195,6 +196,17 @@ class Journal(ABC):
             is_written = await self._report(with_health(message, workloads))
             self._reported = message, workloads
             return is_written
+
+    async def announce(self, message: str) -> None:
+        """Report what the request waits for, without starting a request that is still Approved."""
+        if self.request.phase is not Phase.APPROVED:
+            return await self.checkpoint(message)
+        waiting = StatusDraft(self.request, self.clock.now()).done(message)
+        try:
+            self.request = await self._status_writer.save_if_unchanged(self.request, waiting)
+        except ApiError as error:
+            log.warning("failed to write the progress", error=str(error))
+        return None
 
     async def report_health(self) -> None:
         """Repeat the last report if the health of a workload has changed since."""

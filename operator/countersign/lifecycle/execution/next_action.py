@@ -12,6 +12,7 @@ from countersign.lifecycle.execution.actions import (
     Abort,
     Action,
     Apply,
+    Check,
     Finish,
     Observe,
     Pause,
@@ -21,9 +22,10 @@ from countersign.lifecycle.execution.actions import (
 )
 from countersign.lifecycle.execution.rollback_order import next_of_rollback
 from countersign.operations.model.plan import Plan
+from countersign.operations.model.wait import lasting
 
 
-def next_action(
+def next_action(  # noqa: PLR0913 - the record, and what only this attempt knows
     plan: Plan,
     progress: ExecutionProgress,
     verification: Verification,
@@ -33,13 +35,14 @@ def next_action(
     stay_up: timedelta = timedelta(),
     is_resumed: bool = False,
     is_rechecked: bool = False,
+    has_waited: bool = False,
 ) -> Action:
     """The next action: each step in order, then the observation, or the rollback after a failure.
 
     ``revert_watch`` is how long a change is watched if a controller may overwrite it, and
     ``stay_up`` how long the workloads must stay healthy because of their earlier faults.
     ``is_resumed`` means that this is the first action after a suspension, and ``is_rechecked`` that
-    this attempt has made the final recheck.
+    this attempt has made the final recheck. ``has_waited`` means that it has ended a wait.
     """
     if is_resumed and verification.enabled:
         return Recheck()
@@ -47,7 +50,7 @@ def next_action(
         return next_of_rollback(plan, progress, is_stopped=is_stopped)
     if (action := _next_step(plan, progress)) is not None:
         if not is_stopped or isinstance(action, Pause):
-            return action
+            return action if has_waited else _check_before(action, plan, progress) or action
         unfinished = (entry.step for entry in progress.steps if not entry.has_ended)
         return Abort(StepRef(max((action.step.index, *unfinished))))
     observe = _observation(plan, progress, verification, revert_watch, stay_up)
@@ -71,6 +74,16 @@ def _next_step(plan: Plan, progress: ExecutionProgress) -> Apply | Verify | Paus
         if (waited := entry.waited or 0) < len(step.waits or ()):
             return Pause(StepRef(index), waited)
     return None
+
+
+def _check_before(action: Action, plan: Plan, progress: ExecutionProgress) -> Check | None:
+    """Return the check before a step that has done nothing yet; None if it needs none."""
+    if not isinstance(action, Apply):
+        return None
+    index, entry = action.step.index, action.step.entry_in(progress)
+    waits = lasting(plan.steps[index - 1].waits or ()) if index else plan.steps[0].waits_before
+    is_ahead = entry is None or entry.has_done_nothing
+    return Check(action.step, tuple(waits)) if waits and is_ahead else None
 
 
 def _observation(

@@ -39,9 +39,8 @@ async def verify_and_report(
     The verification of a change ends early if the request harms a workload.
     """
     reporting = asyncio.create_task(_report(verifier, outcome, journal, ref, stop))
-    verification = verifier.verify(
-        outcome, journal.request.spec.verify.timeout.total_seconds(), stop
-    )
+    timeout = journal.request.verification.timeout_of(verifier.step)
+    verification = verifier.verify(outcome, timeout.total_seconds(), stop)
     try:
         if ref.is_rollback:
             return await verification

@@ -34,6 +34,8 @@ REASONS = {
 }
 """Reasons of the condition ``Verified``, by how the verification ended."""
 COMMAND_FAILED = "CommandFailed"
+NOT_MET = "PreconditionFailed"
+"""The reason if a check before the first step has failed."""
 NOTHING_LEFT = "Nothing is left to restore"
 _MAYBE_APPLIED = (
     " An earlier attempt may have been applied: check the target, and create a new request if "
@@ -83,6 +85,8 @@ def outcome_message(request: ApprovalRequest, plan: Plan, progress: ExecutionPro
             ),
             VALUE_LIMIT,
         )
+    if failure.reason == NOT_MET:
+        return clip(f"Nothing was changed. Error: {failure.message}.", VALUE_LIMIT)
     remaining = still_to_roll_back(plan, progress)
     if is_one_step and not (progress.rollback or remaining or progress.kept):
         return _action_failed(request, plan, progress, failure)

@@ -1,4 +1,4 @@
-"""Runs a wait that follows a step. It holds no execution slot, and its start is in the journal."""
+"""Runs the waits and checks between steps. They hold no execution slot."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from countersign.api.progress import Failure
 from countersign.errors import OUTCOME_UNKNOWN, ApiError, RejectedError, is_transient
 from countersign.evidence.waits import why_waiting
 from countersign.lifecycle.execution import result
-from countersign.lifecycle.execution.actions import Pause
+from countersign.lifecycle.execution.actions import Check, Pause, StepRef
 from countersign.lifecycle.execution.health_watch import HarmError, unless_harmed
 from countersign.lifecycle.execution.metric_checks import PATIENCE
 from countersign.lifecycle.execution.status import STOPPED
@@ -55,11 +55,44 @@ async def run_wait(execution: Execution, action: Pause) -> None:
         journal.note(ref, waiting_since=None)
     if failed is None:
         journal.note(ref, waited=action.position + 1)
-        return
-    reason, message = failed[0], clip(failed[1], VALUE_LIMIT)
-    journal.note(ref, state="Failed", verified=False, message=message)
-    is_known = reason != OUTCOME_UNKNOWN
-    journal.fail(
+    else:
+        _fail_step(execution, ref, position, *failed)
+
+
+async def run_check(execution: Execution, action: Check) -> None:
+    """Record the request's failure unless all waits hold. Raises ``TakenOverError``.
+
+    Before the first step, the request stays Approved, so all policies still apply afterward.
+    """
+    journal, stop, index = execution.journal, execution.stop, action.step.index
+    for wait in action.waits:
+        end = execution.clock.now() + timedelta(seconds=wait.seconds)
+        if wait.seconds:
+            await journal.announce(f"Before step {index + 1}: {_what(wait, end)}.")
+        stop.only_watching.set()
+        try:
+            failed = await unless_stopped(_complete(execution, wait, end), stop)
+        except StoppedError:
+            return  # The next action aborts the step.
+        finally:
+            stop.only_watching.clear()
+        if failed and index:
+            position = (journal.plan.steps[index - 1].waits or ()).index(wait)
+            _fail_step(execution, StepRef(index - 1), position, *failed)
+        elif failed:
+            message = clip(failed[1], VALUE_LIMIT)
+            journal.fail(Failure(reason=result.NOT_MET, message=message, step=0, roll_back=False))
+        if failed:
+            return
+
+
+def _fail_step(
+    execution: Execution, ref: StepRef, position: int | None, reason: str, message: str
+) -> None:
+    """Record the failure of the wait at a position after a step."""
+    message, is_known = clip(message, VALUE_LIMIT), reason != OUTCOME_UNKNOWN
+    execution.journal.note(ref, state="Failed", verified=False, message=message)
+    execution.journal.fail(
         Failure(reason=reason, message=message, step=ref.index, wait=position, roll_back=is_known)
     )
 
@@ -88,6 +121,8 @@ async def _complete(execution: Execution, wait: Wait, end: datetime) -> tuple[st
         try:
             if (reason := await why_waiting(api, wait, steps)) is None:
                 return None
+            if not wait.seconds:
+                return result.REASONS["underway"], f"a check failed: {reason}"
             if is_last:
                 timeout = format_duration(timedelta(seconds=wait.seconds))
                 return result.REASONS["underway"], f"the wait timed out after {timeout}: {reason}"

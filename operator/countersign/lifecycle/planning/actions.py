@@ -8,30 +8,34 @@ from contextlib import contextmanager
 from countersign.api.approval_request import ApprovalRequest
 from countersign.errors import RejectedError
 from countersign.operations.model.operation import Operation
+from countersign.parsing import parse
 from countersign.parsing.rejection import Foreign, Rejection
 from countersign.parsing.request_secrets import exposed_secret
-from countersign.parsing.runbook import ReadOnly, RunbookStep, parse_steps
+from countersign.parsing.runbook import Action, parse_steps
 
 
 def parse_operations(request: ApprovalRequest) -> list[Operation]:
     """The operations of a request, with all namespaces. Raises ``RejectedError``."""
     if exposed := exposed_secret(request):
         raise RejectedError("Invalid", exposed)
-    return [action for action in parse_actions(request) if isinstance(action, Operation)]
+    meanings = (action.meaning for action in parse_actions(request))
+    namespace = request.metadata.namespace
+    return [
+        meaning.in_namespace(namespace) for meaning in meanings if isinstance(meaning, Operation)
+    ]
 
 
-def parse_actions(request: ApprovalRequest) -> list[RunbookStep]:
-    """What each entry of ``spec.all_steps`` means. Raises ``RejectedError``."""
-    written = [step.operation or step.action or "" for step in request.spec.all_steps]
-    actions: list[RunbookStep] = []
-    for number, parsed in enumerate(parse_steps(written), start=1):
-        with in_action(request, number):
-            if isinstance(parsed, Rejection):
-                raise RejectedError("Unparseable", parsed.message)
-            if isinstance(parsed, Foreign):
-                raise RejectedError("Unsupported", parsed.message)
-        namespace = request.metadata.namespace
-        actions.append(parsed if isinstance(parsed, ReadOnly) else parsed.in_namespace(namespace))
+def parse_actions(request: ApprovalRequest) -> list[Action]:
+    """Return what the entries of ``spec.all_steps`` mean. Raises ``RejectedError``."""
+    spec = request.spec
+    written = [step.operation or step.action or "" for step in spec.all_steps]
+    actions = [Action(parse(spec.action), spec.action)] if spec.action else parse_steps(written)
+    for action in actions:
+        with in_action(request, action.entry + 1):
+            if isinstance(action.meaning, Rejection):
+                raise RejectedError("Unparseable", action.meaning.message)
+            if isinstance(action.meaning, Foreign):
+                raise RejectedError("Unsupported", action.meaning.message)
     return actions
 
 

@@ -23,22 +23,30 @@ Drafted = tuple[Operation, Draft]
 _CLAIM = "PersistentVolumeClaim"
 
 
-def verified_after(drafts: Sequence[Drafted], repaired: Collection[str] = ()) -> list[int | None]:
+def verified_after(
+    drafts: Sequence[Drafted], repaired: Collection[str] = (), manifests: Collection[range] = ()
+) -> list[int | None]:
     """For each step, the index of the last step that it waits for; None if there is none.
 
-    The steps on a workload in ``repaired`` wait for all later ones that change it.
+    The steps on a workload in ``repaired`` wait for all later ones that change it. Each range in
+    ``manifests`` has the steps of one apply, all of which are written before any is verified.
     """
-    found: list[int | None] = [None] * len(drafts)
+    last: list[int | None] = [None] * len(drafts)
     for index in reversed(range(len(drafts))):
         step = drafts[index]
         is_repair = step[1].target.described in repaired
+        # Kubernetes accepts no custom resource until its definition is established.
+        is_definition = step[1].target.kind == "CustomResourceDefinition"
+        manifest = next((own for own in manifests if index in own and not is_definition), ())
         awaited = (
-            found[at] or at
+            last[at] or at
             for at, later in enumerate(drafts[index + 1 :], index + 1)
-            if _waits(step, later) or (is_repair and _is_part_of_repair(step, later))
+            if at in manifest
+            or _waits(step, later)
+            or (is_repair and _is_part_of_repair(step, later))
         )
-        found[index] = max(awaited, default=None)
-    return found
+        last[index] = max(awaited, default=None)
+    return last
 
 
 def unavailable_workloads(drafts: Sequence[Drafted]) -> set[str]:
@@ -74,6 +82,8 @@ def _waits(step: Drafted, later_step: Drafted) -> bool:
     if not draft.changes or not later.changes:
         return False
     is_deleted, target = later_operation.is_deletion, draft.target
+    if operation.is_deletion and later.target.uid == target.uid and later.target.key == target.key:
+        return True  # The later step may remove its finalizers.
     if operation.is_deletion and target.kind == "PersistentVolume":
         return is_deleted and part(later.live, "spec").get("volumeName") == target.name
     if target.namespace != later.target.namespace:

@@ -18,6 +18,7 @@ from countersign.operations.holds.marks import Marks
 from countersign.operations.holds.selection import awaits_sync, controllers_of, select
 from countersign.operations.impact.overwriting import Caution
 from countersign.operations.model.target import FUTURE_UID, ObjectReference
+from countersign.parsing.render import on_one_line
 from countersign.text.untrusted import clip
 
 _COMMAND_LIMIT, _FIELD_LIMIT = 300, 200
@@ -179,8 +180,10 @@ def _with_offer(
 
 def _offer(request: ApprovalRequest) -> str:
     actions = [each.action or "" for each in request.spec.all_steps]
-    text = " && ".join(actions)
-    if not all(actions) or len(text) > _COMMAND_LIMIT or not text.isprintable():
+    text = on_one_line("\n".join(actions))
+    # A comment would swallow the steps after it.
+    is_plain = all(action and action.isprintable() and "#" not in action for action in actions)
+    if not is_plain or len(text) > _COMMAND_LIMIT:
         return (
             "To keep the change until then, propose it with --hold 4h (Kubernetes 1.36 or later)."
         )

@@ -86,6 +86,7 @@ class PlanBuilder:
         self._anticipating = Anticipating(api)
         self._simulation = Simulation(self._anticipating) if is_sequence else None
         self._steps: list[_DraftedStep] = []
+        self._manifests: list[range] = []
         self.view: Api = self._simulation or self._anticipating
 
     async def add(
@@ -104,7 +105,13 @@ class PlanBuilder:
             raise RejectedError("Invalid", message)
         earlier, combined = self.drafts, None
         check_operation(earlier, operation)
+        deleted = (d for other, d in earlier if other.is_deletion and other.one == operation.one)
+        old = next(deleted, None) if operation.writes_fields and not operation.manifest else None
+        if old is not None:
+            self._simulation.keep_terminating(await path_of(self._api, old.target))
         draft, not_validated = await self._dry_run(request, operation)
+        if old is not None and draft.target.uid == old.target.uid:
+            draft = replace(draft, undo=None)
         check_draft(earlier, operation, draft)
         same = changing(earlier, draft)
         present = self._simulation.present(await path_of(self._api, draft.target))
@@ -120,6 +127,10 @@ class PlanBuilder:
         self._steps.append(
             _DraftedStep(operation, rollback, undone_operation, combined, not_validated)
         )
+
+    def verify_together(self, first: int) -> None:
+        """Verify the steps from an index on only after the last of them has been written."""
+        self._manifests.append(range(first, len(self._steps)))
 
     async def _dry_run(
         self, request: ApprovalRequest, operation: Operation
@@ -158,7 +169,8 @@ class PlanBuilder:
         yield from self._repair_warnings()
 
     def _repair_warnings(self) -> Iterator[str]:
-        drafts, awaited = self.drafts, self._awaited
+        drafts = self.drafts
+        awaited = verified_after(drafts, unavailable_workloads(drafts))
         for name in sorted(unavailable_workloads(drafts)):
             own = (
                 at for (_, d), at in zip(drafts, awaited, strict=True) if d.target.described == name
@@ -171,7 +183,7 @@ class PlanBuilder:
 
     @property
     def _awaited(self) -> list[int | None]:
-        return verified_after(self.drafts, unavailable_workloads(self.drafts))
+        return verified_after(self.drafts, unavailable_workloads(self.drafts), self._manifests)
 
     @property
     def needs_format_4(self) -> bool:
@@ -182,7 +194,7 @@ class PlanBuilder:
             has_version = any((c.before or "").startswith(HIDDEN) for c in draft.changes)
             if same and (has_version or draft.target.uid in (None, FUTURE_UID)):
                 return True
-        return self._awaited != verified_after(drafts)
+        return self._awaited != verified_after(drafts, (), self._manifests)
 
     def plan_steps(self, assessor: Assessor) -> tuple[PlanStep, ...]:
         """Return the steps as the plan stores them."""

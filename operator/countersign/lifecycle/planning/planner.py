@@ -12,14 +12,11 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.duration import format_duration
 from countersign.cluster.interface import Cluster, ServiceAccount
 from countersign.errors import ApiError, RejectedError
-from countersign.evidence.changed_workloads import (
-    existing_workloads,
-    observes_consumers,
-)
 from countersign.lifecycle.planning.actions import in_action, parse_actions
 from countersign.lifecycle.planning.affected import with_affected
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.lifecycle.planning.dry_runs import explained, split
+from countersign.lifecycle.planning.formats import with_format
 from countersign.lifecycle.planning.holds import changed_objects, with_hold
 from countersign.lifecycle.planning.lookup import look_up
 from countersign.lifecycle.planning.other_holds import OtherHolds
@@ -34,11 +31,9 @@ from countersign.operations.impact.pod_code import account_of_new_code
 from countersign.operations.model.change import MAX_PLAN_BYTES, Change
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import (
-    BASELINE_FORMAT,
     MAX_NAMES,
     MAX_WARNINGS,
     VALUE_LIMIT,
-    WAITS_FORMAT,
     Plan,
     PlanStep,
     plan_digest,
@@ -46,9 +41,8 @@ from countersign.operations.model.plan import (
 from countersign.operations.model.risk import Reason, Risk, effective
 from countersign.operations.model.safeguards import NO_SAFEGUARDS, Safeguards
 from countersign.operations.model.wait import Wait, awaited
-from countersign.operations.reverse.dependencies import referring_steps
 from countersign.parsing.characters import look_alike
-from countersign.parsing.runbook import ReadOnly, ignores_missing
+from countersign.parsing.runbook import ReadOnly
 from countersign.text.untrusted import clip, clip_before, code_point
 
 _MAX_MEASUREMENTS = 4
@@ -109,9 +103,9 @@ class Planner:
         holds = await self._other_holds.warnings(request, objects, drafts, now)
         assessor = await self._assessor(builder, impact)
         risk, reasons = _effective(request, *assessor.assess(builder.assessed))
-        doomed = self._why_it_would_fail(request, drafts, safeguards)
         steps = _with_owner_steps(waits.added_to(builder.plan_steps(assessor)), cautions)
-        own = (*builder.warnings, *waits.warnings)
+        doomed = self._why_it_would_fail(request, zip(steps, drafts, strict=True), safeguards)
+        own = (*waits.warnings, *builder.warnings)
         warnings = _bounded((*doomed, *holds, *own, *(each.text for each in cautions)))
         _reject_look_alikes(change for _, draft in drafts for change in draft.changes)
         plan = Plan(
@@ -133,26 +127,25 @@ class Planner:
             plan = await with_affected(plan, api, builder, impact, rollbacks)
         if plan.replaces_stuck_pods and not is_sequence:  # Only steps can have format 5.
             return await self.plan(request, wanted, revision, now, safeguards, is_sequence=True)
-        if is_sequence and (later_format := _later_format(plan, builder)):
-            steps = tuple(step.model_copy(update={"format": later_format}) for step in plan.steps)
-            digest = plan_digest(steps, revision, safeguards)
-            plan = plan.model_copy(update={"steps": steps, "digest": digest})
-        return _of_limited_size(plan), risk
+        return _of_limited_size(with_format(plan, builder)), risk
 
     def _rollbacks(self, request: ApprovalRequest, safeguards: Safeguards) -> RollbackPlanner:
         is_verified = request.spec.verify.under(safeguards).enabled
         return RollbackPlanner(self._cluster, request, bool(safeguards.rollback), is_verified)
 
     def _why_it_would_fail(
-        self, request: ApprovalRequest, drafts: Sequence[Drafted], safeguards: Safeguards
+        self,
+        request: ApprovalRequest,
+        steps: Iterable[tuple[PlanStep, Drafted]],
+        safeguards: Safeguards,
     ) -> Iterator[str]:
         if safeguards.checks and not self._has_prometheus:
             yield (
                 "The operator has no Prometheus address (COUNTERSIGN_PROMETHEUS_URL), so the "
                 "metric checks cannot pass. The change would stay applied, with an unknown outcome."
             )
-        timeout = request.spec.verify.timeout
-        for _, draft in drafts if request.spec.verify.under(safeguards).enabled else ():
+        for step, (_, draft) in steps if request.spec.verify.under(safeguards).enabled else ():
+            timeout = request.spec.verify.timeout_of(step)
             if (needed := timedelta(seconds=least_seconds(draft))) >= timeout:
                 yield (
                     f"The rollout of {draft.target.described} takes at least "
@@ -210,14 +203,13 @@ class Planner:
         waits: WaitPlanner,
     ) -> None:
         """``wanted`` has the operations among the actions."""
-        actions = zip(request.spec.all_steps, parse_actions(request), strict=True)
-        for number, (written, action) in enumerate(actions, start=1):
-            with in_action(request, number):
-                if isinstance(action, ReadOnly):
-                    waits.notes.append(action.note)
-                elif isinstance(action, Wait):
-                    await waits.add(action)
-                elif ignores_missing(written.action or ""):
+        for action in parse_actions(request):
+            with in_action(request, action.entry + 1):
+                if isinstance(action.meaning, ReadOnly):
+                    waits.notes.append(action.meaning.note)
+                elif isinstance(action.meaning, Wait):
+                    await waits.add(action.meaning.in_namespace(request.metadata.namespace), action)
+                elif action.ignores_missing:
                     waits.notes += await self._draft_existing(request, next(wanted), builder)
                 else:
                     await self._draft(request, next(wanted), builder)
@@ -253,8 +245,11 @@ class Planner:
         except ApiError as error:
             raise explained(request, operation, error) from error
         operation = await look_up(request, operation, builder.view)
-        async for each in split(request, operation, builder.view):
-            await builder.add(request, each, undone)
+        first = len(builder.drafts)
+        async for on_one in split(request, operation, builder.view):
+            await builder.add(request, on_one, undone)
+        if operation.manifest:
+            builder.verify_together(first)
 
     async def _assessor(self, builder: PlanBuilder, impact: Impact) -> Assessor:
         """Look up what the assessment needs in addition to the measured impact."""
@@ -269,39 +264,6 @@ def _with_owner_steps(
     owners = dict(caution.steps for caution in cautions if caution.steps)
     return tuple(
         step.model_copy(update={"owner_step": owners.get(at)}) for at, step in enumerate(steps)
-    )
-
-
-def _later_format(plan: Plan, builder: PlanBuilder) -> int | None:
-    """Return the format that a plan with steps needs; None if format 3 is enough.
-
-    A rollback gets format 5 even if the workloads are healthy, because that can change.
-    """
-    is_indirect = any(
-        entry.how in ("Eviction", "Traffic", "Unblocking")
-        for entries in existing_workloads(plan).values()
-        for entry in entries
-    )
-    if plan.replaces_stuck_pods or (plan.safeguards.rollback and is_indirect):
-        return BASELINE_FORMAT
-    if plan.has_rollback and existing_workloads(plan):
-        return BASELINE_FORMAT
-    return WAITS_FORMAT if builder.needs_format_4 or _has_new_safeguards(plan) else None
-
-
-def _has_new_safeguards(plan: Plan) -> bool:
-    """Whether 0.3.0 would not wait, verify, observe or roll back as a plan specifies."""
-    safeguards = plan.safeguards
-    if plan.has_waits:
-        return True
-    if safeguards.verify or safeguards.rollback_required or observes_consumers(plan):
-        return True
-    return bool(safeguards.rollback) and any(
-        step.restart_after
-        or step.deletes_stuck_pods
-        or (step.undo and step.undo.edits)
-        or (step.rollback and referring_steps(plan, index, range(len(plan.steps))))
-        for index, step in enumerate(plan.steps)
     )
 
 

@@ -10,74 +10,122 @@ from countersign.api.approval_request_spec import Verify
 from countersign.api.duration import format_duration
 from countersign.cluster.interface import Api
 from countersign.cluster.objects import matches, parse_selector, part, strings
+from countersign.cluster.pods import controller_of
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.waits import matching
+from countersign.lifecycle.planning.dependencies import unavailable_workloads
 from countersign.lifecycle.planning.dry_runs import as_named
 from countersign.lifecycle.planning.plan_builder import PlanBuilder
-from countersign.operations.model.operation import Draft
+from countersign.operations.model.operation import MAX_TARGETS, Draft
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import Target
-from countersign.operations.model.wait import MAX_WAIT_SECONDS, Wait, awaited
+from countersign.operations.model.wait import (
+    MAX_WAIT_SECONDS,
+    MAX_WAIT_SECONDS_BEFORE,
+    MAX_WAITS,
+    Wait,
+    awaited,
+)
+from countersign.parsing.runbook import Action
+
+_FAMILIAR_CONDITIONS = frozenset(
+    {"available", "bound", "complete", "completed", "failed", "progressing", "ready", "running"}
+)
+_CONDITIONS = {
+    "Deployment": ("available", "progressing"),
+    "Job": ("complete", "failed"),
+    **dict.fromkeys(("Node", "Pod"), ("ready",)),
+    **dict.fromkeys(("ConfigMap", "CronJob", "DaemonSet", "Ingress", "Namespace", "Secret"), ()),
+    **dict.fromkeys(("PersistentVolume", "PersistentVolumeClaim", "ReplicaSet"), ()),
+    **dict.fromkeys(("Service", "StatefulSet"), ()),
+}
+"""Which of the familiar conditions Kubernetes sets on a kind. Controllers can add other ones."""
+_BEFORE = -1
+"""The index under which the waits before the first step are collected."""
 
 
 class WaitPlanner:
-    """Collects the waits after each step. ``notes`` list what was left out."""
+    """Collects the waits after each step. ``notes`` list what was left out.
+
+    Nothing in a plan depends on the state of an object that only a wait names, because the
+    requester may not be permitted to read it.
+    """
 
     def __init__(self, api: Api, builder: PlanBuilder, verification: Verify) -> None:
         self._api, self._builder, self._verification = api, builder, verification
         self._waits: dict[int, list[Wait]] = defaultdict(list)
+        self._named_timeouts: list[tuple[int, Wait]] = []
+        self._covered = 0
+        """The seconds of the waits that only confirm a verification. They count toward no limit."""
         self.notes: list[str] = []
         self.warnings: list[str] = []
 
-    async def add(self, wait: Wait) -> None:
+    async def add(self, wait: Wait, action: Action) -> None:
         """Add a wait after the last step so far. Raises ``RejectedError``, ``ApiError``."""
-        count = len(self._builder.drafts)
-        if count == 0:  # All deletions before it were left out.
-            if wait.until not in ("time", "deleted"):
-                raise RejectedError("Invalid", "Nothing is changed before the wait. Remove it.")
-            self.notes.append("A wait is left out, because nothing is changed before it.")
+        index = len(self._builder.drafts) - 1
+        targets = tuple(filter(None, [await self._readable(t, action) for t in wait.targets]))
+        if wait.targets and not targets:
             return
-        targets = tuple([await self._readable(target) for target in wait.targets])
-        for target in targets if wait.until != "deleted" else ():
-            if not await self._may_exist(target):
-                self.warnings.append(
-                    f"{awaited(target)} does not exist yet. Step {count} fails unless it does by "
-                    "the end of the wait."
-                )
-        self._waits[count - 1].append(wait.model_copy(update={"targets": targets}))
+        wait, row = wait.model_copy(update={"targets": targets}), self._waits[index]
+        self.warnings += _missing_conditions(wait)
+        self.warnings += self._deleted_objects(wait)
+        if action.names_timeout:
+            self._named_timeouts.append((index, wait))
+        if row and all(check.exists and not check.seconds for check in (row[-1], wait)):
+            together = tuple(dict.fromkeys((*row[-1].targets, *targets)))
+            if len(together) <= MAX_TARGETS:
+                wait = row.pop().model_copy(update={"targets": together})
+        row.append(wait)
 
     def added_to(self, steps: Sequence[PlanStep]) -> tuple[PlanStep, ...]:
         """The steps with their waits. Raises ``RejectedError`` if those can take too long."""
-        planned = tuple(
-            step.model_copy(update={"waits": tuple(self._needed(steps[: index + 1])) or None})
+        before = tuple(self._waits[_BEFORE])
+        after = [tuple(self._needed(steps[: index + 1])) for index in range(len(steps))]
+        _check_limits([before], MAX_WAIT_SECONDS_BEFORE)
+        _check_limits(after, MAX_WAIT_SECONDS, self._covered)
+        self.warnings += self._failing_rollouts(before)
+        return tuple(
+            step.model_copy(
+                update={
+                    "waits_before": None if index else before or None,
+                    "waits": after[index] or None,
+                    "timeout_seconds": self._longer_timeout(index, step),
+                }
+            )
             for index, step in enumerate(steps)
         )
-        total = sum(wait.seconds for step in planned for wait in step.waits or ())
-        if total > MAX_WAIT_SECONDS:
-            raise RejectedError(
-                "Invalid",
-                f"The waits can take {_duration(total)} in total, and the maximum is "
-                f"{_duration(MAX_WAIT_SECONDS)}. Shorten a sleep or a --timeout, or remove a wait: "
-                "each step is verified before the next one starts.",
-            )
-        return planned
+
+    def _longer_timeout(self, index: int, step: PlanStep) -> int | None:
+        """Return the time that a wait allows a step, if its verification would allow less.
+
+        A wait is for the steps that are verified right before it, and for those on its objects.
+        """
+        draft, verification = self._builder.drafts[index][1], self._verification
+        named = (
+            wait.seconds
+            for at, wait in self._named_timeouts
+            if at >= index and wait.seconds > verification.timeout.total_seconds()
+            if at == (step.verified_after or index)
+            or any(t.described == step.described or _may_create(draft, t) for t in wait.targets)
+        )
+        is_verified = verification.enabled and step.operation.repeatable
+        return max(named, default=None) if is_verified else None
 
     def _needed(self, so_far: Sequence[PlanStep]) -> Iterator[Wait]:
-        """The waits after the last of these steps, except for rollouts that were verified."""
+        """The waits after the last of these steps, except for final rollouts that were verified.
+
+        Before another step, such a wait is kept, so that it can be repeated after a suspension.
+        """
         for wait in self._waits[len(so_far) - 1]:
             numbers = [self._verified_by(target, so_far) for target in wait.targets]
-            if wait.until != "rolledOut" or not all(numbers):
+            is_verified = wait.until == "rolledOut" and all(numbers)
+            if not is_verified or len(so_far) < len(self._builder.drafts):
+                self._covered += wait.seconds if is_verified else 0
                 yield wait
-                continue
-            self.notes.append(
-                f"kubectl rollout status is left out, because step {max(numbers)} is verified "
-                "anyway."
-            )
-            if timedelta(seconds=wait.seconds) > (timeout := self._verification.timeout):
-                self.warnings.append(
-                    f"rollout status would wait for {_duration(wait.seconds)}, but step "
-                    f"{max(numbers)} fails after {format_duration(timeout)}. To allow more time, "
-                    "propose it with --verify-timeout (spec.verify.timeout)."
+            else:
+                self.notes.append(
+                    f"kubectl rollout status is left out, because step {max(numbers)} is verified "
+                    "anyway."
                 )
 
     def _verified_by(self, target: Target, so_far: Sequence[PlanStep]) -> int:
@@ -96,29 +144,78 @@ class WaitPlanner:
                 break
         return 0
 
-    async def _readable(self, target: Target) -> Target:
-        """The target with the kind that the API server has."""
+    async def _readable(self, target: Target, action: Action) -> Target | None:
+        """Return the target with the kind that the API server has; None if it is left out."""
+        resource = await self._api.resource(target.kind, target.api_version)
+        target = as_named(target, resource)
         try:
-            target = as_named(target, await self._api.resource(target.kind, target.api_version))
             await matching(self._api, target)
         except ApiError as error:
             if is_transient(error):
                 raise
+            if action.is_optional:
+                self.warnings.append(
+                    f"The request does not check that {awaited(target)} exists, because its "
+                    "service account cannot read it. The later steps run anyway."
+                )
+                return None
+            account, group = self._api.account, resource.api_version.rpartition("/")[0]
+            plural = f"{resource.plural}.{group}".removesuffix(".")
             raise RejectedError(
                 "Forbidden",
-                f"The wait cannot read {awaited(target)}: {error}. Remove the wait, or ask an "
-                "administrator to let the account get and list these objects.",
+                f"The check cannot read {awaited(target)}: {error}. Ask an administrator to grant "
+                f"{'get' if target.name else 'list'} on {plural} to the service account "
+                f"{account.namespace}/{account.name}, or run the check yourself and remove it.",
             ) from error
         return target
 
-    async def _may_exist(self, target: Target) -> bool:
-        """Whether it exists after the steps so far, or one of them can create such pods."""
-        if any(_may_create(draft, target) for _, draft in self._builder.drafts):
-            return True
-        try:
-            return bool(await matching(self._builder.view, target))
-        except RejectedError:  # What an earlier step leaves is not known.
-            return True
+    def _deleted_objects(self, wait: Wait) -> Iterator[str]:
+        """Warn of a wait for an object that the request has deleted, and no controller replaces."""
+        last = {draft.target.described: (op, draft) for op, draft in self._builder.drafts}
+        for target in wait.targets if wait.until != "deleted" else ():
+            operation, draft = last.get(target.described, (None, None))
+            if (
+                operation
+                and draft
+                and operation.is_deletion
+                and not controller_of(draft.live or {})
+            ):
+                yield (
+                    f"An earlier step deletes {awaited(target)}. The request fails unless it "
+                    "exists by the end of its check."
+                )
+
+    def _failing_rollouts(self, before: Sequence[Wait]) -> Iterator[str]:
+        """Warn if a repair starts by waiting for the workload that it is meant to repair."""
+        names = {t.described for wait in before if wait.until == "rolledOut" for t in wait.targets}
+        for name in sorted(names & unavailable_workloads(self._builder.drafts)):
+            yield (
+                f"{name} is not rolled out, and no step runs until it is. To repair it, propose "
+                "the text without the first kubectl rollout status."
+            )
+
+
+def _missing_conditions(wait: Wait) -> Iterator[str]:
+    name = (wait.condition or "").partition("=")[0]
+    for kind in dict.fromkeys(target.group_kind for target in wait.targets):
+        if kind in _CONDITIONS and name.lower() in _FAMILIAR_CONDITIONS - {*_CONDITIONS[kind]}:
+            yield (
+                f"Kubernetes never sets the condition {name} on the kind {kind}, so expect that "
+                "wait to time out. Use kubectl rollout status, or --for=jsonpath."
+            )
+
+
+def _check_limits(rows: Sequence[Sequence[Wait]], limit: int, covered: int = 0) -> None:
+    """Raise ``RejectedError`` if there are too many waits in a row, or they can take too long."""
+    if any(len(row) > MAX_WAITS for row in rows):
+        message = f"More than {MAX_WAITS} waits follow each other. Name several objects in one."
+        raise RejectedError("Invalid", message)
+    if (total := sum(wait.seconds for row in rows for wait in row) - covered) > limit:
+        raise RejectedError(
+            "Invalid",
+            f"The waits can take {_duration(total)} in total, and the maximum is "
+            f"{_duration(limit)}. Shorten a sleep or a --timeout, or use several requests.",
+        )
 
 
 def _may_create(draft: Draft, pods: Target) -> bool:

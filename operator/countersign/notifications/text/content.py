@@ -16,6 +16,7 @@ from countersign.notifications.protection import ProtectionNotification
 from countersign.notifications.summary import marks_of
 from countersign.operations.model.roles import EXECUTOR
 from countersign.operations.objects.secrets import without_secrets
+from countersign.parsing.render import on_one_line
 from countersign.schema.resources import SIGNATURES_MISSING
 from countersign.text.untrusted import clip, one_line
 from countersign.view.approvals import actor, counted_approvals
@@ -249,7 +250,8 @@ def _action(message: Notification) -> str:
         each.action is not None or (each.operation and each.operation.command)
         for each in spec.all_steps
     )
-    return message.action.replace("\n", " && " if spec.steps else "\n") if has_command else ""
+    action = on_one_line(message.action) if spec.steps else message.action
+    return action if has_command else ""
 
 
 def _reason(message: Notification, *, whole: bool = False) -> str:

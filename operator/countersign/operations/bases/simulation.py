@@ -66,12 +66,32 @@ class Simulation:
         self._read: dict[ObjectPath, JsonObject] = {}
         self._earlier: dict[ObjectPath, _Simulated] = {}
         self._current: dict[ObjectPath, _Simulated] = {}
+        self._deleted: dict[ObjectPath, JsonObject] = {}
+        """The last version of each deleted object."""
+        self._terminating: ObjectPath | None = None
         self._without_defaults: set[ObjectPath] = set()
         """Objects that are deleted and created again, for which no dry run returns a result."""
 
     def next_step(self) -> None:
         self._earlier |= self._current
         self._current = {}
+        if self._terminating is not None:
+            path, self._terminating = self._terminating, None
+            self._record_deletion(path)
+            self.next_step()
+
+    def keep_terminating(self, path: ObjectPath) -> None:
+        """Let the next step find a deleted object that has finalizers, which it may remove.
+
+        For any other step the object is gone, because that waits for the deletion. Raises
+        ``RejectedError`` if nothing keeps the object.
+        """
+        if self._earlier[path].changed is not None:  # It has been created again.
+            return
+        if not part(last := self._deleted.get(path), "metadata").get("finalizers"):
+            message = "An earlier step deletes the object. Remove one of the two steps."
+            raise RejectedError("TargetNotFound", message)
+        self._earlier[path], self._terminating = _Simulated(self._read[path], last), path
 
     def present(self, path: ObjectPath) -> JsonObject | None:
         """An object as it really is, if a step has read it."""
@@ -236,6 +256,7 @@ class Simulation:
         except ApiError as error:
             if not error.not_found:
                 raise
+        self._deleted.pop(path, None)
         self._current[path] = _Simulated(None, None, "an earlier step deletes the object")
         return created
 
@@ -243,6 +264,7 @@ class Simulation:
         """A controller may create another object with the same name, as a StatefulSet does."""
         is_owned = pods.controller_of(self._read.get(path, {})) is not None
         why = "an earlier step deletes the object" if is_owned else ""
+        self._deleted[path] = self._as_left(path, self._read.get(path, {}))
         self._current[path] = _Simulated(self._read.get(path), None, why)
 
     def _as_left(self, path: ObjectPath, present: JsonObject) -> JsonObject:

@@ -64,6 +64,8 @@ class Definition(LeanModel):
 
     is_free_form: ClassVar[bool] = False
     """True if the requester writes the change as a patch or manifest. Its values are JSON."""
+    sets_labels: ClassVar[bool] = False
+    """True if it changes only the labels of its target."""
     is_restart: ClassVar[bool] = False
     """True if it only restarts a workload. An undo repeats it after restoring a ConfigMap."""
     is_suspension: ClassVar[bool] = False

@@ -37,7 +37,7 @@ STEPS_FORMAT = 3
 WAITS_FORMAT = 4
 """Like format 3, for plans that 0.3.0 would execute differently from what their approvers saw."""
 BASELINE_FORMAT = 5
-"""Like format 4, for plans that delete stuck pods, or whose rollback depends on a baseline."""
+"""Like format 4, for plans that 0.4.0 would execute differently from what their approvers saw."""
 SEVERAL_OPERATIONS = "Steps"
 """The type of a plan of these formats that has several steps."""
 _SEQUENCES = (STEPS_FORMAT, WAITS_FORMAT, BASELINE_FORMAT)
@@ -183,6 +183,17 @@ class PlanStep(Model):
         default=None,
         description="What the request waits for after this step, in order.",
         max_length=MAX_WAITS,
+    )
+    waits_before: tuple[Wait, ...] | None = Field(
+        default=None,
+        description="For the first step: what the request checks or waits for before it.",
+        max_length=MAX_WAITS,
+    )
+    timeout_seconds: int | None = Field(
+        default=None,
+        description="How long the step is verified, if a wait for it names a longer time than "
+        "spec.verify.timeout.",
+        ge=1,
     )
 
     @classmethod
@@ -472,7 +483,7 @@ class Plan(Model):
 
     @property
     def has_waits(self) -> bool:
-        return any(step.waits for step in self.steps)
+        return any(step.waits or step.waits_before for step in self.steps)
 
     @property
     def changes_anything(self) -> bool:
@@ -496,7 +507,9 @@ def plan_digest(
             "effect": step.changes_digest,
         }
         | ({"rollback": step.undo.to_json()} if step.rollback and step.undo else {})
-        | step.to_json(only={"waits", "replaces_stuck_pods", *beyond_undo})
+        | step.to_json(
+            only={"waits", "waits_before", "timeout_seconds", "replaces_stuck_pods", *beyond_undo}
+        )
         for step in steps
     ]
     whole = {"format": FORMAT, "steps": approved, "revision": revision}

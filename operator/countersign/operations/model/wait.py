@@ -1,7 +1,8 @@
-"""``Wait``: what a request waits for after a step. It is not an operation, and changes nothing."""
+"""``Wait``: what a request checks or waits for. It is not an operation, and changes nothing."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Literal
 
 from pydantic import Field
@@ -11,13 +12,16 @@ from countersign.operations.model.target import Target
 from countersign.schema.models import LeanModel
 
 MAX_WAIT_SECONDS = 15 * 60
-"""The longest that all waits of a request can take together."""
+"""The longest that the waits after the first change can take together."""
+MAX_WAIT_SECONDS_BEFORE = 60 * 60
+"""The same for the waits before it, during which nothing is left half done."""
 MAX_WAITS = 9
-"""A request has ten actions at most, and the first one changes something."""
+"""The most waits in a row. Plugins of 0.4.0 cannot read a plan with more."""
+Goal = Literal["time", "condition", "deleted", "rolledOut", "exists", "value"]
 
 
 class Wait(LeanModel):
-    """A pause, or a wait for objects. If it times out, the step before it fails."""
+    """A pause, or a check of objects. If it times out, the request fails."""
 
     until: Literal["time", "condition", "deleted", "rolledOut"] = Field(
         description="What ends the wait: time (sleep), condition or deleted (kubectl wait), or "
@@ -31,8 +35,39 @@ class Wait(LeanModel):
         max_length=MAX_TARGETS,
     )
     condition: str | None = Field(
-        default=None, description="The condition and its status, as Ready=True.", max_length=400
+        default=None,
+        description="The condition and its status, as Ready=True. With exists or jsonPath, it only "
+        "describes those.",
+        max_length=400,
     )
+    exists: bool | None = Field(
+        default=None, description="True if the condition is that the objects exist."
+    )
+    json_path: str | None = Field(
+        default=None,
+        description="A field in the status of the objects, for example .status.phase. The "
+        "condition is that it has the value.",
+        max_length=256,
+    )
+    value: str | None = Field(
+        default=None, description="With jsonPath. Absent if any value passes.", max_length=128
+    )
+
+    @classmethod
+    def until_created(cls, targets: tuple[Target, ...], seconds: int) -> Wait:
+        """Return a wait for objects to exist. Plugins of 0.4.0 show "until X has CONDITION"."""
+        return cls(
+            until="condition",
+            seconds=seconds,
+            targets=targets,
+            condition="been created",
+            exists=True,
+        )
+
+    @property
+    def goal(self) -> Goal:
+        """What ends the wait. Older plugins would not accept further values in ``until``."""
+        return "exists" if self.exists else "value" if self.json_path else self.until
 
     @property
     def described(self) -> str:
@@ -43,6 +78,26 @@ class Wait(LeanModel):
         """Return the wait with this namespace for targets that have none."""
         targets = tuple(target.in_namespace(namespace) for target in self.targets)
         return self.model_copy(update={"targets": targets})
+
+
+def lasting(waits: Sequence[Wait]) -> list[Wait]:
+    """Return those of consecutive waits that should still hold after the last one has ended.
+
+    A runbook can wait for Ready=False, and then for Ready=True. Only the latter lasts.
+    """
+
+    def contradict(first: Wait, second: Wait) -> bool:
+        subjects = {
+            w.json_path or (w.condition or "").lower().split("=")[0] for w in (first, second)
+        }
+        is_same_subject = len(subjects) == 1 or "deleted" in (first.until, second.until)
+        return is_same_subject and {*first.targets} <= {*second.targets}
+
+    return [
+        wait
+        for position, wait in enumerate(waits, start=1)
+        if wait.targets and not any(contradict(wait, later) for later in waits[position:])
+    ]
 
 
 def awaited(target: Target) -> str:

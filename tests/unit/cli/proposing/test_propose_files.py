@@ -76,8 +76,8 @@ def test_options_mean_the_same_as_a_command() -> None:
         ("kubectl apply", "either -f FILE or -k"),
         ("kubectl apply -f a.yaml -k all", "either -f FILE or -k"),
         ("kubectl apply -f a.yaml --prune", "--prune is not supported"),
-        ("kubectl apply -f a.yaml --context=prod", "--context is not supported"),
-        ("kubectl apply -f a.yaml && true", "Action 2: The action was rejected"),
+        ("kubectl apply -f a.yaml --as=root", "--as is not supported"),
+        ("kubectl apply -f a.yaml && false", "Action 2: The action was rejected"),
         ("kubectl apply -f a.yaml -n other", "for namespace other"),
         ("kubectl apply -f a.yaml -f a.yaml", "twice"),
         ("kubectl apply -f https://example.invalid/a.yaml", "URLs are not supported"),
@@ -86,7 +86,7 @@ def test_options_mean_the_same_as_a_command() -> None:
         ("kubectl apply -f large.yaml", "too large for one request"),
         ("kubectl apply -f a.yaml -f mode.yaml", "mode.yaml: line 4: .* write 288"),
         ("kubectl apply -f login.yaml", "DB_PASSWORD in login.yaml looks like a password"),
-        ("kubectl patch cm a --patch-file", "requires the name"),
+        ("kubectl patch cm a --patch-file", "requires a value"),
     ],
 )
 def test_what_cannot_be_proposed_is_rejected(command: str, says: str) -> None:
@@ -162,8 +162,8 @@ def test_steps_can_name_files() -> None:
         "kubectl patch cm a -n shop --patch-file patch.yaml && kubectl cordon a"
     )
     applied, patched, _ = sent["spec"]["steps"]
-    assert applied == body("kubectl apply\n -f a.yaml")["spec"]
-    assert patched["action"].endswith("""-p '{"data":{"a":"b"}}'""")
+    assert applied == body("kubectl apply \\\n -f a.yaml")["spec"]
+    assert patched["action"].endswith("""-p '{"data":{"a":"b"}}' --namespace=shop""")
     assert sent["metadata"] == {"generateName": "apply-a-", "namespace": "shop"}
 
 

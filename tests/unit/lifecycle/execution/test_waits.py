@@ -7,15 +7,19 @@ import pytest
 from countersign.api.phase import Phase
 from countersign.i18n.language import ENGLISH, Language, Locale
 from countersign.incidents.playbooks import _steps
+from countersign.view.verification import verification_section
 from countersign.view.waits import notes_section, waits_section
 from tests.support.fakes.api_server import forbidden, unavailable
 from tests.support.harnesses.reconciler import OperatorHarness
-from tests.support.objects.builders import roll_out, workload
+from tests.support.objects.builders import policy_body, roll_out, workload
+from tests.support.objects.workloads import pod
 from tests.support.virtual_time import in_virtual_time, settle
 
 LABEL = "kubectl label deployment/web tier=a"
 SCALE = "kubectl scale deployment/web --replicas=5"
 WAIT = "kubectl wait deployment/db --for=condition=migrated --timeout=60s"
+GET = "kubectl get deployment/db"
+VALUE = """kubectl wait deploy/db --for='jsonpath={.status.conditions[?(@.type=="Migrated")].reason}=Done'"""
 STATUS = "kubectl rollout status deployment/web"
 
 
@@ -70,8 +74,8 @@ async def test_waits_are_approved_but_change_neither_the_steps_nor_the_risk():
     assert [runbook.plan.steps[0].format for runbook in (plain, waiting)] == [3, 4]
     assert waiting.plan.digest != longer.plan.digest
     assert waits_section(waiting.request, ENGLISH).lines == (
-        "After step 1, for 5s.",
-        "After step 1, until Deployment shop/db has migrated=True (at most 1m).",
+        "After step 1, waits for 5s.",
+        "After step 1, waits until Deployment shop/db has migrated=True (at most 1m).",
     )
     assert (len(_steps("", plain.plan)), _steps("", waiting.plan)) == (2, ())
 
@@ -86,13 +90,12 @@ async def test_waits_total_at_most_15_minutes():
 
 @in_virtual_time
 async def test_a_rollout_that_is_verified_anyway_is_not_awaited_again():
-    runbook = await planned(SCALE, f"{STATUS} --timeout=20m", "kubectl get pods")
+    runbook = await planned(SCALE, f"{STATUS} --timeout=2m", "kubectl get pods")
     assert runbook.plan.digest == (await planned(SCALE)).plan.digest
     assert notes_section(runbook.request, ENGLISH).lines == (
         "kubectl get is left out, because it changes nothing.",
         "kubectl rollout status is left out, because step 1 is verified anyway.",
     )
-    assert "--verify-timeout" in runbook.plan.warnings[0]
     assert "left out" not in str(notes_section(runbook.request, Language(Locale.ZH_TW)))
 
 
@@ -123,25 +126,51 @@ async def test_a_rollout_is_awaited_if_its_verification_comes_too_late_or_too_ea
 
 
 @in_virtual_time
-async def test_the_plan_warns_of_a_wait_for_an_object_that_does_not_exist():
-    runbook = await planned(LABEL, WAIT.replace("/db", "/bd"))
-    assert runbook.plan.warnings[0].startswith("Deployment shop/bd does not exist yet.")
-    assert not (await planned(LABEL, WAIT)).plan.warnings
+async def test_a_plan_reveals_nothing_about_an_object_that_only_a_check_names():
+    checks = (GET, WAIT, VALUE, "kubectl rollout status deployment/db")
+    present, absent = await planned(*checks, LABEL, *checks), Runbook(*checks, LABEL, *checks)
+    absent.cluster.vanish(absent.db)
+    await absent.propose()
+    assert present.plan.to_json() == absent.plan.to_json()
 
 
 @pytest.mark.parametrize(
-    ("pods", "is_warned"),
-    [("-l app=web", False), ("-l app=wbe", True), ("web-0", False), ("wbe-0", True)],
+    ("lines", "warning"),
+    [
+        ((LABEL, "kubectl wait --for=condition=Ready sts/db"), "never sets the condition Ready"),
+        ((LABEL, "kubectl wait --for=condition=ready deploy/db"), "never sets the condition ready"),
+        (("kubectl delete deployment/db", GET, LABEL), "An earlier step deletes"),
+        ((STATUS, SCALE), "no step runs until it is"),
+        ((LABEL, WAIT, "kubectl wait --for=condition=available deploy/db"), None),
+    ],
 )
 @in_virtual_time
-async def test_a_step_explains_only_the_missing_pods_that_it_can_create(pods, is_warned):
-    runbook = Runbook(SCALE, f"kubectl wait --for=condition=Ready pod {pods}")
-    labels = {"labels": {"app": "web"}}
-    runbook.cluster.change(
-        runbook.path, lambda live: live["spec"]["template"]["metadata"].update(labels)
-    )
+async def test_the_plan_warns_of_a_check_that_is_unlikely_to_pass(lines, warning):
+    runbook = Runbook(*lines)
+    runbook.cluster.change(runbook.path, lambda live: live["status"].update(availableReplicas=0))
     await runbook.propose()
-    assert ("does not exist yet" in str(runbook.plan.warnings)) is is_warned
+    assert warning in runbook.plan.warnings[0] if warning else not runbook.plan.warnings
+
+
+@in_virtual_time
+async def test_a_get_that_the_account_cannot_make_is_rejected_only_before_and(monkeypatch):
+    async def deny(*_):
+        raise forbidden()
+
+    monkeypatch.setattr("countersign.lifecycle.planning.waits.matching", deny)
+    assert "grant get on deployments.apps" in (await planned(f"{GET} &&", LABEL)).message
+    plan = (await planned(f"{GET};", LABEL)).plan
+    assert (plan.has_waits, "does not check that" in plan.warnings[0]) == (False, True)
+
+
+@in_virtual_time
+async def test_each_new_kind_of_check_is_approved_and_stops_older_operators():
+    runbooks = [(WAIT, LABEL), (GET, LABEL), (LABEL, GET, SCALE), (LABEL, VALUE)]
+    runbooks += [(SCALE, f"{STATUS} --timeout={time}") for time in ("6m", "7m")]
+    plans = [(await planned(*lines)).plan for lines in runbooks]
+    assert {plan.steps[0].format for plan in plans} == {5}
+    assert len({plan.digest for plan in plans}) == len(plans)
+    assert "nothing to approve" in (await planned(GET, WAIT)).message
 
 
 # --- Execution ------------------------------------------------------------------------------------
@@ -250,6 +279,7 @@ async def test_objects_that_cannot_be_read_leave_the_outcome_unknown(monkeypatch
     ("lines", "message"),
     [
         ((LABEL, "sleep 600", SCALE), "Stopped at step 2 of 2. Still applied: step 1. Not run"),
+        ((WAIT, LABEL, SCALE), "Stopped at step 1 of 2. Nothing was changed."),
         ((LABEL, WAIT), "Applied, but it was cancelled"),
     ],
 )
@@ -292,3 +322,82 @@ async def test_an_outage_extends_a_wait_by_at_most_a_minute(monkeypatch):
     monkeypatch.setattr("countersign.evidence.waits.matching", fail)
     await runbook.pass_time(125)
     assert (runbook.phase, runbook.condition("Verified")) == (Phase.FAILED, "False/OutcomeUnknown")
+
+
+@pytest.mark.parametrize("is_met", [True, False])
+@in_virtual_time
+async def test_nothing_changes_until_the_first_wait_has_passed(is_met):
+    runbook = await started(GET, WAIT, LABEL, rollback_on_failure=True)
+    await runbook.restart(after=10)
+    assert (runbook.phase, runbook.label) == (Phase.APPROVED, None)
+    assert runbook.message.startswith("Before step 1: waiting for Deployment shop/db")
+    runbook.report(status=str(is_met))
+    await runbook.pass_time(61)
+    expected = ("Succeeded", "a") if is_met else ("Failed", None)
+    assert (runbook.request.outcome, runbook.label) == expected
+    assert runbook.message.startswith("Nothing was changed. Error: the wait timed out") != is_met
+    assert "timed out" not in Language(Locale.ZH_TW).translate(runbook.message)
+
+
+@in_virtual_time
+async def test_a_first_wait_does_not_get_a_request_past_a_new_policy():
+    runbook = await started("sleep 60", LABEL)
+    runbook.policy_cache.replace_policies([policy_body(signatures=3)])
+    await runbook.pass_time(61)
+    assert (runbook.phase, runbook.label) == (Phase.PENDING, None)
+
+
+@in_virtual_time
+async def test_a_failed_check_does_not_show_the_value():
+    runbook = await started(VALUE, LABEL)
+    runbook.report(reason="Confidential")
+    await runbook.pass_time(31)
+    assert (runbook.phase, "Confidential" in str(runbook.request.status)) == (Phase.FAILED, False)
+
+
+@pytest.mark.parametrize("check", [WAIT, GET, VALUE])
+@pytest.mark.parametrize("is_gone", [True, False])
+@in_virtual_time
+async def test_checks_but_not_sleeps_are_repeated_after_a_suspension(check, is_gone):
+    runbook = await started(LABEL, "sleep 100", check, SCALE)
+    runbook.report(reason="Done")
+    runbook.policy_cache.replace_policies([policy_body(suspend=True)])
+    await runbook.pass_time(101)
+    assert runbook.request.suspension
+    if is_gone:
+        runbook.cluster.vanish(runbook.db)
+    runbook.policy_cache.replace_policies([])
+    await runbook.restart()
+    await runbook.pass_time(61)
+    assert (runbook.phase is Phase.FAILED, runbook.replicas) == (is_gone, 3 if is_gone else 5)
+
+
+@pytest.mark.parametrize(("flag", "phase"), [("--timeout=12m", "Succeeded"), ("", "Failed")])
+@in_virtual_time
+async def test_a_step_gets_the_time_that_its_wait_names(flag, phase):
+    runbook = await started(SCALE, f"{STATUS} {flag}", verify={"timeout": "15s"})
+    assert ("12m" in str(verification_section(runbook.request, ENGLISH))) == bool(flag)
+    await runbook.pass_time(200)
+    runbook.cluster.change(runbook.path, roll_out)
+    await runbook.pass_time(10)
+    assert runbook.phase == phase, runbook.message
+
+
+@pytest.mark.parametrize(
+    ("goal", "other", "phase"),
+    [
+        ("condition=Ready", "Running", "Succeeded"),
+        ("condition=Ready", "Failed", "Failed"),
+        ("delete", "Failed", "Succeeded"),
+        ("jsonpath={.status.phase}=Running", "Running", "Succeeded"),
+        ("jsonpath={.status.phase}=Succeeded", "Succeeded", "Failed"),
+    ],
+)
+@in_virtual_time
+async def test_a_wait_ignores_an_evicted_pod_unless_it_is_for_the_end(goal, other, phase):
+    runbook = await started("sleep 1", f"kubectl wait pod --all --for={goal} --timeout=0", LABEL)
+    for name, state in (("evicted", "Failed"), ("other", other)):
+        ready = {"type": "Ready", "status": str(state == "Running")}
+        runbook.cluster.put(pod(name) | {"status": {"phase": state, "conditions": [ready]}})
+    await runbook.pass_time(5)
+    assert runbook.phase == phase, runbook.message

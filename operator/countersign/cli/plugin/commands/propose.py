@@ -2,6 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from contextlib import AsyncExitStack, contextmanager
+from dataclasses import replace
+from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
@@ -59,7 +63,8 @@ async def propose(
     context's. An action that cannot be parsed is rejected before anything is sent.
 
     Several steps share one plan and one approval. They run in order, and a failure stops the rest.
-    You can paste a runbook with waits, here-documents and kubectl create (docs/guides/steps.md).
+    You can paste a runbook: it has the effect that it has in bash -e, or it is rejected
+    (docs/guides/steps.md). kubectl edit opens your editor, and proposes what you change.
 
     With -f and -k, as with kubectl apply, a file describes the whole object: fields that you
     applied earlier and that the file no longer has are removed. To change single fields, propose
@@ -84,10 +89,15 @@ async def propose(
     await repairs.reject_ssh(action or [], terms.incident, where)
     spec = terms.spec()
     repair = source.repair(action, terms.incident)
-    proposed = Proposed({}) if repair else source.read(action or [], spec, terms.name, where)
-    for note in proposed.notes:
-        screen.info(note)
-    async with where.connect() as client:
+    async with AsyncExitStack() as stack:
+        drafts = stack.enter_context(_kept_on_error(screen))
+        proposed = (
+            Proposed({}) if repair else source.read(action or [], spec, terms.name, where, drafts)
+        )
+        for note in proposed.notes:
+            screen.info(note)
+        where = replace(where, context=proposed.context or where.context)
+        client = await stack.enter_async_context(where.connect())
         if repair:
             proposed = Proposed(await playbooks.repair_body(client, repair, spec, terms.name))
         proposal = await _propose(client, proposed, screen)
@@ -102,6 +112,20 @@ async def propose(
             await _wait_and_show(client, proposal.item, until.goal, seconds, screen, output)
         elif not output.for_programs:
             await show_plan(client, proposal.item, screen, output)
+
+
+@contextmanager
+def _kept_on_error(screen: Screen) -> Iterator[list[Path]]:
+    """Yield a list for edited files, which are deleted unless the proposal fails."""
+    drafts: list[Path] = []
+    try:
+        yield drafts
+    except BaseException:
+        for path in drafts:
+            screen.info(f"Your edit is saved in {path}")
+        raise
+    for path in drafts:
+        path.unlink(missing_ok=True)
 
 
 async def _wait_and_show(
@@ -124,8 +148,9 @@ async def _wait_and_show(
 async def _propose(client: Client, proposed: Proposed, screen: Screen) -> Proposal:
     """Create the request."""
     from countersign.client import proposals
-    from countersign.client.proposing import exported_objects
+    from countersign.client.proposing import contexts, exported_objects
 
+    contexts.check_contexts(proposed.commands, client)
     body, files, warning = proposed.body, proposed.files, ("warning: ", "bold yellow")
     if files:
         namespace = body["metadata"].get("namespace") or client.namespace

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Sequence
-from dataclasses import dataclass
-from functools import partial
+from dataclasses import dataclass, replace
+from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
@@ -15,13 +15,13 @@ from countersign.client.errors import ClientError
 from countersign.cluster.interface import JsonObject
 
 if TYPE_CHECKING:
+    from countersign.cli.plugin.inputs.local_machine import LocalMachine
     from countersign.cli.plugin.options import ClusterOptions
     from countersign.client.playbooks import Repair
     from countersign.client.proposing.apply_command import ApplyCommand
     from countersign.client.proposing.manifests import ManifestFile
-    from countersign.client.steps import ProposedStep
+    from countersign.parsing.pasted.outline import Command, Outline
 
-_FILE_OR_KUSTOMIZATION = "Specify the objects to apply with either -f FILE or -k DIRECTORY."
 _ONE_ACTION = (
     "Specify exactly one of: an action, --operation with --target, -f FILE, or --playbook with "
     '--incident. For example: kubectl countersign propose "kubectl rollout restart '
@@ -36,6 +36,9 @@ class Proposed:
     body: JsonObject
     files: Sequence[ManifestFile] = ()
     notes: Sequence[str] = ()
+    commands: Sequence[Command] = ()
+    context: str | None = None
+    """The context to connect to: that of the options, or else the one that all commands name."""
 
 
 @dataclass(frozen=True)
@@ -136,10 +139,17 @@ class ActionSource:
         return Repair(self.playbook, incident.lower(), self.step, self.anyway)
 
     def read(
-        self, action: list[str], spec: dict[str, Any], name: str | None, where: ClusterOptions
+        self,
+        action: list[str],
+        spec: dict[str, Any],
+        name: str | None,
+        where: ClusterOptions,
+        drafts: list[Path] | None = None,
     ) -> Proposed:
-        """Read the action. Raises ``ClientError``."""
+        """Read the action. Edited files are added to ``drafts``. Raises ``ClientError``."""
+        from countersign.cli.plugin.inputs.local_machine import LocalMachine
         from countersign.client import actions, proposals, steps
+        from countersign.client.proposing import contexts, left_out
 
         if self.operation is not None:
             self._reject_force_conflicts()
@@ -150,37 +160,41 @@ class ActionSource:
             return self.read_files(spec, name, where.namespace)
         # Without quotes around the action, the shell has split it into words.
         text = action[0] if len(action) == 1 else shlex.join(action)
-        first, *others = steps.texts_of(text)
-        if not others and (command := _file_command(first)) and not command.create_only:
+        outline = steps.read_outline([text])
+        where = replace(where, context=where.context or contexts.common_context(outline.commands))
+        machine = LocalMachine(where, [] if drafts is None else drafts)
+        if command := _only_apply(outline):
             if where.namespace and command.namespace not in (None, where.namespace):
                 raise ClientError(
                     f"The command is for namespace {command.namespace}, but -n specifies "
                     f"{where.namespace}."
                 )
-            return self._with(command).read_files(spec, name, where.namespace or command.namespace)
-        if self._has_files and others:
+            spec, namespace = spec | left_out.spec_of(outline), where.namespace or command.namespace
+            proposed = self._with(command).read_files(spec, name, namespace)
+        else:
+            proposed = self._read_steps(outline, spec, name, machine)
+        notes = [*machine.notes, *left_out.notes_of(outline)]
+        return replace(proposed, notes=notes, commands=outline.commands, context=where.context)
+
+    def _read_steps(
+        self, outline: Outline, spec: dict[str, Any], name: str | None, machine: LocalMachine
+    ) -> Proposed:
+        from countersign.client import steps
+
+        if self._has_files and len(outline.commands) > 1:
             raise ClientError(
                 "With several steps, write -f and -k in the kubectl apply command of the step that "
                 "they belong to."
             )
         if self._has_files:
             raise ClientError(_ONE_ACTION)
-        return self._read_steps(text, spec, name, where)
-
-    def _read_steps(
-        self, text: str, spec: dict[str, Any], name: str | None, where: ClusterOptions
-    ) -> Proposed:
-        from countersign.client import steps
-
-        notes: list[str] = []
-        proposed = steps.read_steps([text], partial(_local_step, where, notes))
-        files = [file for step in proposed for file in step.files]
+        runbook = steps.runbook_of(outline, machine)
+        files = [file for step in runbook.steps for file in step.files]
         if not files:
             self._reject_force_conflicts()
         elif self.force_conflicts:
-            proposed = [step.forced() for step in proposed]
-        body = steps.steps_body(proposed, spec, name, where.namespace)
-        return Proposed(body, files, [*notes, *steps.notes_of(proposed)])
+            runbook = replace(runbook, steps=[step.forced() for step in runbook.steps])
+        return Proposed(steps.steps_body(runbook, spec, name, machine.where.namespace), files)
 
     def _reject_force_conflicts(self) -> None:
         if self.force_conflicts:
@@ -199,20 +213,12 @@ class ActionSource:
             force_conflicts=command.force_conflicts or self.force_conflicts,
         )
 
-    def manifests(self) -> list[ManifestFile]:
-        """Read the files, or build the kustomization."""
-        from countersign.cli.plugin.inputs import kustomization, manifest_files
-
-        if bool(self.file) == (self.kustomize is not None):
-            raise ClientError(_FILE_OR_KUSTOMIZATION)
-        if self.kustomize is not None:
-            return [kustomization.build(self.kustomize)]
-        return manifest_files.read_files(self.file or (), recursive=self.recursive)
-
     def read_files(self, spec: dict[str, Any], name: str | None, chosen: str | None) -> Proposed:
+        from countersign.cli.plugin.inputs.local_machine import read_manifests
         from countersign.client import actions, proposals
+        from countersign.client.proposing.apply_command import FileOptions
 
-        files = self.manifests()
+        files = read_manifests(FileOptions(self.file or [], self.kustomize, self.recursive))
         body = actions.from_files(files, force_conflicts=self.force_conflicts, client_side=True)
         body["spec"] |= proposals.without_empty(spec)
         metadata = body["metadata"] = proposals.without_empty(body["metadata"])
@@ -226,32 +232,10 @@ class ActionSource:
         return Proposed(body, files if actions.has_objects(files) else [])
 
 
-def _file_command(text: str) -> ApplyCommand | None:
+def _only_apply(outline: Outline) -> ApplyCommand | None:
+    """Return the only command if it applies files, which is the same as ``propose -f``."""
     from countersign.client.proposing.apply_command import apply_command
-    from countersign.parsing.script import has_here_document
 
-    return None if has_here_document(text) else apply_command(text)
-
-
-def _local_step(
-    where: ClusterOptions, notes: list[str], text: str, earlier: Sequence[ProposedStep]
-) -> ProposedStep | str:
-    """Read the files that a command names, or let kubectl generate its manifest."""
-    from countersign.cli.plugin.inputs import generators
-    from countersign.cli.plugin.inputs.patch_file import with_patch_inline
-    from countersign.client.steps import ProposedStep
-
-    objects = [own for step in earlier for file in step.files for own in file.objects()]
-    if generated := generators.generate(text, where, objects):
-        notes += (f"Read the file {name}." for name in generated.files_read)
-        return ProposedStep.applying(
-            [generated.file], generated.namespace, create_only=generated.create_only
-        )
-    if command := _file_command(text):
-        return ProposedStep.applying(
-            ActionSource(command.files, command.recursive, command.kustomize).manifests(),
-            command.namespace,
-            force_conflicts=command.force_conflicts,
-            create_only=command.create_only,
-        )
-    return with_patch_inline(text)
+    first, *others = outline.commands
+    is_apply = first.verb == "apply" and not (others or first.pipeline.has_input)
+    return apply_command(first.pipeline.text) if is_apply else None

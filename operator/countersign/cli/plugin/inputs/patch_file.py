@@ -3,24 +3,21 @@
 from __future__ import annotations
 
 import json
-import shlex
 from os.path import expanduser
 
 from countersign.cli.plugin.inputs.manifest_files import read_file
 from countersign.client.errors import ClientError
-from countersign.client.proposing.apply_command import kubectl_arguments
+from countersign.client.proposing.equivalents import command_with
 from countersign.operations.objects.documents import DocumentError, document
+from countersign.parsing.runbook import kubectl_call
 
 
 def with_patch_inline(text: str) -> str:
     """Replace ``--patch-file`` by ``-p`` with the file's content. Raises ``ClientError``."""
-    words = kubectl_arguments(text, "patch") or []
-    at = next((i for i, each in enumerate(words) if each.split("=")[0] == "--patch-file"), None)
-    if at is None:
+    verb, arguments = kubectl_call(text)
+    if verb != "patch" or "patch-file" not in arguments.flags:
         return text
-    _, has_value, name = words.pop(at).partition("=")
-    if not has_value and at < len(words):
-        name = words.pop(at)
+    name = arguments.flags.pop("patch-file")[-1]
     if not name:
         raise ClientError("--patch-file requires the name of a file.")
     file = read_file(expanduser(name))  # noqa: PTH111 - Path would turn ./- into -.
@@ -28,4 +25,4 @@ def with_patch_inline(text: str) -> str:
         patch = json.dumps(document(file.text), ensure_ascii=False, separators=(",", ":"))
     except DocumentError as error:
         raise ClientError(f"Cannot read {file.name}: {error}.") from error
-    return shlex.join(["kubectl", *words, "-p", patch])
+    return command_with(["patch", *arguments.positionals, "-p", patch], arguments)

@@ -46,6 +46,7 @@ def plan_body(view: RequestView, message: str) -> Iterator[Line]:
 def _step(step: StepView, message: str) -> Iterator[Line]:
     status, label = step.status, (step.label, "bold")
     state = (f" ({status.label})", TONES[status.tone]) if status and step.label else ""
+    yield from (line("  ", text, hang=4) for text in step.waits_before)
     yield line("  ", label, state, step.label and ": ", (step.summary, "cyan"), hang=4)
     for error in status.errors if status else ():
         if error.removesuffix(".") not in message:

@@ -1,0 +1,55 @@
+"""The files, the kubectl and the editor of the user who proposes a text."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from os.path import expanduser
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from countersign.cli.plugin.inputs import editor, generators, kustomization, manifest_files
+from countersign.cli.plugin.inputs.patch_file import with_patch_inline
+from countersign.client.errors import ClientError
+from countersign.client.proposing.apply_command import FileOptions
+from countersign.client.proposing.manifests import ManifestFile
+from countersign.client.steps import Machine, ProposedStep
+from countersign.parsing.pasted.outline import Command
+from countersign.parsing.runbook import kubectl_call
+
+if TYPE_CHECKING:
+    from countersign.cli.plugin.options import ClusterOptions
+
+
+def read_manifests(options: FileOptions) -> list[ManifestFile]:
+    """Read the files, or build the kustomization. Raises ``ClientError``."""
+    if bool(options.files) == (options.kustomize is not None):
+        raise ClientError("Specify the objects to apply with either -f FILE or -k DIRECTORY.")
+    if options.kustomize is not None:
+        return [kustomization.build(options.kustomize)]
+    return manifest_files.read_files(options.files, recursive=options.recursive)
+
+
+@dataclass
+class LocalMachine(Machine):
+    """``drafts`` collects the files that the user has edited, and ``notes`` what to tell them."""
+
+    where: ClusterOptions
+    drafts: list[Path]
+    notes: list[str] = field(default_factory=list)
+
+    def read(self, command: Command, files: FileOptions) -> list[ManifestFile]:
+        if (name := command.pipeline.stdin_file) is None:
+            return read_manifests(files)
+        return [manifest_files.read_file(expanduser(name))]  # noqa: PTH111 - Path would drop "./"
+
+    def expand(self, text: str, earlier: Sequence[ProposedStep]) -> ProposedStep | str:
+        verb, arguments = kubectl_call(text)
+        if verb == "edit":
+            return editor.edit(arguments, self.where, earlier, self.drafts)
+        if (generated := generators.generate(text, self.where, earlier)) is None:
+            return with_patch_inline(text)
+        self.notes += (f"Read the file {name}." for name in generated.files_read)
+        return ProposedStep.applying(
+            [generated.file], generated.namespace, create_only=generated.create_only
+        )

@@ -1,0 +1,62 @@
+"""Chooses the format of a plan, which keeps older operators from executing it differently."""
+
+from __future__ import annotations
+
+from countersign.evidence.changed_workloads import existing_workloads, observes_consumers
+from countersign.evidence.net_change import is_terminating
+from countersign.lifecycle.planning.plan_builder import PlanBuilder
+from countersign.operations.model.plan import BASELINE_FORMAT, WAITS_FORMAT, Plan, plan_digest
+from countersign.operations.reverse.dependencies import referring_steps
+
+
+def with_format(plan: Plan, builder: PlanBuilder) -> Plan:
+    """Return the plan in the oldest format that it can have, with the digest of that format."""
+    if not plan.is_sequence or (later_format := _later_format(plan, builder)) is None:
+        return plan
+    steps = tuple(step.model_copy(update={"format": later_format}) for step in plan.steps)
+    digest = plan_digest(steps, plan.revision, plan.safeguards)
+    return plan.model_copy(update={"steps": steps, "digest": digest})
+
+
+def _later_format(plan: Plan, builder: PlanBuilder) -> int | None:
+    """Return the format that a plan with steps needs; None if format 3 is enough.
+
+    A rollback gets format 5 even if the workloads are healthy, because that can change.
+    """
+    is_indirect = any(
+        entry.how in ("Eviction", "Traffic", "Unblocking")
+        for entries in existing_workloads(plan).values()
+        for entry in entries
+    )
+    if plan.replaces_stuck_pods or (plan.safeguards.rollback and is_indirect):
+        return BASELINE_FORMAT
+    if (plan.has_rollback and existing_workloads(plan)) or _has_new_waits(plan):
+        return BASELINE_FORMAT
+    return WAITS_FORMAT if builder.needs_format_4 or _has_new_safeguards(plan) else None
+
+
+def _has_new_waits(plan: Plan) -> bool:
+    """Whether 0.4.0 would skip or misread a check, or not wait for a step as a plan specifies."""
+    return any(
+        step.waits_before
+        or step.timeout_seconds
+        or any(wait.goal != wait.until for wait in step.waits or ())
+        or any(is_terminating(step, earlier) for earlier in plan.steps[:index])
+        for index, step in enumerate(plan.steps)
+    )
+
+
+def _has_new_safeguards(plan: Plan) -> bool:
+    """Whether 0.3.0 would not wait, verify, observe or roll back as a plan specifies."""
+    safeguards = plan.safeguards
+    if plan.has_waits:
+        return True
+    if safeguards.verify or safeguards.rollback_required or observes_consumers(plan):
+        return True
+    return bool(safeguards.rollback) and any(
+        step.restart_after
+        or step.deletes_stuck_pods
+        or (step.undo and step.undo.edits)
+        or (step.rollback and referring_steps(plan, index, range(len(plan.steps))))
+        for index, step in enumerate(plan.steps)
+    )

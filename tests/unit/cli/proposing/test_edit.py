@@ -1,0 +1,104 @@
+"""A proposed `kubectl edit` becomes a patch with the user's changes, and nothing else."""
+
+from __future__ import annotations
+
+import json
+import shlex
+import tempfile
+from copy import deepcopy
+
+import jsonpatch
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from countersign.cli.plugin.inputs import kubectl
+from countersign.cli.plugin.inputs.action_source import ActionSource
+from countersign.cli.plugin.options import ClusterOptions
+from countersign.client.errors import ClientError
+from countersign.client.proposing.edited_objects import patch_between
+from countersign.operations.objects.accumulation import merge_patched
+from tests.support.objects.workloads import config_map
+from tests.support.properties import examples
+
+EDIT = "kubectl edit cm settings"
+TRICKY = [
+    "no",
+    "y",
+    "0440",
+    "1e3",
+    "1:30",
+    "~",
+    "",
+    " a",
+    "a\n  b \n",
+    "a\r\nb",
+    "2026-01-01",
+    "重啟",
+]
+
+
+@pytest.fixture
+def edited(monkeypatch, tmp_path):
+    data = {f"k{at}": value for at, value in enumerate(TRICKY)}
+    live = config_map("settings", color="blue", password="hunter2", **data)
+    monkeypatch.setattr(kubectl, "output_of", lambda *_, **__: json.dumps(live))
+    monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
+
+    def propose(text, script="s/blue/green/"):
+        monkeypatch.setenv("KUBE_EDITOR", shlex.join(["sed", "-i.old", script]))
+        return ActionSource().read([text], {}, None, ClusterOptions()).body["spec"]
+
+    return propose
+
+
+@pytest.mark.parametrize("script", ["s/blue/green/", "s/blue/green/;s/$/\r/"])
+def test_the_patch_has_only_the_edited_value(edited, script):
+    patch = edited(f"{EDIT}\n...\n  color: green\n...", script)["operation"]["patch"]
+    assert patch == {"type": "merge", "patch": '{"data": {"color": "green"}}'}
+
+
+@pytest.mark.parametrize(
+    ("text", "script", "message"),
+    [
+        (EDIT, "s/none//", "no change"),
+        (EDIT, "d", "no change"),
+        (EDIT, "s/blue/[/", "Cannot read"),
+        (EDIT, "s/settings/other/", "cannot change"),
+        (EDIT, "not a script", "exited with status"),
+        ("kubectl edit secrets/a", "p", "Secrets cannot"),
+        ("kubectl edit cm a b", "p", "for each object"),
+        (f"{EDIT} --as=root", "p", "another cluster or user"),
+        (f"kubectl patch cm settings -p '{{data: {{a: b}}}}'\n{EDIT}", "p", "would not see that"),
+    ],
+)
+def test_other_edits_propose_nothing(edited, text, script, message):
+    with pytest.raises(ClientError, match=message):
+        edited(text, script)
+
+
+_VALUES = st.recursive(
+    st.sampled_from(["a", "b", 1, True]),
+    lambda own: (
+        st.lists(own, max_size=4) | st.dictionaries(st.sampled_from(["name", "a/~", "0"]), own)
+    ),
+    max_leaves=8,
+)
+
+
+@examples(300)
+@given(_VALUES, _VALUES)
+def test_the_patch_turns_the_object_into_its_edited_copy(old, new):
+    before, after = ({"metadata": {"name": "a"}, "spec": spec} for spec in (old, new))
+    parameters = patch_between(before, deepcopy(after))
+    apply = jsonpatch.apply_patch if parameters["type"] == "json" else merge_patched
+    assert apply(before, json.loads(parameters["patch"])) == after
+
+
+def test_an_edit_in_a_list_fails_if_its_element_has_moved():
+    def with_ports(*ports):
+        return {"metadata": {}, "ports": [{"name": name, "port": port} for name, port in ports]}
+
+    patch = patch_between(with_ports(("a", 1)), with_ports(("a", 2)))["patch"]
+    with pytest.raises(jsonpatch.JsonPatchTestFailed):
+        jsonpatch.apply_patch(with_ports(("b", 1), ("a", 1)), patch)
