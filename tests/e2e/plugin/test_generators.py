@@ -13,7 +13,8 @@ from countersign.cli.plugin.inputs import generators
 from countersign.cli.plugin.inputs.generators import Generated
 from countersign.cli.plugin.options import ClusterOptions
 from countersign.client.errors import ClientError
-from countersign.cluster.interface import JsonObject
+from countersign.client.proposing import generator_command
+from countersign.client.steps import ProposedStep
 from devcluster import Cluster
 from tests.support.cluster.team import Team
 from tests.support.for_each import for_each
@@ -51,7 +52,7 @@ def team(cluster: Cluster, monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> T
 
 
 def generate(
-    team: Team, command: str, earlier: Sequence[JsonObject] = (), user: str | None = None
+    team: Team, command: str, earlier: Sequence[ProposedStep] = (), user: str | None = None
 ) -> Generated:
     where = ClusterOptions(team.namespace, "admin", str(team.cluster.kubeconfig), user)
     generated = generators.generate(f"kubectl {command}", where, earlier)
@@ -59,17 +60,17 @@ def generate(
     return generated
 
 
-@for_each("name", list(generators.FLAGS))
+@for_each("name", list(generator_command.FLAGS))
 def test_kubectl_has_each_command_alias_and_flag(cluster: Cluster, name: str) -> None:
     text = cluster.kubectl(*name.split(), "--help").stdout
     assert f"kubectl {name} " in text.partition("Usage:")[2]
     listed = re.findall(r"^    (?:-(\w), )?--([\w-]+)=(.*):$", text, re.MULTILINE)
     flags = {flag: (short, default) for short, flag, default in listed}
-    for flag in set(generators.FLAGS[name].split()) - (IN_SOME_VERSIONS - flags.keys()):
+    for flag in set(generator_command.FLAGS[name].split()) - (IN_SOME_VERSIONS - flags.keys()):
         short, default = flags[flag]
-        assert (flag in generators.SWITCHES) == (default in ("false", "true"))
-        assert not short or generators.SHORT_FLAGS[short] == flag
-    for alias, kind in generators.ALIASES.items():
+        assert (flag in generator_command.SWITCHES) == (default in ("false", "true"))
+        assert not short or generator_command.SHORT_FLAGS[short] == flag
+    for alias, kind in generator_command.ALIASES.items():
         if name.split()[1:2] == [kind]:
             assert f"{kind}, {alias}\n" in cluster.kubectl("create", kind, "--help").stdout
 
@@ -87,7 +88,8 @@ def test_each_command_gives_a_valid_manifest_and_creates_nothing(team: Team) -> 
 
 
 def test_an_object_of_an_earlier_step_can_be_exposed_and_autoscaled(team: Team) -> None:
-    earlier = generate(team, "create deployment api --image a --port 81").file.objects()
+    created = generate(team, "create deployment api --image a --port 81")
+    earlier = [ProposedStep.applying([created.file], team.namespace)]
     (service,) = generate(team, "expose deployment api", earlier).file.objects()
     assert (service["spec"]["selector"], service["spec"]["ports"][0]["port"]) == (
         {"app": "api"},

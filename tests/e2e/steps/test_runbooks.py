@@ -7,7 +7,7 @@ import json
 import pytest
 
 from tests.support.cluster.plugin import People
-from tests.support.cluster.steps import planned_steps
+from tests.support.cluster.steps import planned_steps, steps
 from tests.support.cluster.team import JsonObject, Team
 from tests.support.cluster.users import RBAC
 from tests.support.eventually import eventually
@@ -253,4 +253,38 @@ kubectl rollout restart statefulset vault""",
     assert "plan" in status, status["message"]
     [change] = planned_steps(status)[2]["changes"]
     assert (change["before"], change["after"]) == ("1", "2")  # The API server's default.
+    succeeds(team)
+
+
+def test_an_edit_in_a_list_changes_only_that_value(web: Team, monkeypatch) -> None:
+    monkeypatch.setenv("KUBE_EDITOR", "sed -i.old s/IfNotPresent/Always/")
+    monkeypatch.setenv("PATH", web.cluster.env["PATH"])
+    [step] = planned_steps(paste(web, "kubectl get deploy web && kubectl edit deploy web"))
+    assert [change["after"] for change in step["changes"]] == ['"Always"']
+    succeeds(web)
+
+
+@pytest.mark.parametrize(("left", "phase"), [("null", "Succeeded"), ("[example.com/b]", "Failed")])
+def test_a_deletion_is_verified_after_the_patch_of_its_finalizers(team: Team, left, phase) -> None:
+    held = config_map("held")
+    held["metadata"]["finalizers"] = ["example.com/a", "example.com/b"]
+    team.create(held)
+    patch = f"kubectl patch cm held --type=merge -p '{{metadata: {{finalizers: {left}}}}}'"
+    actions = ("kubectl delete cm held --wait=false", "kubectl get cm held", patch)
+    timeout = "60s" if phase == "Succeeded" else "2s"
+    team.propose("fix", **steps(*actions, verify={"timeout": timeout}))
+    team.planned("fix")
+    team.approve("fix")
+    assert team.ended("fix")["phase"] == phase
+    assert bool(team.find("ConfigMap", "held")) == (phase == "Failed")
+
+
+def test_all_objects_of_an_apply_are_written_before_any_is_verified(team: Team) -> None:
+    front = workload("Deployment", "front")
+    selector = {"matchLabels": {"app": "cache"}}
+    term = {"labelSelector": selector, "topologyKey": "kubernetes.io/hostname"}
+    affinity = {"podAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}
+    front["spec"]["template"]["spec"]["affinity"] = affinity
+    status = paste(team, document(front, workload("Deployment", "cache")))
+    assert status["plan"]["steps"][0]["verifiedAfter"] == 1
     succeeds(team)

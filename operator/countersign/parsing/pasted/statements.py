@@ -21,6 +21,8 @@ _PRINTS_ANYTHING = re.compile(r"\b(?:cat|describe|echo|edit|exec|get|history|log
 _EDIT = re.compile(r"\b(?:kubectl|oc|k)\s(?:.{0,200}\s)?edit\s")
 _ASSIGNMENT = re.compile(r"[A-Z_][A-Z0-9_]*+=|\w++=\S*+$")
 """Unlike a line of a log, such as ``level=info msg=done``."""
+_KUBECTL = re.compile(r"\A(?!Warning:).*?(?<![\"'`])kubectl\s+[a-z-]")
+"""kubectl mentions itself in warnings, and in quotes."""
 _YAML = re.compile(r"\.\.\.\s*$|(?:- )?[\w./-]++:(?:\s|$)")
 _MISSING_COMMAND = "A command is missing before or after && or ;. Add it, or remove the operator."
 
@@ -72,6 +74,8 @@ def statements_in(text: str, first_line: int = 1) -> Iterator[Statement | LeftOu
         prompt = match[0] if (match := PROMPT.match(f"{line[2]} ")) else root_prompt
         rest, end, own = line[2][len(prompt) :].strip(), line.end(), range(number, number + 1)
         with errors_at(f"Line {number}"):
+            if "\r" in rest:  # A comment or output would swallow the lines after it.
+                raise ParseError("A line ends in CR alone (U+000D). Save the text with LF or CRLF.")
             if rest.startswith("#"):
                 comment = bare_action(rest.lstrip("# "))
                 yield LeftOut(own, "Comment", comment if commands.is_command(comment) else "")
@@ -118,7 +122,8 @@ class _Output:
         is_command = commands.is_command(action)
         if not self.is_transcript:  # Runbooks show an excerpt of what to write in the editor.
             is_excerpt = bool(_YAML.match(line) and _EDIT.search(self.command))
-            return is_excerpt and isinstance(parse(line), Rejection) and not is_command
+            has_label = action != line and not isinstance(parse(line), Rejection)
+            return is_excerpt and not (is_command or has_label)
         may_print_it = self.has_begun or bool(_PRINTS_ANYTHING.search(self.command))
         # Programs print paths, variables and sentences too often to reject those.
         program = local_program(action) or ""
@@ -127,7 +132,7 @@ class _Output:
             is_assignment = _ASSIGNMENT.match(line)
             if is_command or program or is_assignment or not isinstance(parse(line), Rejection):
                 return False
-        elif is_command:
+        if is_command or _KUBECTL.search(line):  # It can follow a prompt that is not known.
             raise ParseError(
                 "This line has no prompt, so it can be a command or the output of the previous "
                 "one. Put $ before it, or remove it.",
