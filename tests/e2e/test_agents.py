@@ -144,7 +144,7 @@ async def test_an_agent_sends_a_runbook_with_a_here_document_but_no_generator(
         error = await agent.refused("propose_action", action=generator, reason="OOM.")
     titles = [step["title"] for step in proposed["plan"]["steps"]]
     assert titles == ["Create ConfigMap new", "Restart web"]
-    assert proposed["plan"]["sections"]["Waits"] == ["After step 1, for 1s."]
-    assert proposed["note"] == "kubectl get is left out, because it changes nothing."
-    assert "{type: Apply, apply: {manifest:" in error
+    assert proposed["plan"]["sections"]["Waits"] == ["After step 1, waits for 1s."]
+    assert proposed["note"] == "Left out: Line 1 (only reads): kubectl get pods."
+    assert "kubectl apply -f - <<" in error
     assert len(people.team.requests()) == 1

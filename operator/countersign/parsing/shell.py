@@ -66,7 +66,7 @@ _ERRORS = (
     (r"\Z", "MALFORMED", "The command has an unclosed quote. Close it."),
     (r"`|\$\(", "COMPOUND", NO_SUBSTITUTION),
     (
-        r"\$\{?\w+\}?|\$.?",
+        r"\$\{[^}]{1,60}\}|\$\{?\w+|\$.?",
         "MALFORMED",
         "{} is a variable, whose value is not known. Write the value.",
     ),
@@ -97,6 +97,7 @@ _ERRORS = (
     (r"\|\|", "COMPOUND", f"The action contains the shell operator {{}}. {NO_ALTERNATIVES}"),
     (r"\|", "COMPOUND", f"The action contains the shell operator {{}}. {_PIPE}"),
     (r"&&", "COMPOUND", f"The action contains the shell operator {{}}. {USE_STEPS}"),
+    (r"> +-", "COMPOUND", "A line starts with the prompt for a continuation. Remove its >."),
     (r">", "COMPOUND", _WRITES_FILE),
     (r"\\\Z", "MALFORMED", "The command ends in a backslash. Enter it in full."),
     (r"\\.", "MALFORMED", "The escape {} is not supported. Write the character itself."),

@@ -26,7 +26,7 @@ _REASONS = {
     "Ignored": Phrase("its result is ignored"),
     "Output": Phrase("pasted output"),
     "Read": Phrase("only reads"),
-    "Setting": Phrase("shell option"),
+    "Setting": Phrase("only affects the shell"),
     "Variable": Phrase("variable; its value is filled in"),
 }
 

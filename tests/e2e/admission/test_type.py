@@ -26,6 +26,7 @@ FIXED: dict[str, tuple[object, object]] = {
     "action": (ACTION, "kubectl delete pod web-0"),
     "operation": (OPERATION, {**OPERATION, "target": {"kind": "Deployment", "name": "db"}}),
     "description": ("why", "why not"),
+    "leftOut": ([{"lines": "1", "reason": "Read"}], [{"lines": "2", "reason": "Read"}]),
     "links": (
         [{"name": "runbook", "url": "https://wiki.example/web"}],
         [{"name": "x", "url": "http://x"}],

@@ -158,7 +158,7 @@ kubectl wait --for=delete configmap/lock --timeout=0""",
 
 def test_a_wait_for_objects_that_the_account_cannot_read_is_rejected(web: Team) -> None:
     status = paste(web, "kubectl label deploy/web a=b && kubectl wait --for=delete secret/login")
-    assert status["message"].startswith("Action 2: The wait cannot read Secret")
+    assert status["message"].startswith("Action 2: The check cannot read Secret")
 
 
 def test_all_objects_are_those_at_the_time_of_the_plan(web: Team) -> None:
@@ -260,7 +260,7 @@ def test_an_edit_in_a_list_changes_only_that_value(web: Team, monkeypatch) -> No
     monkeypatch.setenv("KUBE_EDITOR", "sed -i.old s/IfNotPresent/Always/")
     monkeypatch.setenv("PATH", web.cluster.env["PATH"])
     [step] = planned_steps(paste(web, "kubectl get deploy web && kubectl edit deploy web"))
-    assert [change["after"] for change in step["changes"]] == ['"Always"']
+    assert [change["after"] for change in step["changes"]] == ["Always"]
     succeeds(web)
 
 

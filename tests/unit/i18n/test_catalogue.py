@@ -66,7 +66,7 @@ READ_ELSEWHERE = {
     "parsing/plain_language/examples.py",  # These are user input and commands.
     "parsing/prose.py",
     # Only the plugin and the MCP server, which are in English, read pasted texts.
-    *(f"parsing/pasted/{name}.py" for name in ("outline", "pipelines", "statements", "variables")),
+    *(str(file.relative_to(SOURCE)) for file in SOURCE.glob("parsing/pasted/*.py")),
     "parsing/render.py",
     "parsing/plain_language/words.py",
     "policy/approval_policy.py",  # And these are about policies.

@@ -161,7 +161,8 @@ def _title(plan: Plan, ref: StepRef) -> str:
 def _action_done(request: ApprovalRequest, plan: Plan, progress: ExecutionProgress) -> str:
     is_verified = request.verification.enabled
     outcome = "applied, not verified" if is_verified and _unverified(plan, progress) else "done"
-    text = f"{plan.steps[0].summary}: {outcome if progress.in_effect else 'nothing to change'}"
+    summary = plan.steps[0].bare_summary
+    text = f"{summary}: {outcome if progress.in_effect else 'nothing to change'}"
     if retries := len(request.status.attempts):
         text += f", succeeded after {retries} {'retry' if retries == 1 else 'retries'}"
     text = "; ".join(filter(None, (text, progress.steps[0].message)))

@@ -45,7 +45,7 @@ def check_draft(earlier: Sequence[Drafted], operation: Operation, draft: Draft) 
     if any(placeholder in (change.before or "") for change in draft.changes):
         raise unplannable("an earlier step restarts the same object")
     if signs_version(draft.changes) and same:
-        raise unplannable("an earlier step changes the same object")
+        raise unplannable("an earlier step changes this ConfigMap or Secret before its deletion")
     if draft.target.kind != "Pod" or draft.live is None:
         return
     targets = (step[1].target for step in earlier if replaced_pods(*step))

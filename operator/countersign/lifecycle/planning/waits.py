@@ -10,7 +10,6 @@ from countersign.api.approval_request_spec import Verify
 from countersign.api.duration import format_duration
 from countersign.cluster.interface import Api
 from countersign.cluster.objects import matches, parse_selector, part, strings
-from countersign.cluster.pods import controller_of
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.waits import matching
 from countersign.lifecycle.planning.dependencies import unavailable_workloads
@@ -170,16 +169,14 @@ class WaitPlanner:
         return target
 
     def _deleted_objects(self, wait: Wait) -> Iterator[str]:
-        """Warn of a wait for an object that the request has deleted, and no controller replaces."""
-        last = {draft.target.described: (op, draft) for op, draft in self._builder.drafts}
+        """Warn of a wait for an object that the request deletes, and nothing keeps or replaces."""
+        is_gone = {
+            draft.target.described: operation.is_deletion
+            and part(draft.live, "metadata").keys().isdisjoint({"finalizers", "ownerReferences"})
+            for operation, draft in self._builder.drafts
+        }
         for target in wait.targets if wait.until != "deleted" else ():
-            operation, draft = last.get(target.described, (None, None))
-            if (
-                operation
-                and draft
-                and operation.is_deletion
-                and not controller_of(draft.live or {})
-            ):
+            if is_gone.get(target.described):
                 yield (
                     f"An earlier step deletes {awaited(target)}. The request fails unless it "
                     "exists by the end of its check."

@@ -89,6 +89,8 @@ class Simulation:
         if self._earlier[path].changed is not None:  # It has been created again.
             return
         if not part(last := self._deleted.get(path), "metadata").get("finalizers"):
+            if why := self._earlier[path].unpredictable:
+                raise unplannable(why)
             message = "An earlier step deletes the object. Remove one of the two steps."
             raise RejectedError("TargetNotFound", message)
         self._earlier[path], self._terminating = _Simulated(self._read[path], last), path

@@ -221,6 +221,11 @@ class PlanStep(Model):
         return self.target.described
 
     @property
+    def bare_summary(self) -> str:
+        """The summary for a sentence that continues, without its note on the undo."""
+        return self.summary.removesuffix(_NO_UNDO)
+
+    @property
     def restart(self) -> Operation:
         """The restart of the workload whose pods it changes."""
         return restart_of(self.workload or self.described)

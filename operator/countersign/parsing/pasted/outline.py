@@ -28,7 +28,7 @@ _CHECKS = ("get", "rollout status", "wait")
 _SET = re.compile(
     r"set(?:\s+(?:-[Eeuvx]*o\s+(?:errexit|errtrace|nounset|pipefail|verbose|xtrace)|-[Eeuvx]+|\+[uvx]+))+"
 )
-_CONTROL_FLOW = re.compile(r"(?:case|for|function|if|until|while)\s|[{(!]\s|\w+ ?\(\)")
+_CONTROL_FLOW = re.compile(r"(?:case|for|function|until|while)\s|[{(]\s|\w+ ?\(\)")
 
 
 @dataclass(frozen=True)
@@ -115,6 +115,8 @@ class _Reader:
         statements = [part for part in parts if isinstance(part, Statement)]
         if not statements and not place:
             raise ParseError(ONLY_COMMENTS)
+        if not place and text_of(statements[-1].tokens, "comment") in ("exit", "exit 0"):
+            self.left_out.append(LeftOut(statements.pop().lines, "Setting"))
         for index, statement in enumerate(statements):
             own = f"Action {index + 1}" if len(statements) > 1 else ""
             own = place or (f"Line {statement.lines.start}" if len(lines) > 1 else own)
@@ -143,6 +145,11 @@ class _Reader:
     def _command(self, statement: Statement, place: str, *, is_in_list: bool) -> Command:
         tokens = statement.tokens
         original = text_of(tokens, "comment")
+        if place and original.startswith(("if ", "! ")):
+            raise ParseError(
+                "Conditions need a shell. To stop unless an object exists, write kubectl get KIND "
+                "NAME as a line. To stop if it does, write kubectl wait --for=delete KIND/NAME."
+            )
         if place and _CONTROL_FLOW.match(original):
             raise ParseError(NO_LOOPS, RejectionClass.COMPOUND)
         pipeline = read_pipeline(self._variables.expand(tokens))
@@ -167,11 +174,17 @@ class _Reader:
 
     def _reject_other_program(self, text: str, rejection: Rejection) -> None:
         """In a script, a line that does not even start like a sentence is taken for a program."""
+        if rejection.rejected is RejectionClass.COMPOUND and " | " not in text:
+            raise ParseError(rejection.message)  # It may be the cause of an error in a later line.
+        if text.startswith("```"):
+            raise ParseError("The text has more than a code block. Paste only the commands.")
         if rejection.rejected is not RejectionClass.UNSUPPORTED or commands.is_command(text):
             return
         if not self.commands and any(lines.command for lines in self.left_out):
             raise ParseError(ONLY_COMMENTS)  # It is probably the output in a transcript of root.
-        if "=" not in (program := text.split(maxsplit=1)[0]):
+        if (program := text.split(maxsplit=1)[0]) in ("time", "timeout", "watch"):
+            raise ParseError(f"Write the command without {program}. A wait has --timeout instead.")
+        if "=" not in program:
             raise not_proposable(program)
 
 
@@ -183,7 +196,7 @@ def _sort(command: Command, following: Sequence[Command], outline: Outline) -> N
     is_ignored = pipeline.on_failure == "continue"
     if pipeline.is_tested and gates_a_change and not is_ignored:
         raise ParseError(
-            "A shell stops here if the filter finds nothing, and a request cannot evaluate that. "
+            "A shell may stop here if the filter finds nothing, which a request cannot check. "
             "Use kubectl wait as a check, or remove the line if it is only for you to read."
         )
     # Without pipefail, the exit status of a pipe is that of its last command.

@@ -125,8 +125,8 @@ def _with_input(stages: Sequence[str], document: str | None) -> Pipeline:
         other = max(programs, key=lambda own: not _FILTER.match(own), default=receiver)
         raise _compound(
             f"The pipe to {quote(other.split()[0])} needs a shell. Run the line yourself if it "
-            "only reads. Otherwise write the names of the objects, or propose the manifest with "
-            "kubectl apply -f FILE."
+            "only reads. Otherwise write the names of the objects, or propose the change with "
+            "kubectl edit, patch or apply -f FILE."
         )
     match _words(sources[0]), document:
         case ["cat"] | ["cat", "-"], str():

@@ -8,22 +8,15 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import Literal
 
-from countersign.parsing import Rejection, bare_action, commands, parse
-from countersign.parsing.other_programs import local_program
+from countersign.parsing import bare_action, commands
+from countersign.parsing.pasted.output import Output
 from countersign.parsing.reading import PROMPT, has_root_prompt
-from countersign.parsing.rejection import ParseError, RejectionClass
+from countersign.parsing.rejection import ParseError
 from countersign.parsing.script import SEPARATORS, Token, read_line, split_at, text_of
 
 Reason = Literal["Comment", "Filter", "Ignored", "Output", "Read", "Setting", "Variable"]
 _CODE_BLOCK = re.compile(r"(\s*+)```[a-z-]{0,20}[ ]*+(\n.*\n)[ ]*+```\s*+", re.DOTALL)
 _LINE = re.compile(r"([^\S\n]*+)([^\n]*+)\n?")
-_PRINTS_ANYTHING = re.compile(r"\b(?:cat|describe|echo|edit|exec|get|history|logs|ls|printf)\b")
-_EDIT = re.compile(r"\b(?:kubectl|oc|k)\s(?:.{0,200}\s)?edit\s")
-_ASSIGNMENT = re.compile(r"[A-Z_][A-Z0-9_]*+=|\w++=\S*+$")
-"""Unlike a line of a log, such as ``level=info msg=done``."""
-_KUBECTL = re.compile(r"\A(?!Warning:).*?(?<![\"'`])kubectl\s+[a-z-]")
-"""kubectl mentions itself in warnings, and in quotes."""
-_YAML = re.compile(r"\.\.\.\s*$|(?:- )?[\w./-]++:(?:\s|$)")
 _MISSING_COMMAND = "A command is missing before or after && or ;. Add it, or remove the operator."
 
 
@@ -68,7 +61,7 @@ def statements_in(text: str, first_line: int = 1) -> Iterator[Statement | LeftOu
     text = text.removeprefix("\ufeff").replace("\r\n", "\n")
     if block := _CODE_BLOCK.fullmatch(text):
         text = block[1] + block[2]
-    position, number, is_open, output = 0, first_line, False, _Output()
+    position, number, is_open, output = 0, first_line, False, Output()
     root_prompt = "# " if _is_one_command_of_root(text.strip()) else ""
     while (line := _LINE.match(text, position)) and line[0]:
         prompt = match[0] if (match := PROMPT.match(f"{line[2]} ")) else root_prompt
@@ -87,7 +80,7 @@ def statements_in(text: str, first_line: int = 1) -> Iterator[Statement | LeftOu
                 for statement in _statements(own, prompt, tokens):
                     yield statement
                     is_open = statement.is_chained
-                output = _Output(text_of(tokens), output.is_transcript or bool(prompt))
+                output = Output(text_of(tokens), output.is_transcript or bool(prompt))
         position, number = end, own.stop
     if is_open:
         raise ParseError(_MISSING_COMMAND)
@@ -106,37 +99,3 @@ def _statements(lines: range, prompt: str, tokens: list[Token]) -> Iterator[Stat
             yield Statement(lines, "" if position else prompt, own, separator == "and")
         elif separator in ("and", "semicolon"):
             raise ParseError(_MISSING_COMMAND)
-
-
-@dataclass
-class _Output:
-    """What may follow a ``command``. Only a transcript, which has prompts, contains output."""
-
-    command: str = ""
-    is_transcript: bool = False
-    has_begun: bool = False
-
-    def includes(self, line: str) -> bool:
-        """Whether a line without a prompt is output. Raises ``ParseError`` if that is unclear."""
-        action = bare_action(line)
-        is_command = commands.is_command(action)
-        if not self.is_transcript:  # Runbooks show an excerpt of what to write in the editor.
-            is_excerpt = bool(_YAML.match(line) and _EDIT.search(self.command))
-            has_label = action != line and not isinstance(parse(line), Rejection)
-            return is_excerpt and not (is_command or has_label)
-        may_print_it = self.has_begun or bool(_PRINTS_ANYTHING.search(self.command))
-        # Programs print paths, variables and sentences too often to reject those.
-        program = local_program(action) or ""
-        is_command = is_command or program.isalpha() or program.endswith(".sh")
-        if not may_print_it:
-            is_assignment = _ASSIGNMENT.match(line)
-            if is_command or program or is_assignment or not isinstance(parse(line), Rejection):
-                return False
-        if is_command or _KUBECTL.search(line):  # It can follow a prompt that is not known.
-            raise ParseError(
-                "This line has no prompt, so it can be a command or the output of the previous "
-                "one. Put $ before it, or remove it.",
-                RejectionClass.AMBIGUOUS,
-            )
-        self.has_begun = True
-        return True

@@ -35,28 +35,33 @@ class Variables:
 
     def __init__(self) -> None:
         self._values: dict[str, str] = {}
+        self._constants: set[str] = set()
         self._filled_in = 0
 
     def assign(self, tokens: Sequence[Token]) -> bool:
         """Read a command that only has assignments; return False for any other command."""
         words = [word for word, _ in split_at(tokens, "space", "comment") if word]
-        is_export = len(words) > 1 and text_of(words[0]) == "export"
+        keyword = text_of(words[0])
+        is_export = len(words) > 1 and keyword in ("export", "readonly")
         words = words[is_export:]
         if not all(_ASSIGNMENT.match(text_of(word)) for word in words):
             return False
         assignments = map(self._assignment, words)
         # The arguments of export are all expanded before any of them is assigned.
         for name, value in list(assignments) if is_export else assignments:
+            if name in self._constants:
+                raise ParseError(f"{quote(name)} is read-only. Assign it only once.")
             self._values[name] = value
+            self._constants.update([name] if keyword == "readonly" else ())
         return True
 
     def _assignment(self, word: Sequence[Token]) -> tuple[str, str]:
         [text] = (own.text for own in shell.split(text_of(self.expand(word, shlex.quote))))
         name, _, value = text.partition("=")
-        if _RESERVED.fullmatch(name):
+        if _RESERVED.fullmatch(name) and text != "IFS=\n\t":  # Many scripts start with that.
             raise ParseError(
-                f"{quote(name)} changes how a shell or kubectl works. Set it in your own shell "
-                "before you propose the rest.",
+                f"{quote(name)} changes how a shell or kubectl works. Remove it. To choose a "
+                "cluster or an editor, set the variable in your own shell.",
                 RejectionClass.UNSUPPORTED,
             )
         if any(token.text == "~" for token in word):
@@ -75,7 +80,7 @@ class Variables:
         expanded = []
         for is_bare, group in groupby(tokens, lambda t: t.kind is None and len(t.text) == 1):
             if is_bare:
-                expanded.append(Token(None, self._fill(text_of(group), unquoted or _as_words)))
+                expanded.append(Token(None, self._fill(text_of(group), unquoted or self._as_words)))
             else:
                 expanded += map(self._in_quotes, group)
         return expanded
@@ -121,10 +126,10 @@ class Variables:
             )
         return value
 
-
-def _as_words(value: str) -> str:
-    """Outside quotes, a shell splits a value at white space."""
-    return " ".join(word and shlex.quote(word) for word in re.split(r"[ \t\n]+", value))
+    def _as_words(self, value: str) -> str:
+        """Outside quotes, a shell splits a value at white space."""
+        separators = self._values.get("IFS", " \t\n")
+        return " ".join(word and shlex.quote(word) for word in re.split(f"[{separators}]+", value))
 
 
 def _escaped(value: str) -> str:

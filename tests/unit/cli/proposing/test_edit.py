@@ -18,7 +18,7 @@ from countersign.cli.plugin.options import ClusterOptions
 from countersign.client.errors import ClientError
 from countersign.client.proposing.edited_objects import patch_between
 from countersign.operations.objects.accumulation import merge_patched
-from tests.support.objects.workloads import config_map
+from tests.support.objects.workloads import config_map, workload
 from tests.support.properties import examples
 
 EDIT = "kubectl edit cm settings"
@@ -75,6 +75,16 @@ def test_the_patch_has_only_the_edited_value(edited, script):
 def test_other_edits_propose_nothing(edited, text, script, message):
     with pytest.raises(ClientError, match=message):
         edited(text, script)
+
+
+def test_the_editor_shows_the_replicas_that_an_earlier_step_sets(edited, monkeypatch):
+    monkeypatch.setattr(kubectl, "output_of", lambda *_, **__: json.dumps(workload("Deployment")))
+    text = "kubectl scale deploy web --replicas=0; kubectl edit deploy web"
+    step = edited(text, "s/replicas: 0/replicas: 1/")["steps"][1]
+    assert step["operation"]["patch"]["patch"] == '{"spec": {"replicas": 1}}'
+    for command in ("set env deploy/web A=1", "rollout undo deploy/web", "delete deploy web"):
+        with pytest.raises(ClientError, match="would not see that"):
+            edited(f"kubectl {command}; kubectl edit deploy web")
 
 
 _VALUES = st.recursive(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from countersign.client.errors import ClientError
 from countersign.client.steps import ProposedStep
@@ -11,46 +11,59 @@ from countersign.cluster.objects import part
 from countersign.operations.model.operation import Operation
 from countersign.parsing.kinds import may_name_kind
 
-
-def unseen_change() -> ClientError:
-    return ClientError(
-        "An earlier step changes the object that this command reads, and the command would not "
-        "see that. Propose it in a second request, or write it as a manifest or patch."
-    )
+_UNSEEN = (
+    "An earlier step changes the object that this command reads, and the command would not see "
+    "that. Propose it in a second request, or write it as a manifest or patch."
+)
 
 
-def earlier_manifest(
-    arguments: Sequence[str], namespace: str | None, earlier: Sequence[ProposedStep]
-) -> JsonObject | None:
-    """Return what earlier steps apply as ``KIND NAME`` or ``KIND/NAME``; None if they do not.
+class NamedObjects:
+    """The objects of a command, which it names as ``KIND NAME`` or ``KIND/NAME``."""
 
-    Raises ``ClientError`` if they may change it in another way.
-    """
-    named = [word.split("/", 1) for word in arguments if "/" in word]
-    named = named or [[arguments[0], name] for name in arguments[1:]]
+    def __init__(self, arguments: Sequence[str], namespace: str | None) -> None:
+        named = [word.split("/", 1) for word in arguments if "/" in word]
+        self._named = named or [[arguments[0], name] for name in arguments[1:]]
+        self._namespace = namespace
 
-    def is_meant(kind: str, name: str | None, its_namespace: str | None) -> bool:
-        is_there = None in (namespace, its_namespace) or namespace == its_namespace
+    def manifest_in(self, earlier: Sequence[ProposedStep]) -> JsonObject | None:
+        """Return the manifest that earlier steps apply for the object; None if there is none.
+
+        Raises ``ClientError`` if they may otherwise change its labels, selector or ports.
+        """
+        for step in reversed(earlier):
+            for manifest in (own for file in step.files for own in file.objects()):
+                name, namespace = map(part(manifest, "metadata").get, ("name", "namespace"))
+                if self._may_be(manifest["kind"], name, namespace) and len(self._named) == 1:
+                    return dict(manifest)
+            for operation in self._operations([step]):
+                is_open_ended = operation.is_free_form or operation.restores_revision
+                if is_open_ended or operation.is_deletion or operation.sets_labels:
+                    raise ClientError(_UNSEEN)
+        return None
+
+    def replicas_after(self, earlier: Sequence[ProposedStep]) -> int | None:
+        """Return the replicas that earlier steps scale the object to; None if they do not.
+
+        Raises ``ClientError`` if they may do more than to scale, pause or restart it.
+        """
+        replicas = None
+        for operation in self._operations(earlier):
+            parameters = operation.flat_parameters()
+            is_change = operation.writes_fields or operation.is_deletion
+            if "replicas" in parameters and operation.all_targets[0].name:
+                replicas = parameters["replicas"]
+            elif is_change and not (operation.is_suspension or operation.is_restart):
+                raise ClientError(_UNSEEN)
+        return replicas
+
+    def _operations(self, steps: Sequence[ProposedStep]) -> Iterator[Operation]:
+        for operation in (step.meaning for step in steps if isinstance(step.meaning, Operation)):
+            if any(self._may_be(t.kind, t.name, t.namespace) for t in operation.all_targets):
+                yield operation
+
+    def _may_be(self, kind: str, name: str | None, namespace: str | None) -> bool:
+        is_there = not (namespace and self._namespace) or namespace == self._namespace
         return is_there and any(
             name in (None, own_name) and (kind in ("", word) or may_name_kind(word, kind))
-            for word, own_name in named
+            for word, own_name in self._named
         )
-
-    for step in reversed(earlier):
-        for manifest in (own for file in step.files for own in file.objects()):
-            metadata = part(manifest, "metadata")
-            is_it = is_meant(manifest["kind"], metadata.get("name"), metadata.get("namespace"))
-            if is_it and len(named) == 1:
-                return dict(manifest)
-        operation = step.meaning
-        if not isinstance(operation, Operation) or not _may_reshape(operation):
-            continue
-        if any(is_meant(t.kind, t.name, t.namespace) for t in operation.all_targets):
-            raise unseen_change()
-    return None
-
-
-def _may_reshape(operation: Operation) -> bool:
-    """Whether it can remove an object, or change its labels, selector or ports."""
-    is_open_ended = operation.is_free_form or operation.restores_revision
-    return is_open_ended or operation.is_deletion or operation.sets_labels

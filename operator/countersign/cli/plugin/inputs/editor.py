@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Any
 import yaml
 
 from countersign.cli.plugin.inputs import kubectl
-from countersign.cli.plugin.inputs.earlier_steps import earlier_manifest, unseen_change
+from countersign.cli.plugin.inputs.earlier_steps import NamedObjects
 from countersign.cli.plugin.inputs.manifest_files import read_files
 from countersign.client import actions
 from countersign.client.errors import ClientError
@@ -46,9 +46,22 @@ def edit(
     target, *others = parse_targets([OPERATIONS["Patch"]], arguments.positionals, arguments)
     if others:
         raise ClientError("Write one kubectl edit for each object.")
-    if earlier_manifest(arguments.positionals, target.namespace or where.namespace, earlier):
-        raise unseen_change()
-    editor, before = _editor(), editable(_live(target, where))
+    named = NamedObjects(arguments.positionals, target.namespace or where.namespace)
+    replicas, before = named.replicas_after(earlier), editable(_live(target, where))
+    if replicas is not None and "replicas" in before.get("spec", ()):
+        before["spec"]["replicas"] = replicas
+    patch = patch_between(before, _edited(before, drafts))
+    reference = {key: before[key] for key in ("apiVersion", "kind")} | {"name": target.name}
+    if target.namespace and "namespace" in before["metadata"]:
+        reference["namespace"] = target.namespace
+    return ProposedStep.of(
+        actions.from_json({"type": "Patch", "target": reference, "patch": patch})
+    )
+
+
+def _edited(before: JsonObject, drafts: list[Path]) -> Any:
+    """Let the user edit an object, and return the result."""
+    editor = _editor()
     descriptor, name = tempfile.mkstemp(prefix="countersign-edit-", suffix=".yaml")
     with os.fdopen(descriptor, "w", encoding="utf-8") as file:
         file.write(_HEADER + yaml.dump(before, Dumper=_Dumper, allow_unicode=True, width=10_000))
@@ -60,11 +73,7 @@ def edit(
         raise ClientError("Nothing was proposed, because you made no change in the editor.")
     if len(edited) > 1:
         raise ClientError("The edited file has several objects. Keep only the one that it had.")
-    reference = {key: before[key] for key in ("apiVersion", "kind")} | {"name": target.name}
-    if target.namespace and "namespace" in before["metadata"]:
-        reference["namespace"] = target.namespace
-    operation = {"type": "Patch", "target": reference, "patch": patch_between(before, edited[0])}
-    return ProposedStep.of(actions.from_json(operation))
+    return edited[0]
 
 
 def _live(target: Target, where: ClusterOptions) -> JsonObject:

@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from countersign.cli.plugin.inputs import kubectl
-from countersign.cli.plugin.inputs.earlier_steps import earlier_manifest
+from countersign.cli.plugin.inputs.earlier_steps import NamedObjects
 from countersign.client.errors import ClientError
 from countersign.client.proposing.generator_command import PROPOSE_OUTPUT, generator_command
 from countersign.client.proposing.manifests import ManifestFile
@@ -54,7 +54,7 @@ def generate(
     if name in ("autoscale", "expose"):
         # An autoscaler takes only the name from its target.
         steps = [step for step in earlier if step.files or name == "expose"]
-        if target := earlier_manifest(arguments, chosen, steps):
+        if target := NamedObjects(arguments, chosen).manifest_in(steps):
             arguments, stdin = ["--filename=-"], json.dumps(target)
     if name == "create configmap":  # Otherwise, a default in kuberc could name other files.
         flags += [(flag, "") for flag in _FILE_FLAGS]
