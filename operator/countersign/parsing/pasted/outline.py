@@ -176,14 +176,14 @@ class _Reader:
         """In a script, a line that does not even start like a sentence is taken for a program."""
         if rejection.rejected is RejectionClass.COMPOUND and " | " not in text:
             raise ParseError(rejection.message)  # It may be the cause of an error in a later line.
+        if (program := text.partition(" ")[0]) in ("time", "timeout", "watch"):
+            raise ParseError(f"Write the command without {program}. A wait has --timeout instead.")
         if text.startswith("```"):
             raise ParseError("The text has more than a code block. Paste only the commands.")
         if rejection.rejected is not RejectionClass.UNSUPPORTED or commands.is_command(text):
             return
         if not self.commands and any(lines.command for lines in self.left_out):
             raise ParseError(ONLY_COMMENTS)  # It is probably the output in a transcript of root.
-        if (program := text.split(maxsplit=1)[0]) in ("time", "timeout", "watch"):
-            raise ParseError(f"Write the command without {program}. A wait has --timeout instead.")
         if "=" not in program:
             raise not_proposable(program)
 

@@ -16,7 +16,7 @@ _EDIT = re.compile(r"\b(?:kubectl|oc|k)\s(?:.{0,200}\s)?edit\s")
 _YAML = re.compile(r"\.\.\.\s*$|(?:- )?[\w./-]++:(?:\s|$)")
 _LIKE_A_PROGRAM = re.compile(
     r"""(?!(?:daemon|error|evicting|partitioned|statefulset|waiting)\s)
-        (?:[a-z][\w-]*+(?!\S)(?![ ]"[\w.:-]++"[ ][a-z])|[.~]{0,2}/)
+        (?:[a-z][\w-]*+(?!\S|[ ]{3})(?![ ]"[\w.:-]++"[ ][a-z])|[.~]{0,2}/)
       | [A-Z_][A-Z0-9_]*+= | \w++=\S*+$""",
     re.VERBOSE,
 )
