@@ -67,6 +67,7 @@ def _started(cluster, directory, seed, *, executor: bool) -> Iterator[Twin]:
             "Deployment", "green", lambda live: live["status"].get("replicas"), "to have a pod"
         )
         yield side
+        side.team.kubectl("delete", "services", "--all", "--wait=false")  # Addresses run out.
 
 
 def _state(side: Twin):
