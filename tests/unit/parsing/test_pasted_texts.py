@@ -90,6 +90,7 @@ def test_everyday_shell_is_accepted(text, steps):
         (f"readonly N=a; N=b; {A}", "read-only"),
         (f"{A}\nexit 0\n{B}", "^Line 2: "),
         (f"{A} &\nwait", '^Line 1: .* operator "&"'),
+        (f"{GET} | awk '{{print > f}}'\n{A}", 'pipe to "awk"'),
         (f"$ cat fix.sh\n{A}", "^Line 2: .* has no prompt"),
         (f"$ {A}\n./backup.sh\n$ {B}", '^Line 2: .*backup.sh" cannot be proposed'),
         (f"{A}\n\ncloudlogin prod", '^Line 3: .*"cloudlogin" cannot be proposed'),

@@ -17,7 +17,7 @@ _FILTER = re.compile(
     r"(?P<test>[ef]?grep\b|[jy]q\b.*\s(?:-\w*e\w*|--exit-status)\b)"
     r"|(?:base64|cat|column|cut|head|jq|less|more|tail|tr|uniq|wc)(?!\S)"
     r"|(?:sort|yq)(?!\S)(?!.*\s(?:-[io]|--in|--output\b))"
-    r"|awk\s(?!.*(?:system|exit|\|))|sed -n \S+p$",
+    r"|awk\s(?!.*(?:system|exit|\||>))|sed -n \S+p$",
     re.DOTALL,
 )
 """Programs that only reshape their input. The exit status of a ``test`` depends on that input."""
