@@ -113,9 +113,9 @@ spec:
   - jsonPatch:
       expression: |-
         variables.isProbe ? [JSONPatch{op: 'add', path: '/metadata/labels/countersign.dev~1held', value: 'ready'}] : (has(object.metadata.labels) ? [] : [JSONPatch{op: 'add', path: '/metadata/labels', value: {}}]) + (has(object.metadata.annotations) ? [] : [JSONPatch{op: 'add', path: '/metadata/annotations', value: {}}]) + [JSONPatch{op: 'add', path: '/metadata/labels/countersign.dev~1held', value: oldObject.metadata.uid}, JSONPatch{op: 'add', path: '/metadata/annotations/countersign.dev~1hold', value: variables.showsEnd ? 'ends' : variables.annotation}] + (size(variables.kept) > 0 ? [] : [JSONPatch{op: 'remove', path: '/metadata/labels/countersign.dev~1held'}]) + (variables.keepsMarks ? [] : [JSONPatch{op: 'remove', path: '/metadata/annotations/countersign.dev~1hold'}]) +
-        (size(variables.outcomes) == 0 ? [] : [variables.outcomes + oldObject.metadata.annotations[?'countersign.dev/hold-ended'].orValue('').split(',').filter(o, o != '')] .map(all, JSONPatch{op: 'add', path: '/metadata/annotations/countersign.dev~1hold-ended', value: all.slice(0, size(all) < 8 ? size(all) : 8).join(',')})) +
+        (size(variables.outcomes) == 0 ? [] : [variables.outcomes.join(',').split(',') + oldObject.metadata.annotations[?'countersign.dev/hold-ended'].orValue('').split(',').filter(o, o != '')] .map(all, JSONPatch{op: 'add', path: '/metadata/annotations/countersign.dev~1hold-ended', value: all.slice(0, size(all) < 16 ? size(all) : 16).join(',')})) +
         variables.restored.map(i, variables.values[1][i].at == null ? JSONPatch{op: 'remove', path: variables.values[0][i].pointer} : JSONPatch{op: 'add', path: variables.values[0][i].pointer, value: type(variables.values[1][i].at) == list ? dyn(variables.values[1][i].at.map(e, string(e))) : variables.values[1][i].at}) +
-        (size(variables.lastApplied) < 2 || variables.lastApplied[1].contains('"countersign.dev/hold"') ? [] : [JSONPatch{op: 'add', path: '/metadata/annotations/kubectl.kubernetes.io~1last-applied-configuration', value: variables.lastApplied[0] + variables.annotationsStart + '"countersign.dev/hold":""' + (variables.lastApplied[1].startsWith('}') ? '' : ',') + variables.lastApplied[1]}]) +
+        (has(request.dryRun) && request.dryRun ? [] : variables.markers[0].map(k, JSONPatch{op: 'remove', path: '/metadata/annotations/' + jsonpatch.escapeKey(k)}) + [variables.unmarked[0].split(variables.annotationsStart, 2)].map(parts, [size(variables.kept) > 0 && size(parts) == 2 && (size(variables.markers[1]) > 0 || [object, oldObject].exists(o, o.metadata.?managedFields.orValue([]).exists(e, e.manager == 'argocd-controller' && e.operation == 'Update')))] .map(isMarked, (isMarked ? [JSONPatch{op: 'add', path: '/metadata/annotations/' + jsonpatch.escapeKey(variables.marker), value: ''}] : []) + (variables.lastApplied[0] == '' ? [] : [JSONPatch{op: 'add', path: '/metadata/annotations/kubectl.kubernetes.io~1last-applied-configuration', value: !isMarked || parts[1].startsWith('"' + variables.marker + '"') ? variables.unmarked[0] : parts[0] + variables.annotationsStart + '"' + variables.marker + '":""' + (parts[1].startsWith('}') ? '' : ',') + parts[1]}]))[0])[0]) +
         (variables.entry < 0 || !variables.keepsMarks ? [] : lists.range(size(object.metadata.managedFields)).map(i, [dyn(object.metadata.managedFields[i]).?fieldsV1[?'f:metadata']].map(own, ['/metadata/managedFields/' + string(i) + '/fieldsV1/f:metadata'].map(path, i != variables.entry ? (own[?'f:annotations'][?'f:countersign.dev/hold'].hasValue()
 
           ? [JSONPatch{op: 'remove', path: path + '/f:annotations/f:countersign.dev~1hold'}] : [])
@@ -131,6 +131,22 @@ spec:
   - expression: variables.isDryRun && object.metadata.?labels[?'countersign.dev/held'].orValue('')
       == 'probe'
     name: isProbe
+  - expression: '[object, oldObject].map(o, o.metadata.?annotations.orValue({}).filter(k,
+      k.startsWith(''countersign.dev/hold-marker.'')))'
+    name: markers
+  - expression: variables.markers[1][?0].orValue('countersign.dev/hold')
+    name: storedMarker
+  - expression: 'size(variables.markers[1]) == 0 || false ? ''countersign.dev/hold-marker.''
+      + ''0'' + oldObject.metadata.resourceVersion.find(''[0-9]{1,40}'') : variables.storedMarker'
+    name: marker
+  - expression: '[object, oldObject].map(o, o.metadata.?annotations[?''kubectl.kubernetes.io/last-applied-configuration''].orValue(''''))'
+    name: lastApplied
+  - expression: '[''"'' + variables.storedMarker + ''":""''].map(member, variables.lastApplied.map(text,
+      text.replace(member + '','', '''').replace('','' + member, '''').replace(member,
+      '''')))[0]'
+    name: unmarked
+  - expression: '''"kind":"'' + request.kind.kind + ''","metadata":{"annotations":{'''
+    name: annotationsStart
   - expression: oldObject.metadata.annotations['countersign.dev/hold'].split('\n').map(l,
       l.split('\t'))
     name: lines
@@ -224,18 +240,36 @@ spec:
       || [''labels'', ''annotations''].exists(m, m in dyn(object.metadata) && dyn(object.metadata)[m].exists(k,
       dyn(object.metadata)[?m][?k] != dyn(oldObject.metadata)[?m][?k]))'
     name: setsValues
-  - expression: 'request.options.fieldManager == ''argocd-controller'' || size(variables.reverted)
-      > 0 || [[dyn(object), dyn(oldObject)].map(o, o.metadata.managedFields.filter(e,
-      e.manager == request.options.fieldManager ? e.operation != ''Apply'' : !variables.setsValues))].all(m,
-      m[0] == m[1])'
-    name: isFromGit
-  - expression: 'variables.isFromGit ? variables.active.filter(i, !(i in variables.reverted))
+  - expression: object.metadata.managedFields.filter(e, e.manager == request.options.fieldManager
+      && e.operation == 'Apply') .map(e, string(e.?time.orValue('')))
+    name: applyTimes
+  - expression: size(variables.applyTimes) == 0 || !(variables.lastApplied[0] in ['',
+      variables.lastApplied[1]])
+    name: isClientSide
+  - expression: 'variables.isClientSide ? variables.unmarked[1] != variables.lastApplied[1]
+      && !object.metadata.?annotations[?variables.storedMarker].hasValue() : !object.metadata.managedFields.exists(e,
+      e.manager == request.options.fieldManager && e.operation != ''Apply'' && !(e
+      in oldObject.metadata.managedFields) && string(e.?time.orValue('''')) >= variables.applyTimes[0])
+      && (request.options.fieldManager == ''argocd-controller'' || variables.setsValues
+      || size(variables.reverted) > 0 || [[dyn(object), dyn(oldObject)].map(o, o.metadata.managedFields.filter(e,
+      e.manager != request.options.fieldManager || e.operation != ''Apply''))] .all(m,
+      m[0] == m[1]))'
+    name: showsGit
+  - expression: variables.isClientSide && !variables.showsGit && request.options.fieldManager
+      == 'argocd-controller' && variables.unmarked[0] != '' && variables.unmarked[0]
+      == variables.unmarked[1]
+    name: isLateSelfHeal
+  - expression: 'variables.showsGit ? variables.active.filter(i, !(i in variables.reverted))
       : []'
     name: persisted
-  - expression: variables.active.filter(i, variables.texts[1][i] != variables.fields[i][2]
-      || i in variables.reverted && variables.texts[0][i] != variables.fields[i][1]
-      && !(variables.fields[i][1] == 'present' && type(variables.values[0][i].at)
-      == map)).map(i, variables.fields[i][4])
+  - expression: variables.active.filter(i, variables.texts[1][i] != variables.fields[i][2]).map(i,
+      variables.fields[i])
+    name: edited
+  - expression: variables.reverted.filter(i, variables.texts[0][i] != variables.fields[i][1]
+      && !variables.isLateSelfHeal && !(variables.fields[i][1] == 'present' && type(variables.values[0][i].at)
+      == map)).map(i, variables.fields[i])
+    name: committed
+  - expression: (variables.edited + variables.committed).map(f, f[4])
     name: overwritten
   - expression: '[object.metadata.managedFields.filter(e, e.manager == request.options.fieldManager
       && has(e.time)) .map(e, timestamp(e.time))].map(times, variables.fields .filter(f,
@@ -263,7 +297,7 @@ spec:
     name: endedFurther
   - expression: has(object.metadata.annotations) && object.metadata.annotations.filter(k,
       k != 'countersign.dev/hold') .map(k, size(k) + size(bytes(object.metadata.annotations[k]))).sum()
-      + size(bytes(oldObject.metadata.annotations['countersign.dev/hold'])) > 255
+      + size(bytes(oldObject.metadata.annotations['countersign.dev/hold'])) > 253
       * 1024
     name: isTooLarge
   - expression: 'variables.isTooLarge || size(variables.endedFurther) > 0 ? variables.fields.map(f,
@@ -274,8 +308,19 @@ spec:
     name: kept
   - expression: variables.kept.map(i, variables.fields[i][4])
     name: holding
-  - expression: 'variables.fields.map(f, f[4]).distinct().filter(uid, !(uid in variables.holding))
-      .map(uid, uid + (uid in variables.superseded ? ''=Superseded'' : variables.indexes.all(i,
+  - expression: variables.edited.map(f, [string(f[4]), 'FieldEdited', string(f[0])])
+      + variables.committed.map(f, [string(f[4]), 'FieldSynced', string(f[0])]) +
+      variables.fields.filter(f, variables.isTooLarge).map(f, [string(f[4]), 'TooLarge',
+      '']) + variables.resting.filter(r, !variables.kept.exists(i, variables.fields[i][0]
+      == r[0])) .map(f, [string(f[4]), 'TakenOver', string(f[0])]) + variables.changedPartners.filter(p,
+      p[2] in variables.endedInTurn + variables.endedFurther && !variables.fields.exists(f,
+      f[0] == p[0] && f[4] in variables.holding + [p[2]])) .map(p, [string(p[2]),
+      'PartnerSynced', string(p[0])])
+    name: causes
+  - expression: 'variables.fields.map(f, string(f[4])).distinct().filter(uid, !(uid
+      in variables.holding)) .map(uid, uid + (uid in variables.superseded ? ''=Superseded''
+      + variables.causes.filter(c, c[0] == uid) .map(c, '','' + uid + ''='' + c[1]
+      + '':'' + c[2].find(''^[-A-Za-z0-9_./~]{1,200}$''))[?0].orValue('''') : variables.indexes.all(i,
       variables.fields[i][4] != uid || i in variables.persisted) ? ''=Persisted''
       : ''=Expired''))'
     name: outcomes
@@ -285,12 +330,6 @@ spec:
   - expression: variables.reverted.filter(i, i in variables.kept) .sortBy(i, string(variables.values[0][i].pointer).split('/').map(k,
       string(1000 + size(k)) + k).join('/')).reverse()
     name: restored
-  - expression: '''"kind":"'' + request.kind.kind + ''","metadata":{"annotations":{'''
-    name: annotationsStart
-  - expression: 'request.options.fieldManager != ''argocd-controller'' || size(variables.kept)
-      == 0 ? [] : object.metadata.?annotations[?''kubectl.kubernetes.io/last-applied-configuration''].orValue('''')
-      .split(variables.annotationsStart, 2)'
-    name: lastApplied
   - expression: object.metadata.managedFields.map(e, e.manager == 'argocd-controller'
       && e.operation == 'Apply' && request.options.fieldManager == e.manager && has(e.fieldsV1)).indexOf(true)
     name: entry
@@ -311,11 +350,10 @@ spec:
   failurePolicy: Ignore
   matchConditions:
   - expression: '[object.metadata.?labels[?''countersign.dev/held'']].all(label, label.hasValue()
-      ? label.value() in ['''', string(oldObject.metadata.uid)] : object.metadata.?annotations[?''countersign.dev/hold''].hasValue())'
+      ? label.value() in ['''', string(oldObject.metadata.uid)] : [object, oldObject].exists(o,
+      o.metadata.?annotations.orValue({}).exists(k, k == ''countersign.dev/hold''
+      || k.startsWith(''countersign.dev/hold-marker.''))))'
     name: has-marks-that-are-not-of-another-object
-  - expression: '!(request.userInfo.username.startsWith(''system:serviceaccount:'')
-      && has(request.userInfo.extra) && ''countersign.dev/request'' in request.userInfo.extra)'
-    name: no-approved-request
   - expression: '!( oldObject.metadata.?labels[?''countersign.dev/held''].orValue('''')
       == oldObject.metadata.uid && oldObject.metadata.?annotations[?''countersign.dev/hold''].hasValue()
       && has(request.options.fieldManager) && request.options.fieldManager in [''argocd-controller'',
@@ -337,23 +375,41 @@ spec:
       scope: Namespaced
   mutations:
   - jsonPatch:
-      expression: '(has(object.metadata.annotations) ? [] : [JSONPatch{op: ''add'',
-        path: ''/metadata/annotations'', value: {}}]) + [JSONPatch{op: ''add'', path:
-        ''/metadata/annotations/countersign.dev~1hold'', value: variables.kept.join(''\n'')}]
-        + (variables.kept.exists(l, size(l.split(''\t'')) == 5) ? [] : [JSONPatch{op:
-        ''remove'', path: ''/metadata/annotations/countersign.dev~1hold''}] + (object.metadata.?labels[?''countersign.dev/held''].hasValue()
-        ? [JSONPatch{op: ''remove'', path: ''/metadata/labels/countersign.dev~1held''}]
-        : []))'
+      expression: |-
+        (has(object.metadata.annotations) ? [] : [JSONPatch{op: 'add', path: '/metadata/annotations', value: {}}]) + (has(request.dryRun) && request.dryRun ? [] : variables.markers[0].map(k, JSONPatch{op: 'remove', path: '/metadata/annotations/' + jsonpatch.escapeKey(k)}) + [variables.unmarked[0].split(variables.annotationsStart, 2)].map(parts, [variables.isHeld && size(parts) == 2 && (size(variables.markers[1]) > 0 || [object, oldObject].exists(o, o.metadata.?managedFields.orValue([]).exists(e, e.manager == 'argocd-controller' && e.operation == 'Update')))] .map(isMarked, (isMarked ? [JSONPatch{op: 'add', path: '/metadata/annotations/' + jsonpatch.escapeKey(variables.marker), value: ''}] : []) + (variables.lastApplied[0] == '' ? [] : [JSONPatch{op: 'add', path: '/metadata/annotations/kubectl.kubernetes.io~1last-applied-configuration', value: !isMarked || parts[1].startsWith('"' + variables.marker + '"') ? variables.unmarked[0] : parts[0] + variables.annotationsStart + '"' + variables.marker + '":""' + (parts[1].startsWith('}') ? '' : ',') + parts[1]}]))[0])[0]) +
+        (variables.isRequest ? [] : [JSONPatch{op: 'add', path: '/metadata/annotations/countersign.dev~1hold', value: variables.kept.join('\n')}] + (variables.isHeld ? [] : [JSONPatch{op: 'remove', path: '/metadata/annotations/countersign.dev~1hold'}] + (object.metadata.?labels[?'countersign.dev/held'].hasValue() ? [JSONPatch{op: 'remove', path: '/metadata/labels/countersign.dev~1held'}] : [])))
     patchType: JSONPatch
   reinvocationPolicy: Never
   variables:
+  - expression: request.userInfo.username.startsWith('system:serviceaccount:') &&
+      has(request.userInfo.extra) && 'countersign.dev/request' in request.userInfo.extra
+    name: isRequest
   - expression: '[object, oldObject].map(o, o.metadata.?labels[?''countersign.dev/held''].orValue('''')
       == oldObject.metadata.uid ? o.metadata.?annotations[?''countersign.dev/hold''].orValue('''').split(''\n'')
       : [])'
     name: lines
-  - expression: variables.lines[1].filter(l, l in variables.lines[0] || size(variables.lines[0])
-      > 0 && dyn(object).?spec != dyn(oldObject).?spec)
+  - expression: 'variables.isRequest ? variables.lines[0] : variables.lines[1].filter(l,
+      l in variables.lines[0] || size(variables.lines[0]) > 0 && dyn(object).?spec
+      != dyn(oldObject).?spec)'
     name: kept
+  - expression: variables.kept.exists(l, size(l.split('\t')) == 5)
+    name: isHeld
+  - expression: '[object, oldObject].map(o, o.metadata.?annotations.orValue({}).filter(k,
+      k.startsWith(''countersign.dev/hold-marker.'')))'
+    name: markers
+  - expression: variables.markers[1][?0].orValue('countersign.dev/hold')
+    name: storedMarker
+  - expression: 'size(variables.markers[1]) == 0 || variables.isRequest ? ''countersign.dev/hold-marker.''
+      + ''0'' + oldObject.metadata.resourceVersion.find(''[0-9]{1,40}'') : variables.storedMarker'
+    name: marker
+  - expression: '[object, oldObject].map(o, o.metadata.?annotations[?''kubectl.kubernetes.io/last-applied-configuration''].orValue(''''))'
+    name: lastApplied
+  - expression: '[''"'' + variables.storedMarker + ''":""''].map(member, variables.lastApplied.map(text,
+      text.replace(member + '','', '''').replace('','' + member, '''').replace(member,
+      '''')))[0]'
+    name: unmarked
+  - expression: '''"kind":"'' + request.kind.kind + ''","metadata":{"annotations":{'''
+    name: annotationsStart
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicyBinding

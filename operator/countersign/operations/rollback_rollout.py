@@ -17,8 +17,7 @@ from countersign.cluster.objects import number, part, strings
 from countersign.errors import ApiError, RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.patch_operation import PatchOperation
-from countersign.operations.bases.stamp import STAMP, is_stamped, path_of
-from countersign.operations.holds.marks import HOLD, HOLD_ENDED
+from countersign.operations.bases.stamp import is_stamped, path_of
 from countersign.operations.model import phrases
 from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.command import Command
@@ -31,12 +30,10 @@ from countersign.operations.model.roles import ROLLOUTS
 from countersign.operations.objects.differences import LAST_APPLIED, differences
 from countersign.operations.objects.fields import is_time
 from countersign.operations.objects.revisions import NUMBER, Revision, revisions, template_of
+from countersign.schema.models import is_our_key
 
 _KEPT = frozenset(
     {
-        STAMP,
-        HOLD,
-        HOLD_ENDED,
         NUMBER,
         LAST_APPLIED,
         "deployment.kubernetes.io/revision-history",
@@ -45,7 +42,7 @@ _KEPT = frozenset(
         "deprecated.deployment.rollback.to",
     }
 )
-"""The annotations of a Deployment that a rollback does not change: those of kubectl, and ours."""
+"""The annotations of a Deployment that kubectl does not change in a rollback."""
 _SHOWN = 32
 
 
@@ -217,9 +214,11 @@ def _annotations(wanted: Revision, live: JsonObject) -> tuple[dict[str, str], di
     """The annotations of a Deployment that are removed and set; empty for other kinds."""
     if wanted.annotations is None:
         return {}, {}
-    now = strings(live, "metadata", "annotations")
-    old = {key: value for key, value in now.items() if key not in _KEPT}
-    return old, {key: value for key, value in wanted.annotations.items() if key not in _KEPT}
+    old, new = (
+        {key: value for key, value in annotations.items() if not (key in _KEPT or is_our_key(key))}
+        for annotations in (strings(live, "metadata", "annotations"), wanted.annotations)
+    )
+    return old, new
 
 
 def _named(revision: Revision) -> str:

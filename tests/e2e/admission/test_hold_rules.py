@@ -27,7 +27,9 @@ def line(key: str, request: str = "fix", until: str = FUTURE, values: str = "git
 
 
 def ended(live: JsonObject) -> str:
-    return str(live["metadata"].get("annotations", {}).get(HOLD_ENDED, ""))
+    """The states in the record of the outcomes, without the causes."""
+    entries = live["metadata"].get("annotations", {}).get(HOLD_ENDED, "").split(",")
+    return ",".join(entry for entry in entries if ":" not in entry)
 
 
 @dataclass(frozen=True)

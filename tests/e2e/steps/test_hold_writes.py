@@ -55,10 +55,11 @@ def test_last_applied_stays_valid_and_what_an_earlier_release_corrupted_is_repai
     argo_cd_applies(team, git)
     held(team, "fix", scale(3))
     written = argo_cd_applies(team, git)["metadata"]["annotations"][LAST_APPLIED]
-    assert json.loads(written)["metadata"]["annotations"] == {HOLD: ""}
+    [marker] = json.loads(written)["metadata"]["annotations"]
 
-    corrupted = written.replace(f'"{HOLD}":""', f'"{HOLD}":"",')
-    team.patch("Deployment", "web", {"metadata": {"annotations": {LAST_APPLIED: corrupted}}})
+    corrupted = written.replace(f'"{marker}":""', f'"{HOLD}":"",')
+    patch = {"metadata": {"annotations": {LAST_APPLIED: corrupted, marker: None}}}
+    team.patch("Deployment", "web", patch, sub="status")  # No mutating policy sees this.
     team.patch("ApprovalRequest", "fix", {"metadata": {"labels": {"look": "now"}}})
     team.becomes(
         "Deployment",

@@ -6,6 +6,10 @@
 #   field:    path, value in Git, approved value, deadline, UID of the request
 #   partner:  path, path of the held fields that depend on it, UID of the request
 # operations/holds writes them.
+#
+# If Argo CD applies client-side, the object also has a marker: an annotation that last-applied-configuration lists
+# and Git does not have. Argo CD therefore sees a difference even when Git agrees, and its patch removes the marker.
+# Each write of a request replaces the marker, so only a patch that was computed after that write can remove it.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
 metadata:
@@ -40,6 +44,29 @@ spec:
   # The operator asks at planning whether this policy is in effect.
   - name: isProbe
     expression: variables.isDryRun && object.metadata.?labels[?'countersign.dev/held'].orValue('') == 'probe'
+
+  # --- The marker ---
+  - name: markers
+    expression: >-
+      [object, oldObject].map(o, o.metadata.?annotations.orValue({}).filter(k, k.startsWith('countersign.dev/hold-marker.')))
+  # 0.3.0 and 0.4.0 used the annotation with the lines.
+  - name: storedMarker
+    expression: variables.markers[1][?0].orValue('countersign.dev/hold')
+  - name: marker
+    expression: >-
+      size(variables.markers[1]) == 0 || false
+      ? 'countersign.dev/hold-marker.' + '0' + oldObject.metadata.resourceVersion.find('[0-9]{1,40}') : variables.storedMarker
+  - name: lastApplied
+    expression: >-
+      [object, oldObject].map(o, o.metadata.?annotations[?'kubectl.kubernetes.io/last-applied-configuration'].orValue(''))
+  - name: unmarked
+    expression: >-
+      ['"' + variables.storedMarker + '":""'].map(member, variables.lastApplied.map(text,
+      text.replace(member + ',', '').replace(',' + member, '').replace(member, '')))[0]
+  # kubectl sorts the keys. Within a string, the quotation marks would be escaped.
+  - name: annotationsStart
+    expression: >-
+      '"kind":"' + request.kind.kind + '","metadata":{"annotations":{'
 
   # --- The lines, and their values in the written [0] and in the stored [1] object ---
   - name: lines
@@ -134,23 +161,43 @@ spec:
       ['spec', 'data'].exists(k, dyn(object)[?k] != dyn(oldObject)[?k]) ||
       ['labels', 'annotations'].exists(m, m in dyn(object.metadata) &&
       dyn(object.metadata)[m].exists(k, dyn(object.metadata)[?m][?k] != dyn(oldObject.metadata)[?m][?k]))
-  # Flux also sends patches that are not from Git. They have an entry of their own in managedFields, or tidy up the
-  # entries of others and set no values. A write that brings back a previous value is from Git.
-  - name: isFromGit
+  - name: applyTimes
     expression: >-
-      request.options.fieldManager == 'argocd-controller' || size(variables.reverted) > 0 ||
-      [[dyn(object), dyn(oldObject)].map(o, o.metadata.managedFields.filter(e,
-      e.manager == request.options.fieldManager ? e.operation != 'Apply' : !variables.setsValues))].all(m, m[0] == m[1])
+      object.metadata.managedFields.filter(e, e.manager == request.options.fieldManager && e.operation == 'Apply')
+      .map(e, string(e.?time.orValue('')))
+  - name: isClientSide
+    expression: size(variables.applyTimes) == 0 || !(variables.lastApplied[0] in ['', variables.lastApplied[1]])
+  # Whether the write has Git's value of every held field. A client-side patch has only those that differed when the
+  # object was read. Flux also sends patches that are not from Git: those have an entry of their own in
+  # managedFields, or tidy up the entries of others and set no values.
+  - name: showsGit
+    expression: >-
+      variables.isClientSide
+      ? variables.unmarked[1] != variables.lastApplied[1] && !object.metadata.?annotations[?variables.storedMarker].hasValue()
+      : !object.metadata.managedFields.exists(e, e.manager == request.options.fieldManager && e.operation != 'Apply' &&
+      !(e in oldObject.metadata.managedFields) && string(e.?time.orValue('')) >= variables.applyTimes[0]) &&
+      (request.options.fieldManager == 'argocd-controller' || variables.setsValues || size(variables.reverted) > 0 ||
+      [[dyn(object), dyn(oldObject)].map(o,
+      o.metadata.managedFields.filter(e, e.manager != request.options.fieldManager || e.operation != 'Apply'))]
+      .all(m, m[0] == m[1]))
+  # Such a patch can bring back part of a map that a later step has removed, which is no new value from Git.
+  - name: isLateSelfHeal
+    expression: >-
+      variables.isClientSide && !variables.showsGit && request.options.fieldManager == 'argocd-controller' &&
+      variables.unmarked[0] != '' && variables.unmarked[0] == variables.unmarked[1]
   - name: persisted
-    expression: "variables.isFromGit ? variables.active.filter(i, !(i in variables.reverted)) : []"
+    expression: "variables.showsGit ? variables.active.filter(i, !(i in variables.reverted)) : []"
 
   # --- The requests whose holds end ---
-  # Another client has changed the approved value, or Git has a third one. 0.3.0 wrote any map as "present".
-  - name: overwritten
+  - name: edited
+    expression: variables.active.filter(i, variables.texts[1][i] != variables.fields[i][2]).map(i, variables.fields[i])
+  # Git has a third value. 0.3.0 wrote any map as "present".
+  - name: committed
     expression: >-
-      variables.active.filter(i, variables.texts[1][i] != variables.fields[i][2] ||
-      i in variables.reverted && variables.texts[0][i] != variables.fields[i][1] &&
-      !(variables.fields[i][1] == 'present' && type(variables.values[0][i].at) == map)).map(i, variables.fields[i][4])
+      variables.reverted.filter(i, variables.texts[0][i] != variables.fields[i][1] && !variables.isLateSelfHeal &&
+      !(variables.fields[i][1] == 'present' && type(variables.values[0][i].at) == map)).map(i, variables.fields[i])
+  - name: overwritten
+    expression: (variables.edited + variables.committed).map(f, f[4])
   # CEL has no clock, but the API server has just put the time of this write into managedFields.
   - name: expired
     expression: >-
@@ -177,12 +224,12 @@ spec:
       !restored.exists(f, (p[0] + '/').startsWith(f[0] + '/'))).map(p, p[2]) +
       variables.resting.filter(r, !(r[4] in variables.endedSoFar) && !variables.active.exists(i, variables.fields[i][0] == r[0] &&
       !(variables.fields[i][4] in variables.endedSoFar) && !(i in variables.persisted))).map(r, r[4]))[0]
-  # Annotations are limited to 256 KiB. The last KiB is for the record of the outcome.
+  # Annotations are limited to 256 KiB. The last 3 KiB are for the marker and the record of the outcomes.
   - name: isTooLarge
     expression: >-
       has(object.metadata.annotations) && object.metadata.annotations.filter(k, k != 'countersign.dev/hold')
       .map(k, size(k) + size(bytes(object.metadata.annotations[k]))).sum() +
-      size(bytes(oldObject.metadata.annotations['countersign.dev/hold'])) > 255 * 1024
+      size(bytes(oldObject.metadata.annotations['countersign.dev/hold'])) > 253 * 1024
   # If the consequences go on, all holds end: Git's version as a whole is valid.
   - name: superseded
     expression: >-
@@ -194,10 +241,24 @@ spec:
       !(variables.fields[i][4] in variables.superseded + variables.expired))
   - name: holding
     expression: variables.kept.map(i, variables.fields[i][4])
+  # Why holds are superseded, the most direct cause first: the UID of the request, a reason and a path.
+  - name: causes
+    expression: >-
+      variables.edited.map(f, [string(f[4]), 'FieldEdited', string(f[0])]) +
+      variables.committed.map(f, [string(f[4]), 'FieldSynced', string(f[0])]) +
+      variables.fields.filter(f, variables.isTooLarge).map(f, [string(f[4]), 'TooLarge', '']) +
+      variables.resting.filter(r, !variables.kept.exists(i, variables.fields[i][0] == r[0]))
+      .map(f, [string(f[4]), 'TakenOver', string(f[0])]) +
+      variables.changedPartners.filter(p, p[2] in variables.endedInTurn + variables.endedFurther &&
+      !variables.fields.exists(f, f[0] == p[0] && f[4] in variables.holding + [p[2]]))
+      .map(p, [string(p[2]), 'PartnerSynced', string(p[0])])
+  # The cause is a second entry of the request, because 0.3.0 and 0.4.0 read the first one.
   - name: outcomes
     expression: >-
-      variables.fields.map(f, f[4]).distinct().filter(uid, !(uid in variables.holding))
-      .map(uid, uid + (uid in variables.superseded ? '=Superseded'
+      variables.fields.map(f, string(f[4])).distinct().filter(uid, !(uid in variables.holding))
+      .map(uid, uid + (uid in variables.superseded
+      ? '=Superseded' + variables.causes.filter(c, c[0] == uid)
+      .map(c, ',' + uid + '=' + c[1] + ':' + c[2].find('^[-A-Za-z0-9_./~]{1,200}$'))[?0].orValue('')
       : variables.indexes.all(i, variables.fields[i][4] != uid || i in variables.persisted) ? '=Persisted' : '=Expired'))
 
   # --- What is written ---
@@ -210,17 +271,8 @@ spec:
     expression: >-
       variables.reverted.filter(i, i in variables.kept)
       .sortBy(i, string(variables.values[0][i].pointer).split('/').map(k, string(1000 + size(k)) + k).join('/')).reverse()
-  # Argo CD writes only if it sees a difference, so it would not when Git agrees. The annotation is therefore made to
-  # look like its own: in last-applied-configuration, or in its entry of managedFields.
-  # kubectl sorts the keys. Within a string, the quotation marks would be escaped.
-  - name: annotationsStart
-    expression: >-
-      '"kind":"' + request.kind.kind + '","metadata":{"annotations":{'
-  - name: lastApplied
-    expression: >-
-      request.options.fieldManager != 'argocd-controller' || size(variables.kept) == 0 ? [] :
-      object.metadata.?annotations[?'kubectl.kubernetes.io/last-applied-configuration'].orValue('')
-      .split(variables.annotationsStart, 2)
+  # Argo CD writes only if it sees a difference, so it would not when Git agrees. With server-side apply, the annotation
+  # is therefore moved into its entry of managedFields.
   - name: entry
     expression: >-
       object.metadata.managedFields.map(e, e.manager == 'argocd-controller' && e.operation == 'Apply' &&
@@ -243,20 +295,28 @@ spec:
         (size(variables.kept) > 0 ? [] : [JSONPatch{op: 'remove', path: '/metadata/labels/countersign.dev~1held'}]) +
         (variables.keepsMarks ? [] : [JSONPatch{op: 'remove', path: '/metadata/annotations/countersign.dev~1hold'}]) +
 
-        (size(variables.outcomes) == 0 ? [] : [variables.outcomes +
+        (size(variables.outcomes) == 0 ? [] : [variables.outcomes.join(',').split(',') +
         oldObject.metadata.annotations[?'countersign.dev/hold-ended'].orValue('').split(',').filter(o, o != '')]
         .map(all, JSONPatch{op: 'add', path: '/metadata/annotations/countersign.dev~1hold-ended',
-        value: all.slice(0, size(all) < 8 ? size(all) : 8).join(',')})) +
+        value: all.slice(0, size(all) < 16 ? size(all) : 16).join(',')})) +
 
         variables.restored.map(i, variables.values[1][i].at == null
         ? JSONPatch{op: 'remove', path: variables.values[0][i].pointer}
         : JSONPatch{op: 'add', path: variables.values[0][i].pointer, value: type(variables.values[1][i].at) == list
         ? dyn(variables.values[1][i].at.map(e, string(e))) : variables.values[1][i].at}) +
 
-        (size(variables.lastApplied) < 2 || variables.lastApplied[1].contains('"countersign.dev/hold"') ? [] :
+        (has(request.dryRun) && request.dryRun ? [] :
+        variables.markers[0].map(k, JSONPatch{op: 'remove', path: '/metadata/annotations/' + jsonpatch.escapeKey(k)}) +
+        [variables.unmarked[0].split(variables.annotationsStart, 2)].map(parts,
+        [size(variables.kept) > 0 && size(parts) == 2 && (size(variables.markers[1]) > 0 || [object, oldObject].exists(o,
+        o.metadata.?managedFields.orValue([]).exists(e, e.manager == 'argocd-controller' && e.operation == 'Update')))]
+        .map(isMarked,
+        (isMarked ? [JSONPatch{op: 'add', path: '/metadata/annotations/' + jsonpatch.escapeKey(variables.marker), value: ''}] : []) +
+        (variables.lastApplied[0] == '' ? [] :
         [JSONPatch{op: 'add', path: '/metadata/annotations/kubectl.kubernetes.io~1last-applied-configuration',
-        value: variables.lastApplied[0] + variables.annotationsStart + '"countersign.dev/hold":""' +
-        (variables.lastApplied[1].startsWith('}') ? '' : ',') + variables.lastApplied[1]}]) +
+        value: !isMarked || parts[1].startsWith('"' + variables.marker + '"') ? variables.unmarked[0]
+        : parts[0] + variables.annotationsStart + '"' + variables.marker + '":""' +
+        (parts[1].startsWith('}') ? '' : ',') + parts[1]}]))[0])[0]) +
 
         (variables.entry < 0 || !variables.keepsMarks ? [] :
         lists.range(size(object.metadata.managedFields)).map(i,
@@ -279,6 +339,7 @@ spec:
 ---
 # Drops marks that a client writes and the stored object lacks. kubectl rollout undo copies the annotations of an old
 # ReplicaSet back, and the validating policy countersign-hold-marks would reject that. It remains the backstop.
+# This policy also maintains the marker in all writes that are not syncs.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
 metadata:
@@ -303,11 +364,8 @@ spec:
   - name: has-marks-that-are-not-of-another-object
     expression: >-
       [object.metadata.?labels[?'countersign.dev/held']].all(label, label.hasValue()
-      ? label.value() in ['', string(oldObject.metadata.uid)] : object.metadata.?annotations[?'countersign.dev/hold'].hasValue())
-  - name: no-approved-request
-    expression: >-
-      !(request.userInfo.username.startsWith('system:serviceaccount:') &&
-      has(request.userInfo.extra) && 'countersign.dev/request' in request.userInfo.extra)
+      ? label.value() in ['', string(oldObject.metadata.uid)] : [object, oldObject].exists(o,
+      o.metadata.?annotations.orValue({}).exists(k, k == 'countersign.dev/hold' || k.startsWith('countersign.dev/hold-marker.'))))
   - name: no-sync-of-held-object
     expression: >-
       !(
@@ -315,6 +373,10 @@ spec:
       oldObject.metadata.?annotations[?'countersign.dev/hold'].hasValue() && has(request.options.fieldManager) &&
       request.options.fieldManager in ['argocd-controller', 'kustomize-controller', 'helm-controller'])
   variables:
+  - name: isRequest
+    expression: >-
+      request.userInfo.username.startsWith('system:serviceaccount:') &&
+      has(request.userInfo.extra) && 'countersign.dev/request' in request.userInfo.extra
   - name: lines
     expression: >-
       [object, oldObject].map(o,
@@ -323,18 +385,57 @@ spec:
   # A write that changes the spec, as a rollback does, is not about the hold. It ends the hold only by changing a held field.
   - name: kept
     expression: >-
-      variables.lines[1].filter(l, l in variables.lines[0] ||
+      variables.isRequest ? variables.lines[0] : variables.lines[1].filter(l, l in variables.lines[0] ||
       size(variables.lines[0]) > 0 && dyn(object).?spec != dyn(oldObject).?spec)
+  - name: isHeld
+    expression: variables.kept.exists(l, size(l.split('\t')) == 5)
+
+  # --- The marker ---
+  - name: markers
+    expression: >-
+      [object, oldObject].map(o, o.metadata.?annotations.orValue({}).filter(k, k.startsWith('countersign.dev/hold-marker.')))
+  # 0.3.0 and 0.4.0 used the annotation with the lines.
+  - name: storedMarker
+    expression: variables.markers[1][?0].orValue('countersign.dev/hold')
+  - name: marker
+    expression: >-
+      size(variables.markers[1]) == 0 || variables.isRequest
+      ? 'countersign.dev/hold-marker.' + '0' + oldObject.metadata.resourceVersion.find('[0-9]{1,40}') : variables.storedMarker
+  - name: lastApplied
+    expression: >-
+      [object, oldObject].map(o, o.metadata.?annotations[?'kubectl.kubernetes.io/last-applied-configuration'].orValue(''))
+  - name: unmarked
+    expression: >-
+      ['"' + variables.storedMarker + '":""'].map(member, variables.lastApplied.map(text,
+      text.replace(member + ',', '').replace(',' + member, '').replace(member, '')))[0]
+  # kubectl sorts the keys. Within a string, the quotation marks would be escaped.
+  - name: annotationsStart
+    expression: >-
+      '"kind":"' + request.kind.kind + '","metadata":{"annotations":{'
   mutations:
   - patchType: JSONPatch
     jsonPatch:
       expression: >-
         (has(object.metadata.annotations) ? [] : [JSONPatch{op: 'add', path: '/metadata/annotations', value: {}}]) +
+        (has(request.dryRun) && request.dryRun ? [] :
+        variables.markers[0].map(k, JSONPatch{op: 'remove', path: '/metadata/annotations/' + jsonpatch.escapeKey(k)}) +
+        [variables.unmarked[0].split(variables.annotationsStart, 2)].map(parts,
+        [variables.isHeld && size(parts) == 2 && (size(variables.markers[1]) > 0 || [object, oldObject].exists(o,
+        o.metadata.?managedFields.orValue([]).exists(e, e.manager == 'argocd-controller' && e.operation == 'Update')))]
+        .map(isMarked,
+        (isMarked ? [JSONPatch{op: 'add', path: '/metadata/annotations/' + jsonpatch.escapeKey(variables.marker), value: ''}] : []) +
+        (variables.lastApplied[0] == '' ? [] :
+        [JSONPatch{op: 'add', path: '/metadata/annotations/kubectl.kubernetes.io~1last-applied-configuration',
+        value: !isMarked || parts[1].startsWith('"' + variables.marker + '"') ? variables.unmarked[0]
+        : parts[0] + variables.annotationsStart + '"' + variables.marker + '":""' +
+        (parts[1].startsWith('}') ? '' : ',') + parts[1]}]))[0])[0]) +
+
+        (variables.isRequest ? [] :
         [JSONPatch{op: 'add', path: '/metadata/annotations/countersign.dev~1hold', value: variables.kept.join('\n')}] +
-        (variables.kept.exists(l, size(l.split('\t')) == 5) ? [] :
+        (variables.isHeld ? [] :
         [JSONPatch{op: 'remove', path: '/metadata/annotations/countersign.dev~1hold'}] +
         (object.metadata.?labels[?'countersign.dev/held'].hasValue()
-        ? [JSONPatch{op: 'remove', path: '/metadata/labels/countersign.dev~1held'}] : []))
+        ? [JSONPatch{op: 'remove', path: '/metadata/labels/countersign.dev~1held'}] : [])))
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicyBinding

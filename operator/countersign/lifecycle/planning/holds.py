@@ -8,16 +8,23 @@ from dataclasses import dataclass, field, replace
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.interface import Api, JsonObject
+from countersign.cluster.objects import strings
 from countersign.errors import RejectedError
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.operations.bases.hold_marks import can_hold
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.holds import values
 from countersign.operations.holds.changes import field_changes
-from countersign.operations.holds.marks import Marks
-from countersign.operations.holds.selection import awaits_sync, controllers_of, select
+from countersign.operations.holds.marks import ARGO_CD, Marks
+from countersign.operations.holds.selection import (
+    awaits_sync,
+    controllers_of,
+    is_client_side_argo_cd,
+    select,
+)
 from countersign.operations.impact.overwriting import Caution
 from countersign.operations.model.target import FUTURE_UID, ObjectReference
+from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.parsing.render import on_one_line
 from countersign.text.untrusted import clip
 
@@ -145,12 +152,7 @@ def _changed_earlier(target: ObjectReference) -> str:
 
 
 def _unseen_merge(request: ApprovalRequest, held: Sequence[ChangedObject]) -> Iterator[str]:
-    """Only the server-side apply of Flux is sure to show that Git has the approved values.
-
-    Whether Argo CD writes depends on settings that the executor service account cannot read.
-    """
-    controllers = (controllers_of(changed.versions[0][0]) for changed in held)
-    if not all(entries and all(map(_is_flux_apply, entries)) for entries in controllers):
+    if not all(_shows_merges(changed.versions[0][0]) for changed in held):
         yield (
             "Countersign may not notice when Git has this change, and would then hold back a "
             "revert of that commit. After the merge, end the hold: "
@@ -158,8 +160,20 @@ def _unseen_merge(request: ApprovalRequest, held: Sequence[ChangedObject]) -> It
         )
 
 
-def _is_flux_apply(entry: JsonObject) -> bool:
-    return entry["manager"] != "argocd-controller" and entry.get("operation") == "Apply"
+def _shows_merges(live: JsonObject) -> bool:
+    """Whether the sync of a commit with the approved values is sure to end the hold.
+
+    Helm's client-side patches have no marker. With server-side apply, whether Argo CD writes
+    depends on settings that the executor service account cannot read.
+    """
+    entries = controllers_of(live)
+    has_marker = LAST_APPLIED in strings(live, "metadata", "annotations")
+    return bool(entries) and all(
+        has_marker and is_client_side_argo_cd(entry)
+        if entry["manager"] == ARGO_CD
+        else entry.get("operation") == "Apply"
+        for entry in entries
+    )
 
 
 def field_of(keys: values.Keys, target: ObjectReference) -> str:

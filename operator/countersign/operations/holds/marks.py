@@ -13,11 +13,12 @@ from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.schema.resources import GROUP
 
 HELD, HOLD, HOLD_ENDED = f"{GROUP}/held", f"{GROUP}/hold", f"{GROUP}/hold-ended"
-CONTROLLERS = ("argocd-controller", "kustomize-controller", "helm-controller")
+ARGO_CD = "argocd-controller"
+CONTROLLERS = (ARGO_CD, "kustomize-controller", "helm-controller")
 """The field managers against which a change can be held."""
 Metadata = dict[str, dict[str, str | None]]
 """The labels and annotations of a merge patch."""
-_MAX_FIELDS, _MAX_BYTES, _MAX_OUTCOMES = 30, 65_536, 8
+_MAX_FIELDS, _MAX_BYTES, _MAX_OUTCOMES = 30, 65_536, 16
 _FIELD_COLUMNS, _PARTNER_COLUMNS = 5, 3
 _CORRUPTED = f'"annotations":{{"{HOLD}":"",}}'
 """The policy of 0.3.0 wrote this invalid JSON in place of empty annotations."""

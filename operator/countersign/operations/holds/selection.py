@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 
 from countersign.cluster.interface import FIELD_MANAGER, JsonObject
 from countersign.operations.holds.changes import FieldChange, field_changes
-from countersign.operations.holds.marks import CONTROLLERS, HOLD_ENDED, HeldField, Marks
+from countersign.operations.holds.marks import ARGO_CD, CONTROLLERS, HOLD_ENDED, HeldField, Marks
 from countersign.operations.holds.partners import images_of, partners_of
 from countersign.operations.holds.values import ABSENT, Keys, path_of, text_at
 from countersign.operations.objects.fields import managers, owners
@@ -106,6 +106,11 @@ def _judge(change: FieldChange, live: JsonObject, known: dict[str, str]) -> _Ver
 def controllers_of(live: JsonObject) -> list[JsonObject]:
     """The entries of ``managedFields`` against which a change can be held."""
     return [entry for entry in entries_of(live) if entry.get("manager") in CONTROLLERS]
+
+
+def is_client_side_argo_cd(entry: JsonObject) -> bool:
+    """Whether an entry of ``managedFields`` is from a client-side apply of Argo CD."""
+    return (entry.get("manager"), entry.get("operation")) == (ARGO_CD, "Update")
 
 
 def awaits_sync(live: JsonObject) -> bool:

@@ -14,8 +14,11 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
+from countersign.cluster.interface import JsonObject
+from countersign.cluster.objects import part
 from countersign.operations.model.change import Change, compact
 from countersign.operations.objects.secrets import HIDDEN, contains_secret
+from countersign.schema.models import is_our_key
 
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 """The annotation with which kubectl apply stores a copy of the whole object."""
@@ -223,3 +226,10 @@ def field_path(field: str, key: str) -> str:
 def is_data(kind: str, field: str) -> bool:
     """Whether a field has the content of a Secret or ConfigMap, which requests must not show."""
     return kind in ("ConfigMap", "Secret") and field in ("binaryData", "data", "stringData")
+
+
+def drop_hold_marker(applied: JsonObject) -> None:
+    """Remove what admission adds to the manifest in ``LAST_APPLIED`` while an object is held."""
+    annotations = part(applied, "metadata", "annotations")
+    for key in list(filter(is_our_key, annotations)):
+        del annotations[key]

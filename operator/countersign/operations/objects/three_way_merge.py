@@ -22,7 +22,7 @@ from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part, strings
 from countersign.operations.model.change import compact
 from countersign.operations.objects.accumulation import merge_patched, ordered
-from countersign.operations.objects.differences import LAST_APPLIED
+from countersign.operations.objects.differences import LAST_APPLIED, drop_hold_marker
 from countersign.operations.objects.managed_fields import (
     all_fields,
     applied_fields,
@@ -60,6 +60,7 @@ def _previous(live: JsonObject, owned: JsonObject) -> JsonObject:
         found = _selected(live, fields, owned) if fields else {}
     if not isinstance(found, dict):
         return {}
+    drop_hold_marker(found)
     removable = ("annotations", "finalizers", "labels", "ownerReferences")
     metadata = {key: value for key, value in part(found, "metadata").items() if key in removable}
     return {key: value for key, value in found.items() if key != "status"} | {"metadata": metadata}

@@ -20,7 +20,12 @@ from typing import Any
 
 from countersign.cluster.interface import JsonObject
 from countersign.operations.model.change import compact
-from countersign.operations.objects.differences import ABSENT, LAST_APPLIED, is_same
+from countersign.operations.objects.differences import (
+    ABSENT,
+    LAST_APPLIED,
+    drop_hold_marker,
+    is_same,
+)
 
 Edit = JsonObject
 Path = list[Any]
@@ -47,6 +52,8 @@ def edits_between(before: Any, after: Any, path: Sequence[Any] = ()) -> Iterator
         keys = next((keys for keys in _KEYS if _identify(keys, before, after)), None)
         yield from _by_keys(keys, before, after, path) if keys else _by_value(before, after, path)
     elif path == APPLIED_MANIFEST and (old := manifest_in(before)) and (new := manifest_in(after)):
+        drop_hold_marker(old)
+        drop_hold_marker(new)
         yield from edits_between(old, new, path)
     else:
         values = {"was": after, "value": before}
