@@ -3898,6 +3898,19 @@ spec:
                             Once that has run, it is not a failure if this step is overwritten. Not part
                             of the digest.
                           minimum: 1
+                        held:
+                          type: boolean
+                          description: True if the request holds fields of this step's target. Absent
+                            in plans made by 0.4.0 and earlier. Not part of the digest.
+                        notHeld:
+                          type: array
+                          description: The fields that the hold leaves out because their values cannot
+                            last, such as replicas that an autoscaler controls. It is not a failure if
+                            they are overwritten.
+                          maxItems: 32
+                          items:
+                            type: string
+                            maxLength: 253
                         waits:
                           type: array
                           description: What the request waits for after this step, in order.
@@ -5246,7 +5259,7 @@ spec:
                     type: string
                     description: Held while any object is held. Then Persisted (Git has the approved values),
                       Superseded (a held field has a third value, or Git has changed its partner), Expired,
-                      or Ended (by a user, an undo or a failure of the request).
+                      or Ended (by a user, an undo, a failure of the request or the deletion of the object).
                     enum:
                     - Held
                     - Persisted
@@ -5285,6 +5298,15 @@ spec:
                           - Superseded
                           - Expired
                           - Ended
+                        reason:
+                          type: string
+                          description: Why the hold is Superseded or Ended, for example FieldSynced or
+                            ObjectDeleted. Absent if that is unknown.
+                          maxLength: 63
+                        field:
+                          type: string
+                          description: The field that the reason is about.
+                          maxLength: 1024
                       required:
                       - step
                       - state

@@ -3634,6 +3634,15 @@ spec:
                     items:
                       description: The hold on one object.
                       properties:
+                        field:
+                          description: The field that the reason is about.
+                          maxLength: 1024
+                          type: string
+                        reason:
+                          description: Why the hold is Superseded or Ended, for example
+                            FieldSynced or ObjectDeleted. Absent if that is unknown.
+                          maxLength: 63
+                          type: string
                         state:
                           description: The state of the hold on this object.
                           enum:
@@ -3657,7 +3666,8 @@ spec:
                     description: Held while any object is held. Then Persisted (Git
                       has the approved values), Superseded (a held field has a third
                       value, or Git has changed its partner), Expired, or Ended (by
-                      a user, an undo or a failure of the request).
+                      a user, an undo, a failure of the request or the deletion of
+                      the object).
                     enum:
                     - Held
                     - Persisted
@@ -4172,6 +4182,20 @@ spec:
                             cover effect; if absent, they cover changes.
                           minimum: 1
                           type: integer
+                        held:
+                          description: True if the request holds fields of this step's
+                            target. Absent in plans made by 0.4.0 and earlier. Not
+                            part of the digest.
+                          type: boolean
+                        notHeld:
+                          description: The fields that the hold leaves out because
+                            their values cannot last, such as replicas that an autoscaler
+                            controls. It is not a failure if they are overwritten.
+                          items:
+                            maxLength: 253
+                            type: string
+                          maxItems: 32
+                          type: array
                         operation:
                           description: The parsed operation for this object.
                           properties:

@@ -263,7 +263,7 @@ class ApprovalRequest(Model):
     def has_lost_hold(self) -> bool:
         """Whether a hold has ended although Git does not have the change, and no user asked."""
         hold = self.status.hold
-        return hold is not None and hold.state in ("Superseded", "Expired") and self.successful
+        return hold is not None and hold.losses > 0 and self.successful
 
     @property
     def why_no_help(self) -> str | None:
@@ -308,6 +308,7 @@ class ApprovalRequest(Model):
             return "change kept"
         if self.status.hold is not None and self.successful:
             state = self.status.hold.state.lower()
+            state = "partly lost" if state == "held" and self.has_lost_hold else state
             return state if state in ("held", "persisted") else f"hold {state}"
         return "did not help" if self.why_no_help else None
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from enum import StrEnum
 from typing import Literal
 
 from pydantic import Field
@@ -10,6 +11,23 @@ from countersign.operations.model.plan import MAX_STEPS, VALUE_LIMIT
 from countersign.schema.models import Model, Time
 
 HoldState = Literal["Held", "Persisted", "Superseded", "Expired", "Ended"]
+_LOST = ("Superseded", "Expired")
+
+
+class HoldCause(StrEnum):
+    """Why a hold is Superseded or Ended. The admission policy writes the first five too."""
+
+    FIELD_EDITED = "FieldEdited"
+    FIELD_SYNCED = "FieldSynced"
+    PARTNER_SYNCED = "PartnerSynced"
+    TAKEN_OVER = "TakenOver"
+    TOO_LARGE = "TooLarge"
+    OBJECT_DELETED = "ObjectDeleted"
+    MARKS_REMOVED = "MarksRemoved"
+    REQUEST_FAILED = "RequestFailed"
+    REQUEST_DELETED = "RequestDeleted"
+    RELEASED = "Released"
+    UNDONE = "Undone"
 
 
 class HeldObject(Model):
@@ -17,6 +35,22 @@ class HeldObject(Model):
 
     step: int = Field(description="Index of the first step that changes the object.", ge=0)
     state: HoldState = Field(description="The state of the hold on this object.")
+    reason: str | None = Field(
+        default=None,
+        description="Why the hold is Superseded or Ended, for example FieldSynced or "
+        "ObjectDeleted. Absent if that is unknown.",
+        max_length=63,
+    )
+    field: str | None = Field(
+        default=None, description="The field that the reason is about.", max_length=VALUE_LIMIT
+    )
+
+    @property
+    def is_lost(self) -> bool:
+        """Whether the hold has ended before Git had the change, and no user asked for that."""
+        if self.state == "Ended":
+            return self.reason not in (None, HoldCause.RELEASED, HoldCause.UNDONE)
+        return self.state in _LOST
 
 
 class HoldStatus(Model):
@@ -25,7 +59,7 @@ class HoldStatus(Model):
     state: HoldState = Field(
         description="Held while any object is held. Then Persisted (Git has the approved values), "
         "Superseded (a held field has a third value, or Git has changed its partner), Expired, "
-        "or Ended (by a user, an undo or a failure of the request)."
+        "or Ended (by a user, an undo, a failure of the request or the deletion of the object)."
     )
     message: str = Field(description="The state in a sentence.", max_length=VALUE_LIMIT)
     until: Time = Field(description="The deadline: the time of the approval plus spec.hold.")
@@ -35,3 +69,8 @@ class HoldStatus(Model):
     objects: tuple[HeldObject, ...] = Field(
         default=(), description="The objects that are or were held.", max_length=MAX_STEPS
     )
+
+    @property
+    def losses(self) -> int:
+        """On how many objects the hold is lost. It can continue on others."""
+        return sum(held.is_lost for held in self.objects) or int(self.state in _LOST)

@@ -9,7 +9,8 @@ from typing import Literal
 from countersign.cluster.interface import FIELD_MANAGER, JsonObject
 from countersign.cluster.objects import number, part
 from countersign.evidence.drift import Drift, How, drift
-from countersign.operations.holds.marks import state_on
+from countersign.operations.holds.exclusions import why_excluded
+from countersign.operations.holds.marks import record_on
 from countersign.operations.model.change import REPLICAS, Change, keys_of
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.fields import managers
@@ -31,6 +32,7 @@ State = Literal[
     "ended",
     "recreated",
     "handed-back",
+    "not-held",
 ]
 
 
@@ -46,6 +48,7 @@ class Effect:
     ``ended``: the target is gone, as pods and Jobs are meant to be at some time.
     ``recreated``: a deleted object exists again, and no controller is known to manage it.
     ``handed-back``: any of these, after a later step has changed the owner of the target.
+    ``not-held``: the step has only fields that its hold leaves out, and one is overwritten.
 
     ``change`` is the planned one that it is about; None if it is about the whole object.
     ``manager`` has set the field's present value; empty if that is unknown.
@@ -95,12 +98,24 @@ def _effect(
     drifts = list(drift(step, live, written))
     if any(difference.how == "replaced" for difference in drifts):
         return Effect("replaced")
-    hold = state_on(live, request_uid)
+    record = record_on(live, request_uid)
+    hold = record.state if record else None
     # A controller owns held fields although they have the new values.
     if written is None and hold not in ("Held", "Persisted"):
         drifts += _taken_over(step, live)
-    changes = {change.field: change for change in step.in_full}
     is_expected = hold in ("Superseded", "Ended")
+    return _of_drifts(step, live, drifts, is_managed=is_managed, is_expected=is_expected)
+
+
+def _of_drifts(
+    step: PlanStep, live: JsonObject, drifts: list[Drift], *, is_managed: bool, is_expected: bool
+) -> Effect:
+    """Judge a step whose target still exists, by the fields that lack their planned values."""
+    changes = {change.field: change for change in step.in_full}
+    excluded = {field for field in changes if why_excluded(keys_of(field), step.not_held or ())}
+    if drifts and excluded == changes.keys():
+        return Effect("not-held", changes[drifts[0].field])
+    drifts = [difference for difference in drifts if difference.field not in excluded]
     drifted = {difference.field: difference.how for difference in drifts}
     effects = [
         _of_field(changes[field], how, live, is_managed=is_managed, is_expected=is_expected)

@@ -58,12 +58,14 @@ _EFFECTS: dict[State, _Row] = {
     "replaced": _Row("superseded", _ALWAYS, _ALWAYS, "Unknown"),
     "changed": _Row("superseded", _EARLY, ("verification",), "Unknown"),
     "handed-back": _Row("unverified", _ALWAYS, (), "Unknown"),
+    "not-held": _Row("unverified", _ALWAYS, (), "Unknown"),
     "recreated": _Row("unverified", _ALWAYS, (), "Unknown"),
 }
 _CLAUSES: dict[State, str] = {
     "gone": "the target was deleted in the meantime",
     "replaced": "the target was deleted and created again",
     "handed-back": "it was changed again after a later step had changed its owner",
+    "not-held": "it is not held, and was overwritten",
 }
 _HEALTH: dict[HealthState, tuple[Answer, str]] = {
     "crash-loop": ("No", "Unhealthy"),
@@ -159,7 +161,7 @@ def _clause(effect: Effect) -> str:
 def _sentence(target: str, effect: Effect) -> str:
     if effect.state in ("gone", "ended"):
         return f"{target} was deleted after this request."
-    if effect.state == "handed-back":
+    if effect.state in ("handed-back", "not-held"):
         return f"{target}: {_clause(effect)}."
     if effect.change is None:
         return f"{target} was created again."

@@ -33,7 +33,7 @@ from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.planning.planner import IsWriter, Planner
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.network.prometheus import Prometheus
-from countersign.notifications.events import later_warnings
+from countersign.notifications.events import warnings_since
 from countersign.policy.decision import Done, Execute, Record
 from countersign.telemetry.metrics import PrometheusMeter
 from countersign.timing.clock import Clock
@@ -202,8 +202,7 @@ class Reconciler:
 
     async def _follow_up(self, request: ApprovalRequest) -> Transition:
         after = request.with_status(await self._outbox.run_tasks(request))
-        earlier = {event.step for event in later_warnings(request)}
-        events = tuple(event for event in later_warnings(after) if event.step not in earlier)
+        events = warnings_since(request, after)
         return Transition(after.status, events, self._outbox.next_run(after))
 
     async def _after_internal_error(self, request: ApprovalRequest, error: Exception) -> Transition:

@@ -9,6 +9,7 @@ from typing import Any, Literal, Protocol
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import ConditionType
+from countersign.api.hold import HoldCause, HoldStatus
 from countersign.api.metadata import Metadata
 from countersign.notifications.news import is_withdrawn
 from countersign.notifications.protection import ProtectionNotification, ProtectionState
@@ -39,6 +40,12 @@ class Noted(Protocol):
     def metadata(self) -> Metadata: ...
 
 
+def warnings_since(before: ApprovalRequest, after: ApprovalRequest) -> tuple[EventDraft, ...]:
+    """The Events to post when follow-up tasks have changed the status of a request."""
+    earlier = {event.step for event in later_warnings(before)}
+    return tuple(event for event in later_warnings(after) if event.step not in earlier)
+
+
 def later_warnings(request: ApprovalRequest) -> Iterator[EventDraft]:
     """The Events for what has gone wrong since a request succeeded."""
     status = request.status
@@ -47,8 +54,15 @@ def later_warnings(request: ApprovalRequest) -> Iterator[EventDraft]:
     elif request.why_no_help is not None and is_withdrawn(request):
         # An undo or a score writes the answer elsewhere, but the same task follows each No.
         yield EventDraft("did-not-help", "Warning", "DidNotHelp", request.why_no_help)
-    if status.hold is not None and request.has_lost_hold:
-        yield EventDraft("hold-lost", "Warning", f"Hold{status.hold.state}", status.hold.message)
+    if status.hold is not None:
+        yield from _hold_warnings(status.hold)
+
+
+def _hold_warnings(hold: HoldStatus) -> Iterator[EventDraft]:
+    """One Event for each object that can lose its change. A release may precede the merge."""
+    for held in hold.objects:
+        if held.is_lost or held.reason == HoldCause.RELEASED:
+            yield EventDraft(f"hold-lost-{held.step}", "Warning", f"Hold{held.state}", hold.message)
 
 
 def event_name(request: Noted, event_draft: EventDraft) -> str:

@@ -6,12 +6,13 @@ Channels send each item once. Bots draw the latest one, and reply to those that 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from enum import StrEnum
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import ConditionType
+from countersign.api.hold import HoldStatus
 from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode
 from countersign.api.tasks import WITHDRAWAL
@@ -122,14 +123,22 @@ def _after_decision(request: ApprovalRequest) -> Iterator[News]:
     if not request.phase.terminal:
         return
     kind = NewsKind.DECIDED if status.approved_at is None else NewsKind.EXECUTED
-    yield News(kind, reply="failed" if request.phase in (Phase.FAILED, Phase.EXPIRED) else None)
-    if request.has_lost_hold:
-        yield News(NewsKind.HOLD_LOST, reply="hold-lost")
-    elif status.hold is not None and status.hold.expires_soon:
-        yield News(NewsKind.HOLD_EXPIRING, reply="hold-expiring")
+    has_failed = request.phase in (Phase.FAILED, Phase.EXPIRED)
+    result, of_hold = News(kind, reply="failed" if has_failed else None), _of_hold(status.hold)
+    # A failure stays the latest item, so that bots keep showing its cause.
+    yield from (*of_hold, result) if has_failed else (result, *of_hold)
     # An undo or a score writes the answer elsewhere, but the same task follows each No.
     if request.why_no_help is not None and is_withdrawn(request):
         yield News(NewsKind.DID_NOT_HELP, reply="failed")
+
+
+def _of_hold(hold: HoldStatus | None) -> Iterator[News]:
+    """A hold can be lost on one object after another, and each time is news."""
+    if hold is not None and hold.losses:
+        loss = News(NewsKind.HOLD_LOST, hold.losses if hold.losses > 1 else None)
+        yield replace(loss, reply=loss.name)
+    if hold is not None and hold.expires_soon:
+        yield News(NewsKind.HOLD_EXPIRING, reply="hold-expiring")
 
 
 def _revision(request: ApprovalRequest) -> int:

@@ -101,7 +101,8 @@ def test_only_an_approved_request_starts_a_hold_and_only_its_users_end_it(team: 
     assert "The change is held until" in people.run("alice", "show", "r").out
     assert people.run("alice", "release", "r").status == 0
     assert outcome(team, "r") == "Ended"
-    assert team.request("r")["status"]["hold"]["message"] == "The hold was ended by alice."
+    assert team.request("r")["status"]["hold"]["message"].startswith("The hold was ended by alice.")
+    team.assert_event("r", "HoldEnded")
     end("alice", holdEnded=None).refused("cannot be resumed", 422)
     end("carol", holdEndedBy="carol").refused("no hold that can be ended", 422)
     assert json.loads(people.run("alice", "holds", "-o", "json").out)["items"] == []
@@ -128,8 +129,9 @@ def test_steps_a_rollback_and_an_undo_leave_the_right_fields_held(team: Team) ->
 
     held(team, "second", scale(4))
     assert values(sync(team, git)) == (4, "example/web:fix")
-    team.executed("undo", action=scale(2), verify={"enabled": False})
+    team.executed("undo", action=scale(2), undoes="second", verify={"enabled": False})
     assert outcome(team, "second") == "Ended"
+    assert team.request("second")["status"]["hold"]["message"].endswith("the change was undone.")
     live = sync(team, git)
     assert (values(live), lines(live)) == ((2, "example/web:fix"), first)
     status = team.when("first", lambda status: "helped" in status)

@@ -92,8 +92,13 @@ def held(team: Team, name: str, *actions: str, **spec: Any) -> JsonObject:
     return team.when(name, reports, "to report its hold")
 
 
-def outcome(team: Team, name: str) -> str:
-    """Wait until a hold has ended. Any change of the request triggers an immediate check."""
+def look(team: Team, name: str) -> None:
+    """Any change of a request triggers an immediate check of its hold."""
     team.patch("ApprovalRequest", name, {"metadata": {"labels": {"look": uuid.uuid4().hex}}})
+
+
+def outcome(team: Team, name: str) -> str:
+    """Wait until a hold has ended."""
+    look(team, name)
     status = team.when(name, lambda status: status["hold"]["state"] != "Held", "to end its hold")
     return str(status["hold"]["state"])

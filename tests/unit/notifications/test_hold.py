@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.hold import HoldState, HoldStatus
+from countersign.api.hold import HeldObject, HoldState, HoldStatus
 from countersign.notifications.message import message_of
 from tests.support.objects.builders import after, approved, finished, with_status
 from tests.support.objects.messages import message_after, slack_text
@@ -47,3 +47,17 @@ def test_the_loss_of_a_hold_is_announced_once(state) -> None:
 @pytest.mark.parametrize("state", ["Persisted", "Ended"])
 def test_the_intended_end_of_a_hold_is_not_announced(state) -> None:
     assert message_after(holding("Held"), holding(state)) is None
+
+
+def test_each_object_that_loses_its_hold_is_announced_while_others_are_held() -> None:
+    def after_deletions(count):
+        request = holding("Held", "It was deleted.")
+        lost = [HeldObject(step=i, state="Ended", reason="ObjectDeleted") for i in range(count)]
+        objects = (*lost, HeldObject(step=2, state="Held"))
+        hold = request.status.hold.model_copy(update={"objects": objects})
+        return with_status(request, request.status.model_copy(update={"hold": hold}))
+
+    first, second = (message_after(after_deletions(n), after_deletions(n + 1)) for n in (0, 1))
+    assert first.id != second.id
+    assert "Part of the hold has ended" in slack_text(second)
+    assert after_deletions(1).outcome == "Succeeded, hold partly lost"

@@ -123,6 +123,7 @@ class Journal(ABC):
             age=now - started,
             position=position,
             hold_until=None if self.request.spec.hold_ended else self.request.hold_until,
+            not_held=self.plan.steps[ref.index].not_held or (),
         )
 
     @property

@@ -6,31 +6,26 @@ from datetime import datetime, timedelta
 from typing import cast, get_args
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.hold import HeldObject, HoldState, HoldStatus
+from countersign.api.hold import HeldObject, HoldCause, HoldState, HoldStatus
 from countersign.api.phase import Phase
 from countersign.api.tasks import HOLD, TaskResult, TaskState, pending
 from countersign.cluster.interface import JsonObject, PatchType
 from countersign.errors import ApiError, RejectedError, is_transient
-from countersign.evidence.effect import effect_of
-from countersign.evidence.net_change import net_steps
 from countersign.incidents.repair import ExecutedRequest
-from countersign.operations.bases.stamp import path_of, stamps_on
+from countersign.lifecycle.followups.hold_message import hold_message
+from countersign.operations.bases.stamp import path_of
 from countersign.operations.holds import marks
+from countersign.operations.holds.marks import HoldRecord
+from countersign.operations.holds.values import keys_of
 from countersign.operations.model.plan import PlanStep
-from countersign.schema.models import format_seconds
+from countersign.text.untrusted import clip
 
 LOOK_EVERY = timedelta(seconds=30)
 _LONGEST_WARNING = timedelta(hours=1)
+_FIELD_LIMIT = 200
+_HELD = HoldRecord("Held")
 _PRECEDENCE: tuple[HoldState, ...] = ("Held", "Expired", "Ended", "Superseded", "Persisted")
 """A request has the first of these states that any of its objects has."""
-_MESSAGES = {
-    "Persisted": "Git no longer reverts the change, so the hold has ended.",
-    "Superseded": (
-        "A held field, or one that depends on it, was changed, so the hold has ended. Git's values "
-        "apply from the next sync."
-    ),
-    "Expired": "The hold has expired, so the next sync applies the values in Git.",
-}
 
 
 def hold_needed(request: ApprovalRequest) -> TaskResult | None:
@@ -54,34 +49,30 @@ async def follow_hold(executed: ExecutedRequest) -> TaskResult:
     """Read the held objects, and end the hold on those where that is due."""
     request, now = executed.request, executed.now
     until = request.hold_until or now
-    known = (
-        {each.step: each.state for each in request.status.hold.objects}
-        if request.status.hold
-        else {}
-    )
+    reported = request.status.hold
+    known = {held.step: held for held in reported.objects} if reported else {}
     objects, problem = [], ""
     for index, step in request.holdable_steps.items():
-        found = known.get(index)
+        held = known.get(index)
         try:
-            if found == "Held" or request.status.hold is None:
-                found = await _look(executed, step, until) or (found and "Ended")
+            if reported is None or (held is not None and held.state == "Held"):
+                was_held = held is not None or _has_marked(request, step)
+                record = await _look(executed, step, until, was_held=was_held)
+                held = _reported(index, record) if record else None
         except (ApiError, RejectedError) as error:
             if is_transient(error) or now < until:
                 raise
-            found, problem = "Expired", f" Its marks could not be removed from {step.described}."
-        if found is not None:
-            objects.append(HeldObject(step=index, state=found))
-    states = {each.state for each in objects}
-    state: HoldState = next((each for each in _PRECEDENCE if each in states), "Ended")
+            held = HeldObject(step=index, state="Expired")
+            problem = f"Its marks could not be removed from {step.described}."
+        if held is not None:
+            objects.append(held)
+    states = {held.state for held in objects}
+    state: HoldState = next((first for first in _PRECEDENCE if first in states), "Ended")
     is_soon = state == "Held" and now >= _warn_at(request, until)
-    message = _message(request, state, until, is_soon=is_soon) + problem
     hold = HoldStatus(
-        state=state,
-        message=message,
-        until=until,
-        expires_soon=is_soon or None,
-        objects=tuple(objects),
+        state=state, message="", until=until, expires_soon=is_soon or None, objects=tuple(objects)
     )
+    hold = hold.model_copy(update={"message": hold_message(request, hold, problem)})
     return TaskResult(TaskState.PENDING if state == "Held" else TaskState.DONE, hold=hold)
 
 
@@ -89,55 +80,79 @@ def _warn_at(request: ApprovalRequest, until: datetime) -> datetime:
     return until - min(_LONGEST_WARNING, (until - (request.status.approved_at or until)) / 4)
 
 
-async def _look(executed: ExecutedRequest, step: PlanStep, until: datetime) -> HoldState | None:
-    """The state on one object; None if it has no trace of the hold."""
+def _has_marked(request: ApprovalRequest, step: PlanStep) -> bool:
+    """Whether the execution has left a hold on a step's target. It may be lost already."""
+    plan = request.status.plan
+    if plan is None or not step.held or request.phase is not Phase.SUCCEEDED:
+        return False
+    changed = (plan.steps[applied.index] for applied in request.changed_steps)
+    own = [other for other in changed if other.target.uid == step.target.uid]
+    return bool(own) and not own[-1].is_deletion
+
+
+def _reported(index: int, record: HoldRecord) -> HeldObject:
+    """Anyone who can edit the object can write its record, so only known causes are copied."""
+    return HeldObject(
+        step=index,
+        state=cast("HoldState", record.state),
+        reason=str(record.cause) if record.cause in set(HoldCause) else None,
+        field=clip(".".join(keys_of(record.path)), _FIELD_LIMIT) or None,
+    )
+
+
+async def _look(
+    executed: ExecutedRequest, step: PlanStep, until: datetime, *, was_held: bool
+) -> HoldRecord | None:
+    """Return the state of the hold on one object; None if the object was never held."""
     request, uid = executed.request, executed.request.metadata.uid
     api = executed.cluster.acting_as(request.account_for(step))
     path = await path_of(api, step.target)
     try:
         live = await api.get(path)
     except ApiError as error:
-        if error.not_found:
-            return None
-        raise
-    found, changes = marks.state_on(live, uid), marks.repairs(live)
-    if found == "Held" and (found := _due(request, live, until, executed.now)) != "Held":
-        for field, values in marks.ending(live, uid, found).items():
+        if not error.not_found:
+            raise
+        live = None
+    if live is None or live["metadata"]["uid"] != step.target.uid:
+        return HoldRecord("Ended", HoldCause.OBJECT_DELETED) if was_held else None
+    record, changes = marks.record_on(live, uid), marks.repairs(live)
+    if record == _HELD and (record := _due(request, live, until, executed.now)) != _HELD:
+        for field, values in marks.ending(live, uid, record).items():
             changes[field] = changes.get(field, {}) | values
     if changes:
         metadata = {**changes, "resourceVersion": live["metadata"]["resourceVersion"]}
         await api.patch(path, {"metadata": metadata}, form=PatchType.MERGE)
-    if found == "Superseded" and _is_undone(request, live):
-        return "Ended"
-    return cast("HoldState", found) if found in get_args(HoldState) else None
+    if record is None or record.state not in get_args(HoldState):
+        cause = _why_ended(request) or HoldCause.MARKS_REMOVED
+        return HoldRecord("Ended", cause) if was_held else None
+    if record.cause == HoldCause.FIELD_EDITED and await _is_undone(executed):
+        return HoldRecord("Ended", HoldCause.UNDONE)
+    return record
 
 
-def _due(request: ApprovalRequest, live: JsonObject, until: datetime, now: datetime) -> HoldState:
-    if request.phase is not Phase.SUCCEEDED or request.spec.hold_ended or request.status.undone_by:
-        return "Ended"
-    if request.metadata.uid in marks.Marks.on(live).superseded(live):
-        return "Superseded"
-    return "Expired" if now >= until else "Held"
+def _due(request: ApprovalRequest, live: JsonObject, until: datetime, now: datetime) -> HoldRecord:
+    """Return the state that a hold should have whose lines are still on an object."""
+    if cause := _why_ended(request):
+        return HoldRecord("Ended", cause)
+    if path := marks.Marks.on(live).superseded(live).get(request.metadata.uid):
+        return HoldRecord("Superseded", HoldCause.FIELD_EDITED, path)
+    return HoldRecord("Expired") if now >= until else _HELD
 
 
-def _is_undone(request: ApprovalRequest, live: JsonObject) -> bool:
-    """Whether a later request has restored the previous values. It may still be running."""
-    plan, uid = request.status.plan, request.metadata.uid
-    steps = net_steps(plan, range(len(plan.steps))).values() if plan else ()
-    own = (step for step in steps if step.changes and step.target.uid == live["metadata"]["uid"])
-    states = {effect_of(step, live, request_uid=uid, is_managed=False).state for step in own}
-    return states - {"in-effect"} == {"restored"} and not stamps_on(live)[0].startswith(uid)
+def _why_ended(request: ApprovalRequest) -> HoldCause | None:
+    """A change that the rollback has spared stays held, because a sync would roll it back."""
+    if request.spec.hold_ended:
+        return HoldCause.RELEASED if request.spec.hold_ended_by else HoldCause.REQUEST_DELETED
+    if request.status.undone_by:
+        return HoldCause.UNDONE
+    is_kept = request.progress is not None and request.progress.kept
+    return None if request.phase is Phase.SUCCEEDED or is_kept else HoldCause.REQUEST_FAILED
 
 
-def _message(request: ApprovalRequest, state: HoldState, until: datetime, *, is_soon: bool) -> str:
-    if is_soon:
-        return f"The hold expires at {format_seconds(until)}. Merge the change, or Git reverts it."
-    if state == "Held":
-        return f"The change is held until {format_seconds(until)}."
-    if state != "Ended":
-        return _MESSAGES[state]
-    if request.spec.hold_ended_by:
-        return f"The hold was ended by {request.spec.hold_ended_by}."
-    if request.phase is not Phase.SUCCEEDED:
-        return "Nothing is held, because the request did not succeed."
-    return "Nothing is held: the change was undone, or the hold was removed from the object."
+async def _is_undone(executed: ExecutedRequest) -> bool:
+    """Whether an undo of the request has started. It is recorded only after it has finished."""
+    request = executed.request
+    return bool(request.undone_by) or any(
+        other.spec.undoes == request.metadata.name and other.status.approved_at is not None
+        for other in await executed.repository.incomplete_requests(executed.namespace)
+    )

@@ -25,7 +25,7 @@ from countersign.lifecycle.followups.helped import preview_helped, task_result
 from countersign.lifecycle.followups.hold import LOOK_EVERY, as_deleted, follow_hold, next_look
 from countersign.lifecycle.followups.task_status import with_message, with_results
 from countersign.lifecycle.followups.tasks import TASKS, Task, with_check
-from countersign.notifications.events import EventDraft, Noted
+from countersign.notifications.events import EventDraft, Noted, warnings_since
 from countersign.notifications.notifier import Notifier
 from countersign.notifications.outgoing import OutgoingMessages
 from countersign.policy.approval_policy import earliest
@@ -302,13 +302,16 @@ class Outbox:
         status = request.status.model_copy(update={"tasks": effects})
         request = as_deleted(request.with_status(status))
         while True:
-            request = request.with_status(await self.run_tasks(request))
+            before, request = request, request.with_status(await self.run_tasks(request))
+            self.messages.send(request.with_status(self._with_messages(before, request.status)))
+            await self.post_events(request, *warnings_since(before, request))
             if not (left := [task.name for task in _pending(request)]):
                 break
             log.info("tasks of a deleted request are still pending", request=request.key, left=left)
             now = self._clock.now()
             retry_at = self.next_run(request) or now + timedelta(seconds=FIRST_RETRY)
             await asyncio.sleep((retry_at - now).total_seconds())
+        self.messages.forget(request.metadata.uid)
         log.info("all tasks of a deleted request are done", request=request.key)
 
 

@@ -32,6 +32,8 @@ def _later_format(plan: Plan, builder: PlanBuilder) -> int | None:
         return BASELINE_FORMAT
     if (plan.has_rollback and existing_workloads(plan)) or _has_new_waits(plan):
         return BASELINE_FORMAT
+    if any(step.not_held for step in plan.steps):
+        return BASELINE_FORMAT
     return WAITS_FORMAT if builder.needs_format_4 or _has_new_safeguards(plan) else None
 
 

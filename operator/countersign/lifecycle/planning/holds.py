@@ -15,6 +15,7 @@ from countersign.operations.bases.hold_marks import can_hold
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.holds import values
 from countersign.operations.holds.changes import field_changes
+from countersign.operations.holds.exclusions import excluded_fields
 from countersign.operations.holds.marks import ARGO_CD, Marks
 from countersign.operations.holds.selection import (
     awaits_sync,
@@ -23,6 +24,7 @@ from countersign.operations.holds.selection import (
     select,
 )
 from countersign.operations.impact.overwriting import Caution
+from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import FUTURE_UID, ObjectReference
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.parsing.render import on_one_line
@@ -45,12 +47,14 @@ class ChangedObject:
     """An existing object, and what the request holds on it if it has a hold.
 
     ``versions`` are the object before the first step and after each one, with their marks.
+    ``excluded`` has the fields that are not held, by the index of the step.
     """
 
     target: ObjectReference
     versions: list[tuple[JsonObject, Marks]]
     gaps: dict[values.Keys, str] = field(default_factory=dict)
     doubts: list[values.Keys] = field(default_factory=list)
+    excluded: dict[int, tuple[str, ...]] = field(default_factory=dict)
 
     def held_paths(self, request: ApprovalRequest) -> list[str]:
         lines = self.versions[-1][1].fields
@@ -66,16 +70,25 @@ class ChangedObject:
         return bool(paths) and all(values.text_at(after, p) == in_git.get(p, "") for p in paths)
 
 
-def changed_objects(request: ApprovalRequest, drafts: Sequence[Drafted]) -> list[ChangedObject]:
+def changed_objects(
+    request: ApprovalRequest, drafts: Sequence[Drafted], cautions: Sequence[Caution]
+) -> list[ChangedObject]:
     """Select the held fields step by step, as the execution will."""
     objects: dict[str | None, ChangedObject] = {}
-    for _, draft in drafts:
+    for index, (operation, draft) in enumerate(drafts):
         live, after, target = draft.live, draft.after, draft.target
         if target.uid == FUTURE_UID or not (live and after and draft.changes):
             continue
         changed = objects.setdefault(target.uid, ChangedObject(target, [(live, Marks.on(live))]))
         taken = {line.path for _, marks in changed.versions for line in marks.fields}
-        selection = select(changed.versions[-1][1], live, after, request.metadata.uid, "")
+        excluded = changed.excluded[index] = excluded_fields(
+            live,
+            after,
+            has_autoscaler=any(caution.scales == target.described for caution in cautions),
+            restores_revision=operation.restores_revision,
+        )
+        present = changed.versions[-1][1]
+        selection = select(present, live, after, request.metadata.uid, "", excluded=excluded)
         changed.versions.append((after, selection.marks))
         changed.gaps |= selection.gaps
         # A field that an earlier step has set back to Git's value has no line, but is known.
@@ -84,6 +97,18 @@ def changed_objects(request: ApprovalRequest, drafts: Sequence[Drafted]) -> list
             keys for keys in selection.doubts if is_first or values.path_of(keys) not in taken
         )
     return list(objects.values())
+
+
+def with_held_fields(
+    request: ApprovalRequest, steps: Sequence[PlanStep], objects: Sequence[ChangedObject]
+) -> tuple[PlanStep, ...]:
+    """Record in the steps which objects are held, and which fields are left out."""
+    updates = {
+        index: {"held": bool(changed.held_paths(request)) or None, "not_held": fields or None}
+        for changed in (objects if request.spec.hold else ())
+        for index, fields in changed.excluded.items()
+    }
+    return tuple(step.model_copy(update=updates.get(index)) for index, step in enumerate(steps))
 
 
 async def with_hold(

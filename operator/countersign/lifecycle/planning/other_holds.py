@@ -121,7 +121,7 @@ def _affected(
         live, present = changed.versions[0]
         ended: set[str] = set()
         for version, marks in changed.versions[1:]:
-            ended |= (marks if has_hold else present).superseded(version)
+            ended.update((marks if has_hold else present).superseded(version))
         own = changed.held_paths(request) if has_hold else []
         for uid in present.in_effect(live, now):
             if uid in ended:

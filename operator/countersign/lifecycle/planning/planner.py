@@ -17,7 +17,7 @@ from countersign.lifecycle.planning.affected import with_affected
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.lifecycle.planning.dry_runs import explained, split
 from countersign.lifecycle.planning.formats import with_format
-from countersign.lifecycle.planning.holds import changed_objects, with_hold
+from countersign.lifecycle.planning.holds import changed_objects, with_held_fields, with_hold
 from countersign.lifecycle.planning.lookup import look_up
 from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.planning.plan_builder import PlanBuilder
@@ -98,12 +98,13 @@ class Planner:
         async with self._measurements:
             impact = await measure(api, drafts, builder.combined)
             cautions = await overwriting.cautions(builder.view, drafts)
-        objects = changed_objects(request, drafts)
+        objects = changed_objects(request, drafts, cautions)
         cautions = await with_hold(api, request, objects, cautions)
         holds = await self._other_holds.warnings(request, objects, drafts, now)
         assessor = await self._assessor(builder, impact)
         risk, reasons = _effective(request, *assessor.assess(builder.assessed))
         steps = _with_owner_steps(waits.added_to(builder.plan_steps(assessor)), cautions)
+        steps = with_held_fields(request, steps, objects)
         doomed = self._why_it_would_fail(request, zip(steps, drafts, strict=True), safeguards)
         own = (*waits.warnings, *builder.warnings)
         warnings = _bounded((*doomed, *holds, *own, *(each.text for each in cautions)))

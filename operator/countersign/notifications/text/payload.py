@@ -101,11 +101,11 @@ def _event(message: Notification) -> str:
 
 
 def _expiring(message: Notification) -> str:
-    if message.phase is not Phase.SUCCEEDED:
+    if (hold := message.approval_request.status.hold) is None:
         return "Expires soon, still not approved"
-    return (
-        "The hold has ended" if message.approval_request.has_lost_hold else "The hold expires soon"
-    )
+    if hold.state != "Held":
+        return "The hold has ended"
+    return "The hold expires soon" if hold.expires_soon else "Part of the hold has ended"
 
 
 def _decided(message: Notification) -> str:

@@ -37,6 +37,7 @@ async def write(
             context.request_uid,
             until,
             restores_revision=context.restores_revision,
+            excluded=context.not_held,
         ).marks
         if marks.fields or present.fields:
             body = _with_marks(body, marks.metadata(live), after, form)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import astuple, dataclass
 from datetime import datetime
 
@@ -72,10 +73,13 @@ class Marks:
             tuple(partner for partner in self.partners if partner.request != request),
         )
 
-    def superseded(self, live: JsonObject) -> set[str]:
-        """The requests with a field whose value neither they nor a later request have approved."""
+    def superseded(self, live: JsonObject) -> dict[str, str]:
+        """The requests with a field whose value neither they nor a later request have approved.
+
+        Each has the path of one such field.
+        """
         return {
-            field.request
+            field.request: field.path
             for index, field in enumerate(self.fields)
             if not any(
                 later.path == field.path and later.is_intact(live) for later in self.fields[index:]
@@ -110,20 +114,39 @@ def holds_on(live: JsonObject, now: datetime) -> dict[str, str]:
     return Marks.on(live).in_effect(live, now)
 
 
-def state_on(live: JsonObject, request: str) -> str | None:
-    """``Held`` while a request has lines, then how its hold ended; None if there is no trace."""
+@dataclass(frozen=True)
+class HoldRecord:
+    """The state of a request's hold on an object. The others are empty if they are unknown."""
+
+    state: str
+    cause: str = ""
+    path: str = ""
+
+
+def record_on(live: JsonObject, request: str) -> HoldRecord | None:
+    """``Held`` while a request has lines, then how its hold ended; None if there is no trace.
+
+    The annotation has an entry ``UID=STATE``, which ``UID=CAUSE:PATH`` can follow.
+    """
     if any(field.request == request for field in Marks.on(live).fields):
-        return "Held"
-    outcomes = (outcome.partition("=") for outcome in _outcomes(live))
-    return next((state for uid, _, state in outcomes if uid == request), None)
+        return HoldRecord("Held")
+    entries = (outcome.partition("=") for outcome in _outcomes(live))
+    state, detail, *_ = (*(text for uid, _, text in entries if uid == request), "", "")
+    cause, colon, path = detail.partition(":")
+    return HoldRecord(state, cause if colon else "", _storable(path)) if state else None
 
 
-def ending(live: JsonObject, request: str, state: str) -> Metadata:
+def ending(live: JsonObject, request: str, record: HoldRecord) -> Metadata:
     """What ends the hold of a request, and records how."""
     metadata = Marks.on(live).without(request).metadata(live)
-    outcomes = [f"{request}={state}", *_outcomes(live)][:_MAX_OUTCOMES]
+    cause = [f"{request}={record.cause}:{_storable(record.path)}"] if record.cause else []
+    outcomes = [f"{request}={record.state}", *cause, *_outcomes(live)][:_MAX_OUTCOMES]
     metadata["annotations"][HOLD_ENDED] = ",".join(outcomes)
     return metadata
+
+
+def _storable(path: str) -> str:
+    return path if re.fullmatch("[-A-Za-z0-9_./~]{1,200}", path) else ""
 
 
 def repairs(live: JsonObject) -> Metadata:

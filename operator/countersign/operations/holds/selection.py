@@ -5,13 +5,17 @@ The value that a request replaces is taken for the one in Git. ``managedFields``
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from countersign.cluster.interface import FIELD_MANAGER, JsonObject
+from countersign.cluster.objects import strings
 from countersign.operations.holds.changes import FieldChange, field_changes
+from countersign.operations.holds.exclusions import why_excluded
 from countersign.operations.holds.marks import ARGO_CD, CONTROLLERS, HOLD_ENDED, HeldField, Marks
 from countersign.operations.holds.partners import images_of, partners_of
 from countersign.operations.holds.values import ABSENT, Keys, path_of, text_at
+from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.fields import managers, owners
 from countersign.operations.objects.managed_fields import entries_of
 
@@ -37,10 +41,11 @@ def select(
     until: str,
     *,
     restores_revision: bool = False,
+    excluded: Sequence[str] = (),
 ) -> Selection:
     """Return the marks of an object after a step of a request changes ``live`` into ``after``.
 
-    ``marks`` are those before the step.
+    ``marks`` are those before the step, and ``excluded`` is the result of ``excluded_fields``.
     """
     # A controller loses its entry when a request takes its only field.
     if not (controllers_of(live) or marks.fields):
@@ -53,6 +58,11 @@ def select(
     gaps, doubts = {}, []
     for change in field_changes(live, after):
         verdict = _judge(change, live, known)
+        if verdict != _Verdict() and (reason := why_excluded(change.keys, excluded)):
+            verdict = _Verdict(gap=reason)
+            own.pop(path_of(change.keys), None)
+        elif change.is_added and _prunes_additions(live, after):
+            verdict = _Verdict(gap=change.obstacle)
         if verdict.gap:
             gaps[change.keys] = verdict.gap
         if verdict.is_doubtful:
@@ -68,13 +78,21 @@ def select(
     return Selection(Marks((*others.fields, *fields), all_partners), gaps, tuple(doubts))
 
 
+def _prunes_additions(live: JsonObject, after: JsonObject) -> bool:
+    """Whether Argo CD will take the manifest that a step applies for its own previous one."""
+    old, new = (
+        strings(body, "metadata", "annotations").get(LAST_APPLIED) for body in (live, after)
+    )
+    return old != new and any(map(is_client_side_argo_cd, entries_of(live)))
+
+
 def _known_git_values(marks: Marks, live: JsonObject, request: str) -> dict[str, str]:
     """Return the values that existing holds have recorded as those in Git, by path.
 
     A sync removes a line unless Git still has its value. Superseded holds do not count, because
     the operator removes their lines at any time, also between a plan and its execution.
     """
-    ending = marks.superseded(live) - {request}
+    ending = marks.superseded(live).keys() - {request}
     return {line.path: line.in_git for line in marks.fields if line.request not in ending}
 
 

@@ -52,6 +52,8 @@ class Caution:
     """The object that tells that controller what to do. Its namespace is empty if unknown."""
     steps: tuple[int, int] | None = None
     """The index of the step that it is about, and of a later one that changes the ``owner``."""
+    scales: str = ""
+    """The object whose replicas an autoscaler still controls after the change."""
 
 
 async def cautions(api: Api, drafts: Sequence[tuple[Operation, Draft]]) -> list[Caution]:
@@ -104,6 +106,7 @@ async def _autoscalers(api: Api, operation: Operation, wanted: int) -> list[Caut
             or pods.Workload(
                 target.namespace or "", "HorizontalPodAutoscaler", pods.name_of(autoscaler)[1]
             ),
+            scales="" if _is_disabled(autoscaler, wanted) else target.described,
         )
         for autoscaler in found
         if _scales(part(autoscaler, "spec", "scaleTargetRef"), target.kind, target.name)
@@ -114,11 +117,16 @@ def _scales(reference: JsonObject, kind: str, name: str | None) -> bool:
     return (reference.get("kind"), reference.get("name")) == (kind, name)
 
 
+def _is_disabled(autoscaler: JsonObject, replicas: int) -> bool:
+    least = number(part(autoscaler, "spec"), "minReplicas")
+    return replicas == 0 and least > 0 and not pods.controller_of(autoscaler)
+
+
 def _autoscaler(autoscaler: JsonObject, wanted: int) -> str:
     spec, name = part(autoscaler, "spec"), "/".join(pods.name_of(autoscaler))
     least, most = number(spec, "minReplicas"), number(spec, "maxReplicas")
     owner = pods.controller_of(autoscaler)  # A ScaledObject of KEDA, for example.
-    if wanted == 0 and least and not owner:
+    if _is_disabled(autoscaler, wanted):
         return (
             f"Scaling to zero disables HorizontalPodAutoscaler {name} until the workload is "
             "scaled up again."

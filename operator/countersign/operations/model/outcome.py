@@ -32,6 +32,8 @@ class StepContext:
     """In a plan of format 3, a number that is greater for each later write of the request."""
     hold_until: datetime | None = None
     """The deadline of the request's hold, if it has one."""
+    not_held: tuple[str, ...] = ()
+    """The fields that the plan excludes from the hold."""
     restores_revision: bool = False
     """Whether the held change is the rollback of a workload."""
     save_old_values: Callable[[JsonObject], Awaitable[None]] | None = None

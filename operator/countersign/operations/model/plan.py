@@ -179,6 +179,16 @@ class PlanStep(Model):
         "run, it is not a failure if this step is overwritten. Not part of the digest.",
         ge=1,
     )
+    held: bool | None = Field(
+        default=None,
+        description="True if the request holds fields of this step's target. Absent in plans made "
+        "by 0.4.0 and earlier. Not part of the digest.",
+    )
+    not_held: Names | None = Field(
+        default=None,
+        description="The fields that the hold leaves out because their values cannot last, such "
+        "as replicas that an autoscaler controls. It is not a failure if they are overwritten.",
+    )
     waits: tuple[Wait, ...] | None = Field(
         default=None,
         description="What the request waits for after this step, in order.",
@@ -505,6 +515,7 @@ def plan_digest(
     """
     has_rollback = safeguards is not None and safeguards.rollback
     beyond_undo = {"restart_after", "deletes_stuck_pods"} if has_rollback else set()
+    as_stored = {"waits", "waits_before", "timeout_seconds", "replaces_stuck_pods", "not_held"}
     approved = [
         {
             "operation": step.operation.to_json(),
@@ -512,9 +523,7 @@ def plan_digest(
             "effect": step.changes_digest,
         }
         | ({"rollback": step.undo.to_json()} if step.rollback and step.undo else {})
-        | step.to_json(
-            only={"waits", "waits_before", "timeout_seconds", "replaces_stuck_pods", *beyond_undo}
-        )
+        | step.to_json(only=as_stored | beyond_undo)
         for step in steps
     ]
     whole = {"format": FORMAT, "steps": approved, "revision": revision}

@@ -1,0 +1,71 @@
+"""The message of ``status.hold``, which Events and notifications repeat."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.hold import HeldObject, HoldCause, HoldStatus
+from countersign.api.phase import Phase
+from countersign.schema.models import format_seconds
+from countersign.text.untrusted import clip_before
+
+_ENDED = "The hold on {target} has ended"
+_CAUSES: dict[str | None, str] = {
+    HoldCause.FIELD_EDITED: f"{_ENDED}: a user, a controller or a later request changed {{field}}.",
+    HoldCause.FIELD_SYNCED: f"{_ENDED}: a sync brought another value for {{field}}.",
+    HoldCause.PARTNER_SYNCED: f"{_ENDED}: a sync changed {{field}}, on which a held field depends.",
+    HoldCause.TAKEN_OVER: f"{_ENDED}: a later hold took over {{field}}, and has ended.",
+    HoldCause.TOO_LARGE: f"{_ENDED}: its annotations have reached their size limit.",
+    HoldCause.OBJECT_DELETED: f"{_ENDED}: the object was deleted, and the change with it.",
+    HoldCause.MARKS_REMOVED: f"{_ENDED}: a write removed the label or the annotation of the hold.",
+    HoldCause.REQUEST_FAILED: "Nothing is held, because the request did not succeed.",
+    HoldCause.REQUEST_DELETED: "Nothing is held, because the request was deleted.",
+    HoldCause.RELEASED: "The hold was ended by {user}.",
+    HoldCause.UNDONE: f"{_ENDED}: the change was undone.",
+}
+_BY_SYNC = (HoldCause.FIELD_SYNCED, HoldCause.PARTNER_SYNCED, HoldCause.TOO_LARGE)
+_UNKNOWN = f"{_ENDED}: the cause was not recorded."
+_EXPIRED = "The hold has expired, so the next sync applies the values in Git."
+_PERSISTED = "Git no longer reverts the change, so the hold has ended."
+
+
+def hold_message(request: ApprovalRequest, hold: HoldStatus, problem: str) -> str:
+    """Report on which objects the hold has ended and why, and then for how long it continues."""
+    reported = request.status.hold
+    if reported is not None and hold == reported.model_copy(update={"message": hold.message}):
+        return reported.message  # Otherwise, its sentences would change places.
+    ended = [held for held in hold.objects if held.state not in ("Held", "Persisted")]
+    earlier = reported.objects if reported else ()
+    ended.sort(key=lambda held: held in earlier)  # The latest news survives the length limit.
+    causes = " ".join(dict.fromkeys(" ".join(_ending(request, held)) for held in ended))
+    state = _state(request, hold, has_endings=bool(ended))
+    return clip_before(causes, "".join(f" {text}" for text in (state, problem) if text)).strip()
+
+
+def _ending(request: ApprovalRequest, held: HeldObject) -> Iterator[str]:
+    if held.state == "Expired":
+        yield _EXPIRED
+        return
+    yield _CAUSES.get(held.reason, _UNKNOWN).format(
+        target=request.holdable_steps[held.step].described,
+        field=held.field or "<unknown>",
+        user=request.spec.hold_ended_by,
+    )
+    if held.reason in _BY_SYNC:
+        yield "All fields that it held now have Git's values."
+    elif held.reason not in (HoldCause.OBJECT_DELETED, HoldCause.UNDONE):
+        yield "Unless Git has the change, syncs revert it."
+
+
+def _state(request: ApprovalRequest, hold: HoldStatus, *, has_endings: bool) -> str:
+    until = format_seconds(hold.until)
+    if hold.expires_soon:
+        return f"The hold expires at {until}. Merge the change, or Git reverts it."
+    if hold.state == "Held":
+        subject = "The other changes are" if has_endings else "The change is"
+        return f"{subject} held until {until}."
+    if hold.objects:
+        return "" if has_endings else _PERSISTED
+    is_failed = request.phase is not Phase.SUCCEEDED
+    return _CAUSES[HoldCause.REQUEST_FAILED] if is_failed else "Nothing is held."

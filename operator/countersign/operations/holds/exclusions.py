@@ -1,0 +1,51 @@
+"""The fields that a hold leaves out because their values cannot last.
+
+One overwritten field ends the hold on all fields of its object, so holding such a field would put
+the others at risk. Planning decides this for each step, and stores it in ``notHeld``.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+
+from countersign.cluster.interface import JsonObject
+from countersign.operations.holds.changes import field_changes
+from countersign.operations.holds.values import Keys
+from countersign.operations.model.change import REPLICAS, keys_of
+
+_KUSTOMIZE_HASH = re.compile(r".+-[2456789bcdfghkmt]{10}")
+"""Kustomize appends ten hexadecimal digits, with g, h, k, m and t in place of 0, 1, 3, a and e."""
+_CONFIG_MAP = ("data", "binaryData", "immutable", "metadata")
+_ANNOTATIONS = ("metadata.annotations", "spec.template.metadata.annotations")
+_REASONS = {
+    REPLICAS: "an autoscaler controls the replicas",
+    **dict.fromkeys(_ANNOTATIONS, "any commit can change an annotation that a rollback restores"),
+    **dict.fromkeys(_CONFIG_MAP, "its name is generated, so a commit replaces the ConfigMap"),
+}
+
+
+def excluded_fields(
+    live: JsonObject, after: JsonObject, *, has_autoscaler: bool, restores_revision: bool
+) -> tuple[str, ...]:
+    """Return the fields in which a step replaces values that are not to be held."""
+    fields: tuple[str, ...] = ()
+    if has_autoscaler:
+        fields += (REPLICAS,)
+    if restores_revision:
+        fields += _ANNOTATIONS
+    if live.get("kind") == "ConfigMap" and _KUSTOMIZE_HASH.fullmatch(live["metadata"]["name"]):
+        fields += _CONFIG_MAP
+    changes = field_changes(live, after) if fields else ()
+    replaced = [change.keys for change in changes if not change.is_added]
+    return tuple(field for field in fields if any(_is_in(keys, field) for keys in replaced))
+
+
+def why_excluded(keys: Keys, excluded: Iterable[str]) -> str:
+    """Return why a path is not held; empty if it is in none of the ``excluded`` fields."""
+    return next((_REASONS[field] for field in excluded if _is_in(keys, field)), "")
+
+
+def _is_in(keys: Keys, field: str) -> bool:
+    prefix = keys_of(field)
+    return keys[: len(prefix)] == prefix
