@@ -273,7 +273,8 @@ spec:
     name: overwritten
   - expression: '[object.metadata.managedFields.filter(e, e.manager == request.options.fieldManager
       && has(e.time)) .map(e, timestamp(e.time))].map(times, variables.fields .filter(f,
-      size(times) == 0 || times.exists(t, t >= timestamp(f[3]))).map(f, f[4]))[0]'
+      size(times) == 0 ? size(variables.reverted) > 0 : times.exists(t, t >= timestamp(f[3]))).map(f,
+      f[4]))[0]'
     name: expired
   - expression: variables.overwritten + variables.expired
     name: endedDirectly

@@ -162,7 +162,10 @@ def message_about(item: News, request: ApprovalRequest, action: str, now: dateti
     message = _notification(_STEPS[item.kind], item.name, request, action, now)
     hold = request.status.hold
     if item.kind in (NewsKind.HOLD_EXPIRING, NewsKind.HOLD_LOST) and hold is not None:
-        return message.model_copy(update={"message": hold.message, "expires_at": hold.until})
+        result = {"status": None, "error": None}  # That of a failed request was sent before.
+        return message.model_copy(
+            update={**result, "message": hold.message, "expires_at": hold.until}
+        )
     if item.kind is NewsKind.DID_NOT_HELP:
         error = one_line(request.why_no_help or "")
         return message.model_copy(update={"status": NotificationStatus.FAILED, "error": error})

@@ -13,6 +13,7 @@ from countersign.client import split_steps
 from countersign.lifecycle.approval import transitions
 from tests.support.cluster.audit_trail import OPERATOR
 from tests.support.cluster.caller import FORMS, place
+from tests.support.cluster.holds import argo_cd_applies, held, in_git, outcome, sync
 from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.steps import partial_repair, steps
 from tests.support.cluster.team import Team
@@ -101,6 +102,31 @@ def test_the_operator_of_0_4_0_executes_no_part_of_an_action_that_deletes_stuck_
     assert [request["status"]["phase"] for request in ended.values()] == ["Failed"] * 2
     assert team.get("StatefulSet", "db")["metadata"]["generation"] == 1
     assert team.get("Pod", "db-0")["metadata"]["uid"] == stuck["metadata"]["uid"]
+
+
+def test_the_operator_of_0_4_0_does_not_hold_replicas_that_the_plan_leaves_out(upgraded):
+    team = Team.new(upgraded, "all")
+    sync(team, in_git(QUEUE="old"))
+    team.kubectl("autoscale", "deployment/web", "--min=1", "--max=5")
+    team.propose("fix", **steps(QUEUE, SCALE, hold="1h"))
+    assert team.planned("fix")["plan"]["steps"][-1]["notHeld"] == ["spec.replicas"]
+    with upgraded.operators_stopped(), released.operator(upgraded, "0.4.0"):
+        team.approve("fix")
+        assert team.ended("fix", recorded=False)["phase"] == "Failed"
+    assert team.get("Deployment", "web")["metadata"]["generation"] == 1
+
+
+@pytest.mark.parametrize("release", ["0.3.0", "0.4.0"])
+def test_the_loss_of_a_hold_that_an_earlier_operator_began_is_announced(upgraded, release):
+    team = Team.new(upgraded, "all")
+    argo_cd_applies(team, in_git())
+    with upgraded.operators_stopped(), released.operator(upgraded, release):
+        held(team, "fix", SCALE)
+    assert argo_cd_applies(team, in_git())["spec"]["replicas"] == 2
+    assert argo_cd_applies(team, in_git(3))["spec"]["replicas"] == 3
+    assert outcome(team, "fix") == "Superseded"
+    assert team.request("fix")["status"]["hold"]["objects"][0]["reason"] == "FieldSynced"
+    team.assert_event("fix", "HoldSuperseded")
 
 
 def test_a_request_that_0_3_0_planned_keeps_its_rollback(upgraded):

@@ -18,9 +18,9 @@ from tests.support.cluster.holds import (
     sync,
     values,
 )
-from tests.support.cluster.steps import FAILING_ROLLOUT, steps
+from tests.support.cluster.steps import FAILING_ROLLOUT, partial_repair, steps
 from tests.support.eventually import eventually
-from tests.support.objects.workloads import autoscaler, config_map
+from tests.support.objects.workloads import config_map
 
 V1, V2 = "example/web:1", "example/web:2"
 SET_IMAGE = f"kubectl set image deployment/web main={V2}"
@@ -43,7 +43,7 @@ def announcements(team, name):
 
 def test_an_autoscaler_does_not_end_the_hold_on_an_image(team):
     sync(team)
-    team.create(autoscaler("web", 1, 5))
+    team.kubectl("autoscale", "deployment/web", "--min=1", "--max=5")
     team.propose("alone", **steps(scale(2), hold="1h"))
     assert "an autoscaler controls the replicas" in team.ended("alone")["message"]
 
@@ -61,7 +61,7 @@ def test_an_autoscaler_does_not_end_the_hold_on_an_image(team):
 def test_a_request_does_not_fail_when_a_sync_reverts_a_field_that_is_left_out(team):
     sync(team)
     team.settled()
-    team.create(autoscaler("web", 1, 5))
+    team.kubectl("autoscale", "deployment/web", "--min=1", "--max=5")
     gate = "kubectl wait --for=create configmap/gate --timeout=60s"
     team.propose("fix", **steps(scale(2), gate, SET_IMAGE, hold="1h"))
     team.planned("fix")
@@ -188,3 +188,12 @@ def test_a_loss_during_the_execution_is_announced(team):
     team.kubectl("label", "configmap/settings", f"{HELD}-")
     team.create(config_map("gate"))
     assert "a write removed the label" in announcements(team, "fix")[0]
+
+
+def test_a_change_that_the_rollback_spares_stays_held(team):
+    spec = partial_repair(team)
+    git = {**in_git(), "spec": team.get("Deployment", "web")["spec"]}
+    sync(team, git)
+    status = held(team, "fix", **spec)
+    assert (status["phase"], status["hold"]["state"]) == ("Failed", "Held")
+    assert '"cpu": "10m"' in json.dumps(sync(team, git)["spec"])

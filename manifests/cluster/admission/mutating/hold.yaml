@@ -198,12 +198,12 @@ spec:
       !(variables.fields[i][1] == 'present' && type(variables.values[0][i].at) == map)).map(i, variables.fields[i])
   - name: overwritten
     expression: (variables.edited + variables.committed).map(f, f[4])
-  # CEL has no clock, but the API server has just put the time of this write into managedFields.
+  # CEL has no clock, but the API server has just put the time of this write into managedFields, unless it changes nothing.
   - name: expired
     expression: >-
       [object.metadata.managedFields.filter(e, e.manager == request.options.fieldManager && has(e.time))
       .map(e, timestamp(e.time))].map(times, variables.fields
-      .filter(f, size(times) == 0 || times.exists(t, t >= timestamp(f[3]))).map(f, f[4]))[0]
+      .filter(f, size(times) == 0 ? size(variables.reverted) > 0 : times.exists(t, t >= timestamp(f[3]))).map(f, f[4]))[0]
   - name: endedDirectly
     expression: variables.overwritten + variables.expired
   - name: endedInTurn

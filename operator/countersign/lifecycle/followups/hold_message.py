@@ -25,8 +25,14 @@ _CAUSES: dict[str | None, str] = {
     HoldCause.UNDONE: f"{_ENDED}: the change was undone.",
 }
 _BY_SYNC = (HoldCause.FIELD_SYNCED, HoldCause.PARTNER_SYNCED, HoldCause.TOO_LARGE)
-_UNKNOWN = f"{_ENDED}: the cause was not recorded."
-_EXPIRED = "The hold has expired, so the next sync applies the values in Git."
+_WITHOUT_CAUSE = {
+    "Expired": "The hold has expired, so the next sync applies the values in Git.",
+    "Superseded": (
+        "A held field, or one that depends on it, was changed, so the hold has ended. Git's values "
+        "apply from the next sync."
+    ),
+    "Ended": "Nothing is held: the change was undone, or the hold was removed from the object.",
+}
 _PERSISTED = "Git no longer reverts the change, so the hold has ended."
 
 
@@ -44,10 +50,10 @@ def hold_message(request: ApprovalRequest, hold: HoldStatus, problem: str) -> st
 
 
 def _ending(request: ApprovalRequest, held: HeldObject) -> Iterator[str]:
-    if held.state == "Expired":
-        yield _EXPIRED
+    if held.reason not in _CAUSES:
+        yield _WITHOUT_CAUSE[held.state]
         return
-    yield _CAUSES.get(held.reason, _UNKNOWN).format(
+    yield _CAUSES[held.reason].format(
         target=request.holdable_steps[held.step].described,
         field=held.field or "<unknown>",
         user=request.spec.hold_ended_by,

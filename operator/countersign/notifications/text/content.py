@@ -49,7 +49,7 @@ class ChatLine:
 
 
 def asks_for_approval(message: Notification) -> bool:
-    if message.phase is Phase.SUCCEEDED:  # What expires soon is its hold.
+    if message.phase.terminal:  # What expires soon is its hold.
         return False
     return message.step in (NotificationStep.SIGNATURE_WANTED, NotificationStep.EXPIRING_SOON)
 
