@@ -1,9 +1,10 @@
-"""Random writes to a held object and to a twin without a hold keep the four rules of holds.
+"""Random writes to a held object and to a twin without a hold keep the five rules of holds.
 
 1. A hold never breaks a write.
 2. It keeps only the approved value against the one that it replaced.
 3. It leaves nothing behind.
 4. It is visible.
+5. It lasts while Git is unchanged, whenever a sync read the object, or says that it ended.
 
 `make test-twin SEED=1000 COUNT=200` tries other sequences.
 """
@@ -26,9 +27,16 @@ from tests.support.cluster.steps import steps
 from tests.support.cluster.team import TERMINAL, Team
 from tests.support.eventually import eventually
 from tests.twin.comparisons import COUNT, FIRST, SEEDS, serve_widgets
+from tests.twin.holds.endings import Ending
 from tests.twin.holds.manifests import Subject
 from tests.twin.holds.pair import OURS, TWIN, WRITERS, Pair, comparable
-from tests.twin.holds.rules import BrokenRuleError, Holds
+from tests.twin.holds.rules import BrokenRuleError, Delay, Holds, differing
+from tests.twin.holds.syncs import (
+    Patch,
+    client_side_patch,
+    differs_client_side,
+    differs_server_side,
+)
 from tests.twin.twins import grant_nodes_and_widgets
 
 WRITES = 10
@@ -44,11 +52,13 @@ class Sequence:
     def __init__(self, team: Team, seed: int) -> None:
         self.chance = chance = random.Random(f"holds {seed}")
         self.subject = Subject.random(chance)
-        self.pair = Pair(team, self.subject, chance.choice(list(WRITERS)))
+        weights = [4 if writer == "Argo CD, client-side" else 1 for writer in WRITERS]
+        self.pair = Pair(team, self.subject, chance.choices(list(WRITERS), weights)[0])
         self.focus = self.subject.focus(chance)
         self.holds = Holds(sees_merges=self.pair.writer != "Helm, client-side")
         self.commits, self.approved, self.kept = [], {}, None
-        self.has_written = False
+        self.has_written = self.is_skipped = False
+        self.delay, self.endings = Delay(), []
         self.log = [f"{self.subject.kind} by {self.pair.writer}"]
         self.counts = Counter()
 
@@ -64,25 +74,36 @@ class Sequence:
         writes |= {self.edit: 1, self.release: 1, self.expire: 0.5, self.unheld_request: 1}
         if self.subject.kind == "Deployment":
             writes |= {self.undo: 2, self.held_rollback: 1}
-        chosen = chance.choices(list(writes), weights=list(writes.values()), k=WRITES)
-        for write in (self.request, *chosen):
-            pair.settle()
+        writes |= {self.quick_fix: 2, self.late_sync: 0 if pair.is_server_side else 6}
+        for write in (
+            chance.choice((self.request, self.request, self.quick_fix)),
+            *self._some(writes, WRITES),
+        ):
             self._check_after(write)
         while self.holds.by_name:
             self.release()
-        self._check_after(self.sync)
+        self._check_after(lambda: self.sync(may_skip=False))
+        for ending in self.endings:
+            if ending.is_reverted:
+                ending.check(pair.team, outcome(pair.team, ending.request))
+
+    def _some(self, weights, count: int) -> list:
+        return self.chance.choices(list(weights), weights=list(weights.values()), k=count)
 
     def _check_after(self, write) -> None:
+        self.pair.settle()
         self.kept = None
         write()
         self.counts["writes"] += 1
         if not self.pair.has_valid_bookkeeping():
             raise BrokenRuleError("1: last-applied-configuration is invalid", "")
-        self.holds.check_listed(listed := self.pair.listed())
-        if self.kept is None:  # It was no sync.
+        self.holds.check_listed(listed := self._listed())
+        if self.kept is None:  # It was no sync of the present object.
             return
         if bool(self.kept) != bool(listed) and (self.kept or self.holds.sees_merges):
             raise BrokenRuleError("4: holds does not list what is kept", f"{self.kept}, {listed}")
+        if self.is_skipped:  # Rule 3 applies once the controller has synced.
+            return
         if not listed and self.pair.marks() and not self.has_written:
             # On purpose: a client-side apply without a difference sends nothing, so the operator
             # removes the marks of a hold that a user has overwritten.
@@ -91,32 +112,94 @@ class Sequence:
         if not listed and (marks := self.pair.marks()):
             raise BrokenRuleError("3: marks are left behind", str(marks))
 
+    def _listed(self) -> set[str]:
+        listed = self.pair.listed()
+        for ending in self.endings:
+            ending.after_listing(listed, len(self.commits))
+        return listed
+
     # --- Git ----------------------------------------------------------------------------------
 
     def commit(self) -> None:
         self.sync(self._change(self.commits[-1]))
 
     def merge(self) -> None:
+        self.sync(self._merged())
+
+    def _merged(self):
         """Git gets some or all of the approved values."""
-        self.sync({keys: new for keys, new in self.approved.items() if self.chance.random() < 0.7})
+        return {keys: new for keys, new in self.approved.items() if self.chance.random() < 0.7}
+
+    def quick_fix(self) -> None:
+        """A fix is merged and reverted while self-heal waits for its backoff."""
+        self._check_after(self.request)
+        self.sync(self.approved)
+        self.revert()
 
     def revert(self) -> None:
         last, earlier = self.commits[-1], self.commits[-2:][0]
         self.sync({keys: value for keys, value in earlier.items() if last[keys] != value})
 
-    def sync(self, change=None) -> None:
+    def sync(self, change=None, *, may_skip: bool = True) -> None:
         pair, git = self.pair, self.commits[-1] | (change or {})
         self.log.append(f"sync {change or ''}")
+        if may_skip and self._skips(git):
+            self._finish_sync(git, None, Delay())
+        else:
+            self._finish_sync(git, lambda: pair.sync(OURS, git), Delay())
+
+    def late_sync(self) -> None:
+        """Other writes come between the read and the patch. Commits wait for the next sync."""
+        pair, chance = self.pair, self.chance
+        change = chance.choice(({}, {}, self._change(self.commits[-1]), self._merged()))
+        git = self.commits[-1] | change
+        self.log.append(f"a sync reads {change or ''}")
+        if self._skips(git):
+            self._finish_sync(git, None, Delay())
+            return
+        patch, self.delay = client_side_patch(pair, git), Delay()
+        writes = {self.request: 8, self.release: 2, self.unheld_request: 1, self.edit: 1}
+        writes |= {self.held_rollback: 1} if self.subject.kind == "Deployment" else {}
+        for write in self._some(writes, chance.choice((1, 1, 2))):
+            self._check_after(write)
+        self.log.append(f"the sync patches {json.dumps(patch and patch.body)}")
+        self._finish_sync(git, lambda: patch and patch.send(pair), self.delay)
+        self.counts["late patches"] += patch is not None
+        self.kept = None
+        if following := chance.choice((self.sync, self.sync, self.commit, self.merge, None)):
+            self._listed()
+            following()
+
+    def _skips(self, git) -> bool:
+        """Argo CD syncs without a difference only for a user, or because another object has one."""
+        pair = self.pair
+        if not pair.writer.startswith("Argo CD") or self.chance.random() < 0.25:
+            return False
+        pair.settle()
+        if pair.is_server_side:
+            return not differs_server_side(pair, git)
+        return not differs_client_side(pair, client_side_patch(pair, git))
+
+    def _finish_sync(self, git, write, delay: Delay) -> None:
+        """Without a write, the sync is skipped. A hold must notice a merge all the same."""
+        pair, in_git = self.pair, comparable(self.subject.manifest(OURS, git))
         if pair.sync(TWIN, git):
             self.log.append("  is invalid without a hold")
             return
-        before = pair.written_by_git()
-        self._accepted(lambda: pair.sync(OURS, git))
-        self.has_written = WRITERS[pair.writer][1] or pair.written_by_git() != before
-        self.commits += [git] if change else []
-        in_git = comparable(self.subject.manifest(OURS, git))
-        self.kept = self.holds.after_sync(pair.values(OURS), pair.values(TWIN), in_git)
-        self.counts["syncs in which a value was kept"] += bool(self.kept)
+        before, twin, self.is_skipped = pair.written_by_git(), pair.values(TWIN), write is None
+        if self.is_skipped:
+            self.log.append("  is skipped")
+            self.counts["skipped syncs"] += 1
+            self.holds.skipped(twin, in_git)
+        else:
+            self._accepted(write)
+            self.holds.unapplied.clear()
+        self.has_written = pair.is_server_side or pair.written_by_git() != before
+        self.commits += [git] if git != self.commits[-1] else []
+        self.kept = self.holds.after_sync(ours := pair.values(OURS), twin, in_git, delay)
+        self.counts["syncs in which a value was kept"] += bool(self.kept - delay.changed)
+        for ending in self.endings:
+            ending.after_sync(ours, len(self.commits))
 
     # --- Users --------------------------------------------------------------------------------
 
@@ -140,18 +223,28 @@ class Sequence:
     # --- Requests -----------------------------------------------------------------------------
 
     def request(self, hold: str | None = "1h") -> str | None:
-        change = self._change(self.commits[-1])
-        patch = self.subject.patch(change)
+        change, patches = {}, []
+        for _ in range(self.chance.choice((1, 1, 1, 2, 3))):
+            change |= (step := self._change(self.commits[-1] | change))
+            patches.append(self.subject.patch(step))
         target = f"{self.subject.kind.lower()}/{OURS} --type={self.pair.form}"
-        action = f"kubectl patch {target} -p {shlex.quote(json.dumps(patch))}"
+        actions = [f"kubectl patch {target} -p {shlex.quote(json.dumps(p))}" for p in patches]
         self.approved |= change
-        return self._execute(action, hold, lambda: self.pair.edit(TWIN, patch))
+        live = self.pair.get(OURS)
+        name = self._execute(actions, hold, lambda: any(self.pair.edit(TWIN, p) for p in patches))
+        if name:
+            before, after, paths = comparable(live), self.pair.values(OURS), set()
+            for patch in patches[:-1]:
+                live = Patch(patch, self.pair.form).applied_to(live, self.pair)
+                paths |= differing(before, comparable(live)) & differing(comparable(live), after)
+            self.holds.rewritten(name, paths, before, after)
+        return name
 
     def unheld_request(self) -> None:
         self.request(hold=None)
 
     def held_rollback(self) -> None:
-        self._execute(f"kubectl rollout undo deployment/{OURS}", "1h", self.pair.copy_template)
+        self._execute([f"kubectl rollout undo deployment/{OURS}"], "1h", self.pair.copy_template)
 
     def expire(self) -> None:
         if name := self.request(hold="3s"):
@@ -169,11 +262,11 @@ class Sequence:
             outcome(team, name)
             self.holds.end(name)
 
-    def _execute(self, action, hold, follow) -> str | None:
+    def _execute(self, actions, hold, follow) -> str | None:
         team, name = self.pair.team, f"request-{len(self.log)}"
-        self.log.append(f"{name} with hold {hold}: {action}")
+        self.log.append(f"{name} with hold {hold}: {'; '.join(actions)}")
         spec = {"hold": hold} if hold else {}
-        team.propose(name, **steps(action), verify={"enabled": False}, **spec)
+        team.propose(name, **steps(*actions), verify={"enabled": False}, **spec)
         status = team.when(name, lambda status: "plan" in status or status.get("phase") in TERMINAL)
         if "plan" not in status:
             self.log.append(f"  {status['message']}")
@@ -186,19 +279,27 @@ class Sequence:
         warnings = status["plan"].get("warnings", [])
         self.log += (f"  {warning}" for warning in warnings)
         assert status["phase"] == "Succeeded", status["message"]
+        self.delay.has_request = True
         for ended, is_certain in self._follow(before, follow).items():
             has_ended = is_certain or ended not in self.pair.listed()
             if has_ended and not re.search(rf"/{ended}\b", str(warnings)):
                 raise BrokenRuleError("4: a plan does not name the hold that it ends", ended)
-        if hold is None:
-            return None
+        if hold is not None:
+            self._start_hold(name, hold, before, warnings, is_rollback="undo" in actions[0])
+        return name
+
+    def _start_hold(self, name, hold, before, warnings, *, is_rollback: bool) -> None:
         self.counts["holds"] += 1
         if not self.holds.sees_merges and RELEASE_AFTER_MERGE not in str(warnings):
             raise BrokenRuleError("4: the plan does not say that a merge goes unnoticed", "")
+        if is_rollback:  # Its other fields are promised all the same.
+            warnings = [w for w in warnings if not re.search(r"cannot keep \S*annotations", w)]
         is_doubtful = any(words in str(warnings) for words in ("cannot keep", "may not be"))
-        facts = {"is_promised": hold == "1h" and not is_doubtful, "is_rollback": "undo" in action}
+        facts = {"is_promised": hold == "1h" and not is_doubtful, "is_rollback": is_rollback}
         self.holds.start(name, before, self.pair.values(OURS), **facts)
-        return name
+        if (started := self.holds.by_name[name]).is_promised:
+            values = {path: new for path, (_, new) in started.fields.items()}
+            self.endings.append(Ending(name, values))
 
     # --- Both objects -------------------------------------------------------------------------
 
@@ -215,9 +316,11 @@ class Sequence:
         twin_before = self.pair.values(TWIN)
         if write():
             raise DivergedError
-        return self.holds.written(
-            before, self.pair.values(OURS), twin_before, self.pair.values(TWIN)
-        )
+        ours = self.pair.values(OURS)
+        self.delay.changed |= differing(before, ours)
+        for ending in self.endings:
+            ending.after_write(ours)
+        return self.holds.written(before, ours, twin_before, self.pair.values(TWIN))
 
     def _accepted(self, write) -> None:
         """Check rule 1: a write that is rejected must also be rejected without the hold."""
@@ -253,7 +356,7 @@ def compare(cluster, seed) -> tuple[Counter, str]:
     return sequence.counts + Counter({f"sequences {result}": 1}), "" if details is None else report
 
 
-@pytest.mark.timeout(300 + 10 * COUNT)
+@pytest.mark.timeout(300 + 20 * COUNT)
 def test_random_writes_keep_the_rules_of_holds(cluster, operator, capsys):
     serve_widgets(cluster)
     with ThreadPoolExecutor(6) as pool:
@@ -265,4 +368,5 @@ def test_random_writes_keep_the_rules_of_holds(cluster, operator, capsys):
             print(f"{count:6} {what}")
     if any(reports):
         pytest.fail("\n\n".join(filter(None, reports)), pytrace=False)
-    assert total["syncs in which a value was kept"] or COUNT < 10
+    for what in ("syncs in which a value was kept", "late patches", "skipped syncs"):
+        assert total[what] or COUNT < 10, f"no {what}"

@@ -22,6 +22,7 @@ WRITERS = {
     "Helm, client-side": ("helm-controller", False),
     "Helm, server-side": ("helm-controller", True),
 }
+_MARKER = "countersign.dev/hold-marker."
 _NOT_COMPARED = (STAMP, HOLD, HELD, HOLD_ENDED, LAST_APPLIED, "deployment.kubernetes.io/revision")
 _PLUGIN = threading.Lock()
 """The plugin runs in this process, and redirects its standard output."""
@@ -55,9 +56,9 @@ class Pair:
         answer = self.team.by("admin").apply(manifest, self.team.namespace, manager, force="true")
         return answer.message if answer.is_refusal else None
 
-    def edit(self, name: str, patch: Any, form: str = "") -> str | None:
+    def edit(self, name: str, patch: Any, form: str = "", manager: str = "user") -> str | None:
         path, form = place(self.subject.kind, self.team.namespace, name), form or self.form
-        answer = self.team.by("admin").ask("PATCH", path, patch, FORMS[form], fieldManager="user")
+        answer = self.team.by("admin").ask("PATCH", path, patch, FORMS[form], fieldManager=manager)
         return answer.message if answer.is_refusal else None
 
     def copy_template(self) -> str | None:
@@ -92,7 +93,7 @@ class Pair:
         metadata = self.get(OURS)["metadata"]
         texts = {**metadata.get("labels", {}), **metadata.get("annotations", {})}
         in_last_applied = [LAST_APPLIED] if HOLD in texts.get(LAST_APPLIED, "") else []
-        return [key for key in (HELD, HOLD) if key in texts] + in_last_applied
+        return [key for key in texts if key in (HELD, HOLD) or _MARKER in key] + in_last_applied
 
     def has_valid_bookkeeping(self) -> bool:
         try:
@@ -100,6 +101,14 @@ class Pair:
         except ValueError:
             return False
         return True
+
+    @property
+    def manager(self) -> str:
+        return WRITERS[self.writer][0]
+
+    @property
+    def is_server_side(self) -> bool:
+        return WRITERS[self.writer][1]
 
     @property
     def form(self) -> str:
@@ -112,5 +121,5 @@ def comparable(body: JsonObject) -> dict[str, Any]:
     return {
         path: value
         for path, value in leaves(content).items()
-        if not path.endswith((*_NOT_COMPARED, "abels app"))
+        if not path.endswith((*_NOT_COMPARED, "abels app")) and _MARKER not in path
     }

@@ -22,6 +22,24 @@ def differing(one: Values, other: Values) -> set[str]:
 
 
 @dataclass
+class Delay:
+    """What happened between the read of a client-side sync and its patch.
+
+    The twin's sync has no delay, so that the twin always shows what Git has.
+    """
+
+    changed: set[str] = field(default_factory=set)
+    has_request: bool = False
+
+    def hides(self, path: str) -> bool:
+        """Whether the patch may not show what Git has in a field.
+
+        On purpose: a patch that is older than the write of a request is no evidence of a merge.
+        """
+        return self.has_request or path in self.changed
+
+
+@dataclass
 class Hold:
     """``fields`` has the replaced values and the approved one, as long as they may be kept."""
 
@@ -61,6 +79,8 @@ class Holds:
     diverged: set[str] = field(default_factory=set)
     synced: Values = field(default_factory=dict)
     git: Values = field(default_factory=dict)
+    unapplied: set[str] = field(default_factory=set)
+    """Fields that users and requests have changed since the controller last wrote."""
 
     def written(
         self, before: Values, after: Values, twin_before: Values, twin: Values
@@ -70,6 +90,7 @@ class Holds:
         Returns the promised holds that it can end, each with whether that is certain.
         """
         changed = differing(before, after)
+        self.unapplied |= changed
         self.diverged |= changed ^ differing(twin_before, twin)
         self.diverged |= changed & (before.keys() ^ twin_before.keys())
         ended = {}
@@ -84,9 +105,12 @@ class Holds:
     def start(self, name: str, before: Values, after: Values, **facts: bool) -> None:
         fields = {}
         for path in differing(before, after):
+            if facts["is_rollback"] and "metadata annotations" in path:
+                continue  # On purpose: a chart's checksum changes with unrelated commits.
             earlier = [hold.fields[path] for hold in self.by_name.values() if path in hold.fields]
             replaced = [before.get(path), *(value for old, _ in earlier for value in old)]
-            if earlier and not self.sees_merges:
+            is_missed = any(path in h.merged & h.fields.keys() for h in self.by_name.values())
+            if is_missed or (earlier and not self.sees_merges):
                 facts["is_promised"] = False  # The earlier hold may have missed a merge.
             # An added field is not in Git, and a field that is back at Git's value needs no hold.
             if path in before and after.get(path) not in (self.synced.get(path), *replaced):
@@ -100,6 +124,22 @@ class Holds:
         if any(map(hold.is_related, unheld)) or not fields:
             hold.is_promised = False
 
+    def rewritten(self, name: str, paths: set[str], before: Values, after: Values) -> None:
+        """Record the fields that several steps of one request have changed.
+
+        Each step counts as a write. It can take a field from another hold, or hold one that an
+        earlier step has added, although the request as a whole replaces nothing there.
+        """
+        self.unapplied |= paths
+        own = self.by_name.get(name)
+        others = [hold for hold in self.by_name.values() if hold is not own]
+        for path in paths:
+            earlier = [v for hold in others if path in hold.fields for v in hold.fields[path][0]]
+            if own and path not in own.fields and (earlier or path not in before):
+                own.fields[path], own.is_promised = (earlier, after.get(path)), False
+            for hold in others:
+                hold.is_promised &= not hold.is_related(path)
+
     def end(self, name: str) -> None:
         """A hold that took over fields of an earlier one ends that one too."""
         fields = self.by_name.pop(name).fields
@@ -107,8 +147,17 @@ class Holds:
             if any(map(hold.is_related, fields)):
                 hold.is_promised = False
 
-    def after_sync(self, ours: Values, twin: Values, git: Values) -> set[str]:
-        """Check rule 2. Returns the fields that were kept."""
+    def skipped(self, twin: Values, git: Values) -> None:
+        """Argo CD owns only what it has applied, and removes nothing else, also without a hold."""
+        changed = differing(self.git, git)
+        inside = {p for p in {*twin, *self.synced} if any(_is_inside(p, own) for own in changed)}
+        self.diverged |= self.unapplied | changed | inside
+
+    def after_sync(self, ours: Values, twin: Values, git: Values, delay: Delay) -> set[str]:
+        """Check rules 2 and 5. Returns the fields that were kept."""
+        rule = "2: a promised value was not kept"
+        if git == self.git:
+            rule = "5: a sync of the same revision reverted a held value"
         moved, self.synced, self.git = differing(self.synced, twin), twin, git
         for hold in self.by_name.values():
             merged = {path for path, (_, new) in hold.fields.items() if twin.get(path) == new}
@@ -121,11 +170,12 @@ class Holds:
             if is_partly_removed or any(map(hold.is_related, moved - merged)):
                 hold.is_promised = False
             for path, (replaced, _) in list(hold.fields.items()):
-                if twin.get(path) not in replaced and (self.sees_merges or path not in merged):
+                is_seen = not delay.hides(path) and (self.sees_merges or path not in merged)
+                if is_seen and twin.get(path) not in replaced:
                     del hold.fields[path]
             hold.is_promised &= bool(hold.fields.keys() - merged)
         kept = differing(ours, twin) - (self.diverged - git.keys())
-        for path in sorted(kept):
+        for path in sorted(kept - delay.changed):
             allowed = (hold.fields[path] for hold in self.by_name.values() if path in hold.fields)
             if not any(twin.get(path) in old and ours.get(path) == new for old, new in allowed):
                 details = f"{path} is {ours.get(path)!r}, and {twin.get(path)!r} in the twin"
@@ -133,7 +183,7 @@ class Holds:
         for name, hold in self.by_name.items():
             lost = [path for path, (_, new) in hold.fields.items() if ours.get(path) != new]
             if hold.is_promised and lost:
-                raise BrokenRuleError("2: a promised value was not kept", f"{name}: {lost}")
+                raise BrokenRuleError(rule, f"{name}: {lost}")
         return kept
 
     def check_listed(self, listed: set[str]) -> None:
