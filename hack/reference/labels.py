@@ -102,7 +102,18 @@ KEYS = (
         set_by="the API server and the operator",
         example="6f1c2a9e-52b7-4c0d-9a41-3e8d7b05c6f2=Persisted",
         description="How the last holds on the object ended, newest first and separated by commas. "
-        "The operator copies the outcome into the request.",
+        "A second entry for a request, `UID=REASON:PATH`, has the [cause](holds.md#announcements). "
+        "The operator copies both into the request.",
+    ),
+    Key(
+        Section.ANNOTATIONS,
+        "hold-marker.",
+        used_on="held objects that Argo CD applies client-side",
+        set_by="the API server",
+        example='""',
+        description="The prefix of an empty annotation, which a number follows. It shows whether "
+        "Argo CD has [read the latest change](../concepts/decisions/0021-holds.md#decision). It is "
+        "also listed in `last-applied-configuration`, so Argo CD's diff shows it.",
     ),
     Key(
         Section.ANNOTATIONS,

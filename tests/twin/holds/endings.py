@@ -38,7 +38,7 @@ class Ending:
         if state == "Persisted" and self.is_reverted_by_same_revision:
             raise BrokenRuleError("5: the same revision reverted a Persisted hold", self.request)
         hold = team.request(self.request)["status"]["hold"]
-        # On purpose: an undo posts no warning. Its plan names the hold that it ends.
+        # On purpose: an undo posts no warning.
         if state != "Persisted" and hold["objects"][0].get("reason") != "Undone":
             try:
                 eventually(lambda: self._has_warning(team), what="a Warning Event")
