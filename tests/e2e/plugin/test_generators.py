@@ -15,6 +15,8 @@ from countersign.cli.plugin.options import ClusterOptions
 from countersign.client.errors import ClientError
 from countersign.client.proposing import generator_command
 from countersign.client.steps import ProposedStep
+from countersign.operations.model.operation import Operation
+from countersign.parsing.runbook import parse_step
 from devcluster import Cluster
 from tests.support.cluster.team import Team
 from tests.support.for_each import for_each
@@ -100,6 +102,38 @@ def test_an_object_of_an_earlier_step_can_be_exposed_and_autoscaled(team: Team) 
     for other in ("deployment other", "replicaset api", "deployment api -n default"):
         with pytest.raises(ClientError, match="not found"):
             generate(team, f"expose {other}", earlier)
+
+
+def applying(team: Team, port: int) -> ProposedStep:
+    file = generate(team, f"create deployment api --image a -r 0 --port {port}").file
+    return ProposedStep.applying([file], team.namespace)
+
+
+@pytest.mark.parametrize("ports", [[81], [81, 80]])
+@pytest.mark.parametrize("verb", ["create", "apply"])
+def test_expose_sees_what_an_apply_keeps(team: Team, verb: str, ports: list[int]) -> None:
+    team.kubectl(verb, "-f", "-", input=applying(team, 80).files[0].text)
+    team.kubectl("label", "deploy/api", "team=shop")
+    earlier = [applying(team, port) for port in ports]
+    proposed = generate(team, "expose deploy/api", earlier)
+    for step in earlier:
+        team.kubectl("apply", "-f", "-", input=step.files[0].text)
+    assert proposed.file.text == generate(team, "expose deploy/api").file.text
+
+
+def test_expose_does_not_use_a_deleted_unreadable_or_outdated_object(team: Team) -> None:
+    def before_apply(command: str) -> list[ProposedStep]:
+        operation = parse_step(f"kubectl {command}")
+        assert isinstance(operation, Operation)
+        return [ProposedStep.of(operation), apply]
+
+    apply, expose = applying(team, 81), "expose deploy/api"
+    new = generate(team, expose, [apply])
+    team.kubectl("create", "-f", "-", input=applying(team, 80).files[0].text)
+    assert generate(team, expose, [apply], user="stranger") == new
+    assert generate(team, expose, before_apply("delete deploy/api")) == new
+    with pytest.raises(ClientError, match="An earlier step changes"):
+        generate(team, expose, before_apply("label deploy/api team=shop"))
 
 
 def test_several_objects_can_be_autoscaled(team: Team) -> None:

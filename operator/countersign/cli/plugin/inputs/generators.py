@@ -51,20 +51,39 @@ def generate(
     flags = [_with_home(*flag) for flag in command.flags]
     files_read = tuple(dict.fromkeys(_files(flags)))
     chosen = command.namespace or where.namespace
+    connection = [*where.connection_flags(), *([("namespace", chosen)] if chosen else [])]
     if name in ("autoscale", "expose"):
-        # An autoscaler takes only the name from its target.
-        steps = [step for step in earlier if step.files or name == "expose"]
-        if target := NamedObjects(arguments, chosen).manifest_in(steps):
+        named = NamedObjects(arguments, chosen)
+        if name == "expose":
+            target = named.after_applying(earlier, lambda manifest: _live(manifest, connection))
+        else:  # An autoscaler takes only the name from its target.
+            target = named.manifest_in([step for step in earlier if step.files])
+        if target:
             arguments, stdin = ["--filename=-"], json.dumps(target)
     if name == "create configmap":  # Otherwise, a default in kuberc could name other files.
         flags += [(flag, "") for flag in _FILE_FLAGS]
-    flags += [*where.connection_flags(), *([("namespace", chosen)] if chosen else [])]
+    flags += connection
     words = [*name.split(), "--dry-run=client", "--output=json", *arguments]
     words += [f"--{flag}={value}" for flag, value in flags]
     words += ["--", *command.after_dashes] if command.after_dashes else []
     output = kubectl.output_of(words, f"get a manifest from kubectl {name}", stdin=stdin)
     file = ManifestFile(f"the output of kubectl {name}", _manifest(output))
     return Generated(file, command.namespace, command.create_only, files_read)
+
+
+def _live(manifest: JsonObject, flags: Sequence[tuple[str, str]]) -> JsonObject | None:
+    """Read the object of a manifest; None if it does not exist or the user may not read it."""
+    words = ["get", "--filename=-", "--output=json", "--show-managed-fields", "--ignore-not-found"]
+    words += [f"--{flag}={value}" for flag, value in flags]
+    try:
+        output = kubectl.output_of(words, "read the object to expose", stdin=json.dumps(manifest))
+        return next(iter(json.loads(output)["items"]), None) if output.strip() else None
+    except ClientError as error:
+        if "(Forbidden)" in str(error):  # kubectl has one exit code for all errors.
+            return None
+        raise
+    except (ValueError, KeyError) as error:
+        raise ClientError("kubectl did not print the object. Check your kubectl.") from error
 
 
 def _with_home(flag: str, value: str) -> tuple[str, str]:
