@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from countersign.evidence.changed_workloads import all_affected
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
+from countersign.operations.model.change import touches
 from countersign.operations.model.plan import MAX_NAMES, Plan
 from countersign.operations.model.workloads import Endpoints
 from countersign.view.title import some
@@ -14,10 +15,31 @@ from countersign.view.title import some
 _NAMED_SERVICES = 3
 
 
-def emptied_services(plan: Plan) -> list[str]:
-    """Return the Services that lose all their ready pods, even if only between two steps."""
-    services = _services(plan).items()
-    return [name for name, steps in services if any(e.before and e.after == 0 for e in steps)]
+def emptied_services(plan: Plan) -> dict[str, bool]:
+    """Return the Services that lose all their ready pods, even if only between two steps.
+
+    The value is True if pods that become ready during an earlier check would prevent that.
+    """
+    emptied: dict[str, bool] = {}
+    for index, entry in all_affected(plan):
+        if entry.endpoints and entry.endpoints.before and entry.endpoints.after == 0:
+            emptied[entry.name] = emptied.get(entry.name, True) and _is_checked_switch(plan, index)
+    return emptied
+
+
+def _is_checked_switch(plan: Plan, index: int) -> bool:
+    """Whether a step changes the selector of a Service after a check.
+
+    Any check counts, because a plan must not reveal which pods a checked object has.
+    """
+    step = plan.steps[index]
+    rows = (plan.steps[0].waits_before, *(earlier.waits for earlier in plan.steps[:index]))
+    is_switch = step.target.kind == "Service" and touches(step.in_full, "spec.selector")
+    return is_switch and any(wait.targets for row in rows for wait in row or ())
+
+
+def _ends_with_checked_switch(plan: Plan, service: str) -> bool:
+    return _is_checked_switch(plan, max(i for i, e in all_affected(plan) if e.name == service))
 
 
 def indirect_effects(plan: Plan, language: Language) -> Iterator[Phrase]:
@@ -30,7 +52,7 @@ def indirect_effects(plan: Plan, language: Language) -> Iterator[Phrase]:
     for name, steps in list(_services(plan).items())[:_NAMED_SERVICES]:
         before, after, depends_on = steps[0].before, steps[-1].after, steps[-1].depends_on
         if before is not None:
-            yield _counts(steps[-1]).of(
+            yield _counts(steps[-1], is_checked=_ends_with_checked_switch(plan, name)).of(
                 name=name, count=before, after=after or 0, step=(depends_on or 0) + 1
             )
         elif after and depends_on is None:
@@ -40,7 +62,7 @@ def indirect_effects(plan: Plan, language: Language) -> Iterator[Phrase]:
             yield selects.of(name=name, count=after)
 
 
-def _counts(last: Endpoints) -> Phrase:
+def _counts(last: Endpoints, *, is_checked: bool) -> Phrase:
     if last.depends_on is not None:
         return Phrase(
             "{name} selects {count} ready pod before the change; afterward, that depends on "
@@ -52,6 +74,13 @@ def _counts(last: Endpoints) -> Phrase:
         return Phrase(
             "{name} selects {count} ready pod before the change, and has no selector afterward.",
             "{name} selects {count} ready pods before the change, and has no selector afterward.",
+        )
+    if is_checked:
+        return Phrase(
+            "{name} selects {count} ready pod before the change; its new selector matched "
+            "{after} when the plan was made.",
+            "{name} selects {count} ready pods before the change; its new selector matched "
+            "{after} when the plan was made.",
         )
     return Phrase(
         "{name} selects {count} ready pod before the change, and {after} afterward.",
@@ -68,7 +97,13 @@ def affected_warnings(plan: Plan, language: Language) -> Iterator[Phrase]:
             )
             yield text.of(name=name, ports=language.listed(ports))
         elif last.after == 0 and not steps[0].before and last.depends_on is None:
-            yield Phrase("{name} has no ready pod after this change.").of(name=name)
+            text = Phrase("{name} has no ready pod after this change.")
+            if _ends_with_checked_switch(plan, name):
+                text = Phrase(
+                    "{name} has no ready pod after this change unless the newly selected pods "
+                    "are ready in time."
+                )
+            yield text.of(name=name)
         if ports := last.removed_ports:
             text = Phrase("Clients can no longer reach {name} on port {ports}.")
             yield text.of(name=name, ports=language.listed(ports))

@@ -22,6 +22,10 @@ _MOST_SENTENCES, _LONGEST_COMMAND = 3, 200
 """More would push the requester's reason off the first screen of a phone."""
 _COMMAND = re.compile(r"(.*[cC]ontainers\[[^\]]*\])\.(command|args)")
 _LOSES_ALL = Phrase("{names} loses all its ready pods.", "{names} lose all their ready pods.")
+_MAY_LOSE_ALL = Phrase(
+    "{names} loses all its ready pods unless the newly selected pods are ready in time.",
+    "{names} lose all their ready pods unless the newly selected pods are ready in time.",
+)
 _TASKS = ("Pod", "Job", "CronJob")
 """New objects of these kinds exist for their command."""
 
@@ -47,8 +51,10 @@ def _dangers(plan: Plan, language: Language) -> Iterator[Phrase]:
     yield from unless_zero(more, len(risky[_MOST_SENTENCES:]))
     if plan.blast_radius is not None and plan.blast_radius.all_replicas:
         yield _without_pods(plan.blast_radius, language)
-    if services := emptied_services(plan):
-        yield _LOSES_ALL.of(count=len(services), names=some(services, language))
+    emptied = emptied_services(plan)
+    for text, is_conditional in ((_LOSES_ALL, False), (_MAY_LOSE_ALL, True)):
+        if services := [name for name in emptied if emptied[name] == is_conditional]:
+            yield text.of(count=len(services), names=some(services, language))
 
 
 def _commands(step: PlanStep) -> Iterator[Phrase]:

@@ -19,6 +19,9 @@ from tests.support.objects.builders import policy, under
 from tests.support.objects.workloads import autoscaler, config_map
 from tests.support.virtual_time import in_virtual_time
 
+CHECK = "kubectl rollout status deployment/green"
+SWITCH = """kubectl patch service web -p '{"spec":{"selector":{"app":"green"}}}'"""
+WRONG_PORT = """kubectl patch svc web -p '{"spec":{"ports":[{"port":8080,"targetPort":"x"}]}}'"""
 DRAIN = "kubectl drain node-2"
 
 
@@ -95,6 +98,37 @@ async def test_the_plan_of_a_service_counts_its_pods_before_and_after():
     assert "Service shop/web loses all its ready pods." in view.dangers
     assert "selects 3 ready pods before the change, and 0 afterward." in view.consequences
     assert harness.request.outcome == "Failed, rolled back"
+
+
+@pytest.mark.parametrize(
+    ("commands", "is_conditional"),
+    [
+        ((CHECK, SWITCH), True),
+        (("kubectl annotate configmap notes on=1", CHECK, SWITCH), True),
+        (("kubectl wait --for=condition=Ready pod -l app=green", SWITCH), True),
+        (("kubectl rollout status deployment/unrelated", SWITCH), True),
+        ((SWITCH, CHECK), False),
+        ((CHECK, WRONG_PORT), False),
+    ],
+)
+@in_virtual_time
+async def test_the_pods_of_a_new_selector_may_become_ready_during_a_check(commands, is_conditional):
+    harness = IncidentHarness(incident(), *commands)
+    await harness.break_it()
+    await harness.approve()
+    view = view_of(harness.request)
+    ending = " unless the newly selected pods are ready in time." if is_conditional else "."
+    assert f"Service shop/web loses all its ready pods{ending}" in view.dangers
+    assert ("and 0 afterward" in view.consequences) != is_conditional
+    assert ("new selector matched 0 when the plan was made" in view.consequences) == is_conditional
+
+
+@in_virtual_time
+async def test_the_warning_about_a_service_without_pods_allows_for_an_earlier_check():
+    harness = IncidentHarness(incident(state="down", fault="service", kind=Selector), CHECK, SWITCH)
+    await harness.break_it()
+    await harness.approve()
+    assert "has no ready pod after this change unless" in str(view_of(harness.request).warnings)
 
 
 @pytest.mark.parametrize("is_used", [True, False])
