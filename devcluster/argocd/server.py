@@ -31,6 +31,8 @@ class ArgoCD:
     """An Argo CD that is installed and started by `with`.
 
     It deploys as the user `account`. In its own namespace it has the Role of its manifests.
+    The application controller inherits the caller's `ARGOCD_*` environment variables, except those
+    that are set here.
     """
 
     def __init__(self, cluster: Cluster, *, account: str = "gitops", quiet: bool = False) -> None:
@@ -96,6 +98,7 @@ class ArgoCD:
             f"--metrics-port={self._ports['repo-metrics']}",
             "--disable-tls",
             "--client-ca-path=",
+            inherited={},
         )
 
     def _controller(self) -> Process:
@@ -105,9 +108,10 @@ class ArgoCD:
             "--repo-server-plaintext",
             f"--metrics-port={self._ports['metrics']}",
             "--persist-resource-health",  # so that the Application shows each object's health
+            inherited={key: os.environ[key] for key in os.environ if key.startswith("ARGOCD_")},
         )
 
-    def _component(self, name: str, *flags: str) -> Process:
+    def _component(self, name: str, *flags: str, inherited: Mapping[str, str]) -> Process:
         kubeconfig = self._cluster.service_account_kubeconfig(
             NAMESPACE, installation.SERVICE_ACCOUNT
         )
@@ -118,7 +122,9 @@ class ArgoCD:
             ARGOCD_GPG_ENABLED="false",  # no keyring to set up
             KUBECONFIG=str(kubeconfig),
         )
-        return self._cluster.process(name, [self.program, *flags, *common], env=env)
+        return self._cluster.process(
+            name, [self.program, *flags, *common], env={**inherited, **env}
+        )
 
     def _env(self, **own: str) -> Mapping[str, str]:
         git = shutil.which("git")
