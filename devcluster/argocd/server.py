@@ -108,6 +108,7 @@ class ArgoCD:
             "--repo-server-plaintext",
             f"--metrics-port={self._ports['metrics']}",
             "--persist-resource-health",  # so that the Application shows each object's health
+            "--self-heal-backoff-cap-seconds=60",  # tests do not wait for the default of 300
             inherited={key: os.environ[key] for key in os.environ if key.startswith("ARGOCD_")},
         )
 

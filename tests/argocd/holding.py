@@ -33,10 +33,11 @@ def deployed(
 def self_heals(team: Team, application: Application) -> None:
     """Wait for a self-heal that starts after this call.
 
-    The status does not show which version of an object Argo CD has compared, so this changes a
-    ConfigMap. The sync that restores it also applies each other object that is out of sync.
+    The status does not show which version of an object Argo CD has compared, so this changes the
+    ConfigMap `settings("blue")`, which must be in Git. The sync that restores it also applies all
+    other objects that are out of sync.
     """
-    team.patch("ConfigMap", "settings", {"metadata": {"labels": {"color": "red"}}})
+    team.patch("ConfigMap", "settings", {"metadata": {"labels": {"color": "red"}}}, user="gitops")
     team.becomes(
         "ConfigMap",
         "settings",

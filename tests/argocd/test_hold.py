@@ -12,12 +12,11 @@ from countersign.schema.models import format_seconds
 from countersign.schema.resources import PROTECTION_LABEL, WRITERS_ANNOTATION
 from devcluster import Cluster, OperatorProcess
 from devcluster.argocd import ArgoCD
+from tests.argocd.holding import deployed, self_heals
 from tests.argocd.syncing import ManualSync, settings
 from tests.support.cluster.caller import FORMS, place
 from tests.support.cluster.holds import (
-    HOLD,
     HOLD_ENDED,
-    LAST_APPLIED,
     held,
     in_git,
     lines,
@@ -28,7 +27,7 @@ from tests.support.cluster.holds import (
 from tests.support.cluster.plugin import People
 from tests.support.cluster.team import JsonObject, Team
 from tests.support.eventually import eventually
-from tests.support.services.gitops import Application, Repository, operation_of
+from tests.support.services.gitops import Application, Repository
 
 V1, V2 = "example/web:1", "example/web:2"
 
@@ -39,7 +38,7 @@ def test_a_hold_lasts_until_git_has_another_value_or_the_time_is_up(
 ) -> None:
     team.delete("Deployment", "web")
     team.kubectl("create", "rolebinding", "gitops-edits", "--clusterrole=edit", "--group=gitops")
-    revision = repository.commit(in_git())
+    revision = repository.commit(in_git(), settings("blue"))
     application = follow(server_side=server_side)
     application.synced(revision)
     protect(team)
@@ -56,7 +55,9 @@ def test_a_hold_lasts_until_git_has_another_value_or_the_time_is_up(
         application.when(lambda status: status["sync"]["revision"] == revision, "to compare")
 
     assert held(team, "fix", "kubectl scale deployment/web --replicas=3")["hold"]["state"] == "Held"
-    after_self_heal(team, application)
+    self_heals(team, application)
+    expected = "Synced" if server_side else "OutOfSync"
+    application.when(lambda status: status["sync"]["status"] == expected, f"to be {expected}")
     becomes(3, V1, is_held=True)
     merge(1, V2)
     becomes(3, V2, is_held=True)
@@ -97,6 +98,25 @@ def tracking(request: pytest.FixtureRequest, cluster: Cluster, argocd: ArgoCD) -
     use(None)
 
 
+def with_pod_annotation(replicas: int) -> JsonObject:
+    manifest = in_git(replicas)
+    manifest["spec"]["template"]["metadata"]["annotations"] = {"prometheus.io/scrape": "true"}
+    return manifest
+
+
+@pytest.mark.usefixtures("operator")
+@pytest.mark.parametrize("server_side", [False, True], ids=["client-side", "server-side"])
+def test_a_hold_outlasts_self_heal_with_each_tracking_method(
+    tracking: str, cluster: Cluster, repository: Repository, server_side: bool
+) -> None:
+    manifest = with_pod_annotation(1)
+    with deployed(cluster, repository, manifest, server_side=server_side) as (team, application):
+        held(team, "fix", "kubectl scale deployment/web --replicas=3")
+        self_heals(team, application)
+        live = team.get("Deployment", "web")
+        assert (values(live), lines(live)) == ((3, V1), [["spec/replicas", "1", "3"]])
+
+
 @pytest.mark.parametrize("self_heal", [True, False], ids=["self-heal", "no-self-heal"])
 @pytest.mark.parametrize("server_side", [False, True], ids=["client-side", "server-side"])
 def test_the_revert_of_a_merged_fix_is_applied(
@@ -108,9 +128,7 @@ def test_the_revert_of_a_merged_fix_is_applied(
     self_heal: bool,
 ) -> None:
     def commit(replicas: int) -> str:
-        manifest = in_git(replicas)
-        manifest["spec"]["template"]["metadata"]["annotations"] = {"prometheus.io/scrape": "true"}
-        return repository.commit(manifest)
+        return repository.commit(with_pod_annotation(replicas))
 
     team.delete("Deployment", "web")
     team.kubectl("create", "rolebinding", "gitops-edits", "--clusterrole=edit", "--group=gitops")
@@ -120,21 +138,18 @@ def test_the_revert_of_a_merged_fix_is_applied(
     labels = team.settled()["metadata"]["labels"]
     assert ("app.kubernetes.io/instance" in labels) == (tracking == "label")
 
-    [warning] = held(team, "fix", "kubectl scale deployment/web --replicas=3")["plan"]["warnings"]
-    if self_heal:
-        after_self_heal(team, application)
+    plan = held(team, "fix", "kubectl scale deployment/web --replicas=3")["plan"]
+    if server_side:
+        [warning] = plan["warnings"]
+        assert f"kubectl countersign release {team.namespace}/fix" in warning
+    else:
+        assert not plan.get("warnings")
     live = team.get("Deployment", "web")
     assert (values(live), lines(live)) == ((3, V1), [["spec/replicas", "1", "3"]])
 
     application.synced(commit(3))
-    if self_heal or server_side:
-        team.becomes("Deployment", "web", lambda live: not lines(live), "to be no longer held")
-        assert outcome(team, "fix") == "Persisted"
-    else:  # Argo CD has seen no difference, so it has written nothing.
-        assert lines(team.get("Deployment", "web"))
-        step = warning.partition("After the merge, end the hold: kubectl countersign ")[2]
-        assert People(team).run("agent", *step.split()).status == 0
-        assert outcome(team, "fix") == "Ended"
+    team.becomes("Deployment", "web", lambda live: not lines(live), "to be no longer held")
+    assert outcome(team, "fix") == "Persisted"
 
     application.synced(commit(1))
     team.becomes("Deployment", "web", lambda live: values(live) == (1, V1), "to be reverted")
@@ -179,24 +194,6 @@ def protect(team: Team) -> None:
         return team.by("admin").ask("PATCH", path, body, FORMS["merge"]).is_refusal
 
     eventually(is_protected, what="the namespace to be protected")
-
-
-def after_self_heal(team: Team, application: Application) -> None:
-    """With server-side apply, the dry run shows no difference, so there is nothing to heal."""
-    application.refresh()
-    eventually(lambda: not application.get()["metadata"].get("annotations"), what="the refresh")
-    if application.server_side:
-        application.when(lambda status: status["sync"]["status"] == "Synced", "to be synced")
-        return
-
-    # Not its count of attempts to heal, which can include one from before the hold.
-    team.becomes(
-        "Deployment",
-        "web",
-        lambda live: HOLD in live["metadata"]["annotations"].get(LAST_APPLIED, ""),
-        "to have the hold's marker in what Argo CD last applied",
-    )
-    application.when(lambda status: operation_of(status).get("phase") == "Succeeded", "to heal")
 
 
 def sync(application: Application) -> None:

@@ -12,7 +12,7 @@ import pytest
 from devcluster import Cluster
 from tests.argocd.holding import deployed, self_heals
 from tests.support.cluster.holds import held, in_git, lines, scale, values
-from tests.support.cluster.team import Team
+from tests.support.cluster.team import JsonObject, Team
 from tests.support.services.gitops import Repository
 
 pytestmark = [
@@ -49,6 +49,55 @@ def test_self_heal_between_the_steps_of_a_request_reverts_none_of_them(
         runs = [pool.submit(run, number) for number in range(COUNT)]
     if errors := [error for each in runs if (error := each.exception())]:
         raise BaseExceptionGroup(f"{len(errors)} of {COUNT} requests failed", errors)
+
+
+def test_an_autoscaler_does_not_end_the_hold_on_an_image(
+    cluster: Cluster, repository: Repository, server_side: bool
+) -> None:
+    with deployed(cluster, repository, in_git(2), server_side=server_side) as (team, app):
+        team.kubectl("autoscale", "deployment/web", "--min=2", "--max=5")
+        warnings = fix(team, SET_IMAGE, scale(4))
+        assert any("cannot keep" in each and "replicas" in each for each in warnings), warnings
+
+        # The cluster has no metrics, so the test writes what the autoscaler would.
+        scaled = {"spec": {"replicas": 5}}
+        team.patch("Deployment", "web", scaled, sub="scale", manager="kube-controller-manager")
+        self_heals(team, app)
+        assert_image_is_held(team, V2)
+
+
+def test_a_new_checksum_in_git_does_not_end_the_hold_on_a_rollback(
+    cluster: Cluster, repository: Repository, server_side: bool
+) -> None:
+    def release(image: str, checksum: str) -> JsonObject:
+        manifest = in_git(1, image)
+        manifest["spec"]["template"]["metadata"]["annotations"] = {"checksum/config": checksum}
+        return manifest
+
+    with deployed(cluster, repository, release(V1, "a"), server_side=server_side) as (team, app):
+        app.synced(repository.commit(release(V2, "b")))
+        team.settled()
+        fix(team, "kubectl rollout undo deployment/web")
+
+        repository.commit(release(V2, "c"))
+        app.refresh()
+        team.becomes(
+            "Deployment",
+            "web",
+            lambda live: (
+                live["spec"]["template"]["metadata"]["annotations"]["checksum/config"] == "c"
+            ),
+            "to have the new checksum",
+        )
+        self_heals(team, app)
+        assert_image_is_held(team, V1)
+
+
+def assert_image_is_held(team: Team, image: str) -> None:
+    live = team.get("Deployment", "web")
+    assert values(live)[1] == image
+    assert any(path.endswith("/image") for path, _, _ in lines(live))
+    assert team.request("fix")["status"]["hold"]["state"] == "Held"
 
 
 def fix(team: Team, *actions: str) -> list[str]:
