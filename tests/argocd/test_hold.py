@@ -155,6 +155,22 @@ def test_the_revert_of_a_merged_fix_is_applied(
     team.becomes("Deployment", "web", lambda live: values(live) == (1, V1), "to be reverted")
 
 
+@pytest.mark.usefixtures("operator", "argocd")
+def test_a_hold_outlasts_the_switch_to_server_side_apply(
+    cluster: Cluster, repository: Repository
+) -> None:
+    """The first such sync applies, patches managedFields, and applies again."""
+    with deployed(cluster, repository, in_git(), server_side=False) as (team, application):
+        held(team, "fix", "kubectl scale deployment/web --replicas=3")
+        path = f"/apis/argoproj.io/v1alpha1/namespaces/argocd/applications/{application.name}"
+        body = {"spec": {"syncPolicy": {"syncOptions": ["ServerSideApply=true"]}}}
+        team.by("admin").ask("PATCH", path, body, FORMS["merge"]).accepted()
+
+        application.synced(repository.commit(in_git(1, V2)))
+        live = team.get("Deployment", "web")
+        assert (values(live), lines(live)) == ((3, V2), [["spec/replicas", "1", "3"]])
+
+
 def test_an_approved_sync_names_the_hold_that_defeats_it(
     cluster: Cluster, operator: OperatorProcess, argocd: ArgoCD, repository: Repository
 ) -> None:
