@@ -250,10 +250,11 @@ spec:
       && !object.metadata.?annotations[?variables.storedMarker].hasValue() : !object.metadata.managedFields.exists(e,
       e.manager == request.options.fieldManager && e.operation != ''Apply'' && !(e
       in oldObject.metadata.managedFields) && string(e.?time.orValue('''')) >= variables.applyTimes[0])
-      && (request.options.fieldManager == ''argocd-controller'' || variables.setsValues
-      || size(variables.reverted) > 0 || [[dyn(object), dyn(oldObject)].map(o, o.metadata.managedFields.filter(e,
-      e.manager != request.options.fieldManager || e.operation != ''Apply''))] .all(m,
-      m[0] == m[1]))'
+      && (variables.setsValues || size(variables.reverted) > 0 || request.options.fieldManager
+      == ''argocd-controller'' && oldObject.metadata.managedFields.all(old, object.metadata.managedFields.exists(e,
+      e.manager == old.manager && e.operation == old.operation)) || [[dyn(object),
+      dyn(oldObject)].map(o, o.metadata.managedFields.filter(e, e.manager != request.options.fieldManager
+      || e.operation != ''Apply''))] .all(m, m[0] == m[1]))'
     name: showsGit
   - expression: variables.isClientSide && !variables.showsGit && request.options.fieldManager
       == 'argocd-controller' && variables.unmarked[0] != '' && variables.unmarked[0]

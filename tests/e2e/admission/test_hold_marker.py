@@ -131,3 +131,11 @@ def test_the_largest_object_that_can_be_held_is_within_the_cost_limit(team):
     patch = {"metadata": marks, "data": {"a": "new"}}
     assert marker_of(write_as_request(team, "ConfigMap", "settings", patch))
     assert argo_cd_applies(team, git)["data"]["a"] == "new"
+
+
+def test_the_switch_to_server_side_apply_is_not_taken_for_a_merge(team):
+    argo_cd_applies(team, in_git())
+    hold(team, REPLICAS, replicas=0)
+    apply = ("apply", "--server-side", "--force-conflicts", "--field-manager=argocd-controller")
+    team.kubectl(*apply, "-f-", input=json.dumps(in_git(image="example/web:2")))
+    assert lines(team.get("Deployment", "web")) == [["spec/replicas", "1", "0"]]

@@ -169,14 +169,17 @@ spec:
     expression: size(variables.applyTimes) == 0 || !(variables.lastApplied[0] in ['', variables.lastApplied[1]])
   # Whether the write has Git's value of every held field. A client-side patch has only those that differed when the
   # object was read. Flux also sends patches that are not from Git: those have an entry of their own in
-  # managedFields, or tidy up the entries of others and set no values.
+  # managedFields, or tidy up the entries of others and set no values. Argo CD sends one when it switches to server-side
+  # apply, which removes an entry.
   - name: showsGit
     expression: >-
       variables.isClientSide
       ? variables.unmarked[1] != variables.lastApplied[1] && !object.metadata.?annotations[?variables.storedMarker].hasValue()
       : !object.metadata.managedFields.exists(e, e.manager == request.options.fieldManager && e.operation != 'Apply' &&
       !(e in oldObject.metadata.managedFields) && string(e.?time.orValue('')) >= variables.applyTimes[0]) &&
-      (request.options.fieldManager == 'argocd-controller' || variables.setsValues || size(variables.reverted) > 0 ||
+      (variables.setsValues || size(variables.reverted) > 0 || request.options.fieldManager == 'argocd-controller' &&
+      oldObject.metadata.managedFields.all(old,
+      object.metadata.managedFields.exists(e, e.manager == old.manager && e.operation == old.operation)) ||
       [[dyn(object), dyn(oldObject)].map(o,
       o.metadata.managedFields.filter(e, e.manager != request.options.fieldManager || e.operation != 'Apply'))]
       .all(m, m[0] == m[1]))
