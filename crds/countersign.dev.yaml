@@ -3905,8 +3905,8 @@ spec:
                         notHeld:
                           type: array
                           description: The fields that the hold leaves out because their values cannot
-                            last, such as replicas that an autoscaler controls. It is not a failure if
-                            they are overwritten.
+                            last, such as replicas that an autoscaler controls, or because an earlier
+                            step has set them.
                           maxItems: 32
                           items:
                             type: string

@@ -237,7 +237,7 @@ class Sequence:
             for patch in patches[:-1]:
                 live = Patch(patch, self.pair.form).applied_to(live, self.pair)
                 paths |= differing(before, comparable(live)) & differing(comparable(live), after)
-            self.holds.rewritten(name, paths, before, after)
+            self.holds.rewritten(name, paths, after)
         return name
 
     def unheld_request(self) -> None:

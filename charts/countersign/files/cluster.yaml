@@ -4190,7 +4190,7 @@ spec:
                         notHeld:
                           description: The fields that the hold leaves out because
                             their values cannot last, such as replicas that an autoscaler
-                            controls. It is not a failure if they are overwritten.
+                            controls, or because an earlier step has set them.
                           items:
                             maxLength: 253
                             type: string

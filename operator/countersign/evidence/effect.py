@@ -9,7 +9,7 @@ from typing import Literal
 from countersign.cluster.interface import FIELD_MANAGER, JsonObject
 from countersign.cluster.objects import number, part
 from countersign.evidence.drift import Drift, How, drift
-from countersign.operations.holds.exclusions import why_excluded
+from countersign.operations.holds.exclusions import cannot_last
 from countersign.operations.holds.marks import record_on
 from countersign.operations.model.change import REPLICAS, Change, keys_of
 from countersign.operations.model.plan import PlanStep
@@ -112,7 +112,7 @@ def _of_drifts(
 ) -> Effect:
     """Judge a step whose target still exists, by the fields that lack their planned values."""
     changes = {change.field: change for change in step.in_full}
-    excluded = {field for field in changes if why_excluded(keys_of(field), step.not_held or ())}
+    excluded = {field for field in changes if cannot_last(keys_of(field), step.not_held or ())}
     if drifts and excluded == changes.keys():
         return Effect("not-held", changes[drifts[0].field])
     drifts = [difference for difference in drifts if difference.field not in excluded]

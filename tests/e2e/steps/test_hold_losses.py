@@ -8,6 +8,7 @@ import pytest
 
 from tests.support.cluster.holds import (
     HELD,
+    HOLD_ENDED,
     argo_cd_applies,
     held,
     in_git,
@@ -120,6 +121,12 @@ def merge_a_later_hold(team):
     sync(team, config_map(colour="green"))
 
 
+def forge_the_record(team):
+    uid = team.request("fix")["metadata"]["uid"]
+    marks = {"labels": {HELD: None}, "annotations": {HOLD_ENDED: f"{uid}=Held,{uid}=Undone:"}}
+    team.patch("ConfigMap", "settings", {"metadata": marks})
+
+
 ENDS = {
     "edit": (edit, "a user, a controller or a later request changed data.colour"),
     "edit-and-sync": (
@@ -140,6 +147,7 @@ ENDS = {
         lambda team: (team.delete("ConfigMap", "settings"), sync(team, config_map())),
         "the object was deleted",
     ),
+    "forged-record": (forge_the_record, "a write removed the label"),
     "label": (
         lambda team: team.kubectl("label", "configmap/settings", f"{HELD}-"),
         "a write removed the label",
@@ -197,3 +205,15 @@ def test_a_change_that_the_rollback_spares_stays_held(team):
     status = held(team, "fix", **spec)
     assert (status["phase"], status["hold"]["state"]) == ("Failed", "Held")
     assert '"cpu": "10m"' in json.dumps(sync(team, git)["spec"])
+
+
+@pytest.mark.core
+def test_a_value_that_an_earlier_step_wrote_is_not_taken_for_the_one_in_git(team):
+    def set_size(size):
+        return f"""kubectl patch configmap/settings -p '{{"data": {{"app.size": "{size}"}}}}'"""
+
+    sync(team, config_map())
+    plan = held(team, "fix", set_size("s"), set_size("m"), set_color())["plan"]
+    live = sync(team, config_map(**config_map()["data"], **{"app.size": "s"}))
+    assert live["data"] == {"colour": "blue", "app.size": "s"}
+    assert "an earlier step has set it" in plan["warnings"][0]

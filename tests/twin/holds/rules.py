@@ -124,18 +124,18 @@ class Holds:
         if any(map(hold.is_related, unheld)) or not fields:
             hold.is_promised = False
 
-    def rewritten(self, name: str, paths: set[str], before: Values, after: Values) -> None:
+    def rewritten(self, name: str, paths: set[str], after: Values) -> None:
         """Record the fields that several steps of one request have changed.
 
-        Each step counts as a write. It can take a field from another hold, or hold one that an
-        earlier step has added, although the request as a whole replaces nothing there.
+        Each step counts as a write. It can take a field from another hold, although the request
+        as a whole replaces nothing there.
         """
         self.unapplied |= paths
         own = self.by_name.get(name)
         others = [hold for hold in self.by_name.values() if hold is not own]
         for path in paths:
             earlier = [v for hold in others if path in hold.fields for v in hold.fields[path][0]]
-            if own and path not in own.fields and (earlier or path not in before):
+            if own and path not in own.fields and earlier:
                 own.fields[path], own.is_promised = (earlier, after.get(path)), False
             for hold in others:
                 hold.is_promised &= not hold.is_related(path)

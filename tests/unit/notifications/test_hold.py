@@ -61,3 +61,11 @@ def test_each_object_that_loses_its_hold_is_announced_while_others_are_held() ->
     assert first.id != second.id
     assert "Part of the hold has ended" in slack_text(second)
     assert after_deletions(1).outcome == "Succeeded, hold partly lost"
+
+
+def test_the_end_of_a_hold_on_several_objects_has_the_same_name_as_for_one() -> None:
+    request = holding("Expired")
+    objects = tuple(HeldObject(step=step, state="Expired") for step in (0, 1))
+    hold = request.status.hold.model_copy(update={"objects": objects})
+    ended = with_status(request, request.status.model_copy(update={"hold": hold}))
+    assert message_after(holding("Held"), ended).id.endswith("/hold-lost")

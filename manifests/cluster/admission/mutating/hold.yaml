@@ -183,7 +183,7 @@ spec:
       [[dyn(object), dyn(oldObject)].map(o,
       o.metadata.managedFields.filter(e, e.manager != request.options.fieldManager || e.operation != 'Apply'))]
       .all(m, m[0] == m[1]))
-  # Such a patch can bring back part of a map that a later step has removed, which is no new value from Git.
+  # A late client-side patch can bring back part of a map that a later step has removed, which is no new value from Git.
   - name: isLateSelfHeal
     expression: >-
       variables.isClientSide && !variables.showsGit && request.options.fieldManager == 'argocd-controller' &&

@@ -24,7 +24,6 @@ _CAUSES: dict[str | None, str] = {
     HoldCause.RELEASED: "The hold was ended by {user}.",
     HoldCause.UNDONE: f"{_ENDED}: the change was undone.",
 }
-_BY_SYNC = (HoldCause.FIELD_SYNCED, HoldCause.PARTNER_SYNCED, HoldCause.TOO_LARGE)
 _WITHOUT_CAUSE = {
     "Expired": "The hold has expired, so the next sync applies the values in Git.",
     "Superseded": (
@@ -58,9 +57,7 @@ def _ending(request: ApprovalRequest, held: HeldObject) -> Iterator[str]:
         field=held.field or "<unknown>",
         user=request.spec.hold_ended_by,
     )
-    if held.reason in _BY_SYNC:
-        yield "All fields that it held now have Git's values."
-    elif held.reason not in (HoldCause.OBJECT_DELETED, HoldCause.UNDONE):
+    if held.reason not in (HoldCause.OBJECT_DELETED, HoldCause.UNDONE):
         yield "Unless Git has the change, syncs revert it."
 
 

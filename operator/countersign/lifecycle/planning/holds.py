@@ -15,7 +15,7 @@ from countersign.operations.bases.hold_marks import can_hold
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.holds import values
 from countersign.operations.holds.changes import field_changes
-from countersign.operations.holds.exclusions import excluded_fields
+from countersign.operations.holds.exclusions import excluded_fields, interim_fields
 from countersign.operations.holds.marks import ARGO_CD, Marks
 from countersign.operations.holds.selection import (
     awaits_sync,
@@ -81,13 +81,15 @@ def changed_objects(
             continue
         changed = objects.setdefault(target.uid, ChangedObject(target, [(live, Marks.on(live))]))
         taken = {line.path for _, marks in changed.versions for line in marks.fields}
-        excluded = changed.excluded[index] = excluded_fields(
+        excluded = excluded_fields(
             live,
             after,
             has_autoscaler=any(caution.scales == target.described for caution in cautions),
             restores_revision=operation.restores_revision,
         )
         present = changed.versions[-1][1]
+        excluded += interim_fields(changed.versions[0][0], live, after, present)
+        changed.excluded[index] = excluded
         selection = select(present, live, after, request.metadata.uid, "", excluded=excluded)
         changed.versions.append((after, selection.marks))
         changed.gaps |= selection.gaps

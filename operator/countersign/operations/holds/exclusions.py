@@ -1,4 +1,4 @@
-"""The fields that a hold leaves out because their values cannot last.
+"""The fields that a hold leaves out because their values cannot last, or are not from Git.
 
 One overwritten field ends the hold on all fields of its object, so holding such a field would put
 the others at risk. Planning decides this for each step, and stores it in ``notHeld``.
@@ -8,11 +8,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
+from functools import reduce
 
 from countersign.cluster.interface import JsonObject
 from countersign.operations.holds.changes import field_changes
-from countersign.operations.holds.values import Keys
+from countersign.operations.holds.marks import Marks
+from countersign.operations.holds.values import Keys, path_of, text_at
 from countersign.operations.model.change import REPLICAS, keys_of
+from countersign.operations.objects.differences import entry_path, field_path
 
 _KUSTOMIZE_HASH = re.compile(r".+-[2456789bcdfghkmt]{10}")
 """Kustomize appends ten hexadecimal digits, with g, h, k, m and t in place of 0, 1, 3, a and e."""
@@ -23,6 +26,9 @@ _REASONS = {
     **dict.fromkeys(_ANNOTATIONS, "any commit can change an annotation that a rollback restores"),
     **dict.fromkeys(_CONFIG_MAP, "its name is generated, so a commit replaces the ConfigMap"),
 }
+_INTERIM = "an earlier step has set it, so its value in Git is unknown"
+_MOST_INTERIM, _LONGEST_FIELD = 28, 253
+"""What fits into ``notHeld`` beside the other fields."""
 
 
 def excluded_fields(
@@ -41,9 +47,32 @@ def excluded_fields(
     return tuple(field for field in fields if any(_is_in(keys, field) for keys in replaced))
 
 
+def interim_fields(
+    first: JsonObject, live: JsonObject, after: JsonObject, marks: Marks
+) -> tuple[str, ...]:
+    """Return the fields in which a step replaces a value that an earlier step set and did not hold.
+
+    ``first`` is the object before the request. Holding such a field would hold back a commit with
+    the value in between, which Git never had. The last key is in brackets, unlike in ``_REASONS``.
+    """
+    held = {line.path for line in marks.fields}
+    fields = (
+        entry_path(reduce(field_path, change.keys[:-1], "").lstrip("."), change.keys[-1])
+        for change in (() if first is live else field_changes(live, after))
+        if not change.is_added and (path := path_of(change.keys)) not in held
+        if text_at(live, path) != text_at(first, path)
+    )
+    return tuple(field for field in fields if len(field) <= _LONGEST_FIELD)[:_MOST_INTERIM]
+
+
+def cannot_last(keys: Keys, excluded: Iterable[str]) -> bool:
+    """Whether a path is left out because another writer is expected to change it."""
+    return why_excluded(keys, excluded) not in ("", _INTERIM)
+
+
 def why_excluded(keys: Keys, excluded: Iterable[str]) -> str:
     """Return why a path is not held; empty if it is in none of the ``excluded`` fields."""
-    return next((_REASONS[field] for field in excluded if _is_in(keys, field)), "")
+    return next((_REASONS.get(field, _INTERIM) for field in excluded if _is_in(keys, field)), "")
 
 
 def _is_in(keys: Keys, field: str) -> bool:

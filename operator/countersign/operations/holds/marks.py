@@ -133,7 +133,9 @@ def record_on(live: JsonObject, request: str) -> HoldRecord | None:
     entries = (outcome.partition("=") for outcome in _outcomes(live))
     state, detail, *_ = (*(text for uid, _, text in entries if uid == request), "", "")
     cause, colon, path = detail.partition(":")
-    return HoldRecord(state, cause if colon else "", _storable(path)) if state else None
+    if state in ("", "Held"):  # Users can write this annotation, and only lines hold anything.
+        return None
+    return HoldRecord(state, cause if colon else "", _storable(path))
 
 
 def ending(live: JsonObject, request: str, record: HoldRecord) -> Metadata:

@@ -55,13 +55,14 @@ def select(
     # A step or a rollback can hand a field back to the hold that this request took it from.
     handed_back = {line.path: line.approved for line in others.fields if line.path in own}
     known = _known_git_values(marks, live, request)
-    gaps, doubts = {}, []
+    gaps, doubts, prunes_additions = {}, [], _prunes_additions(live, after)
     for change in field_changes(live, after):
         verdict = _judge(change, live, known)
         if verdict != _Verdict() and (reason := why_excluded(change.keys, excluded)):
             verdict = _Verdict(gap=reason)
-            own.pop(path_of(change.keys), None)
-        elif change.is_added and _prunes_additions(live, after):
+            inside = f"{path_of(change.keys)}/"
+            own = {path: line for path, line in own.items() if not f"{path}/".startswith(inside)}
+        elif change.is_added and prunes_additions:
             verdict = _Verdict(gap=change.obstacle)
         if verdict.gap:
             gaps[change.keys] = verdict.gap

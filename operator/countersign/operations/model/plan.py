@@ -187,7 +187,7 @@ class PlanStep(Model):
     not_held: Names | None = Field(
         default=None,
         description="The fields that the hold leaves out because their values cannot last, such "
-        "as replicas that an autoscaler controls. It is not a failure if they are overwritten.",
+        "as replicas that an autoscaler controls, or because an earlier step has set them.",
     )
     waits: tuple[Wait, ...] | None = Field(
         default=None,
