@@ -107,11 +107,11 @@ KEYS = (
     ),
     Key(
         Section.ANNOTATIONS,
-        "hold-marker.",
+        "hold-marker",
         used_on="held objects that Argo CD applies client-side",
         set_by="the API server",
         example='""',
-        description="The prefix of an empty annotation, which a number follows. It shows whether "
+        description="The prefix of an empty annotation, such as `hold-marker.1`. It shows whether "
         "Argo CD has [read the latest change](../concepts/decisions/0021-holds.md#decision). It is "
         "also listed in `last-applied-configuration`, so Argo CD's diff shows it.",
     ),
