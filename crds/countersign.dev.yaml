@@ -4203,6 +4203,39 @@ spec:
                     items:
                       type: string
                       maxLength: 1024
+                  notices:
+                    type: array
+                    description: The warnings in structured form, the most important first. Absent if
+                      there are none, and in plans made by 0.4.0 and earlier. Not part of the digest.
+                    maxItems: 16
+                    items:
+                      type: object
+                      description: A warning or a piece of advice.
+                      properties:
+                        reason:
+                          type: string
+                          description: Its kind, for example Autoscaled.
+                          maxLength: 63
+                        target:
+                          type: string
+                          description: The object that it is about, for example Deployment shop/web.
+                          maxLength: 400
+                        text:
+                          type: string
+                          description: One or more sentences. If there is a command, the last one introduces
+                            it.
+                          maxLength: 1024
+                        command:
+                          type: string
+                          description: A command that you can run.
+                          maxLength: 1024
+                      required:
+                      - reason
+                      - text
+                  moreNotices:
+                    type: integer
+                    description: The number of warnings that did not fit into notices.
+                    minimum: 1
                   managedBy:
                     type: array
                     description: Controllers that manage a target and may overwrite the change, such as
@@ -4603,6 +4636,44 @@ spec:
                         type: string
                         description: The cause.
                         maxLength: 1024
+                      diagnosis:
+                        type: object
+                        description: The message in parts, if it has more than the cause.
+                        properties:
+                          cause:
+                            type: string
+                            description: What was seen, and why.
+                            maxLength: 1024
+                          advice:
+                            type: array
+                            description: What to do, unless a rollback follows.
+                            maxItems: 4
+                            items:
+                              type: object
+                              description: A warning or a piece of advice.
+                              properties:
+                                reason:
+                                  type: string
+                                  description: Its kind, for example Autoscaled.
+                                  maxLength: 63
+                                target:
+                                  type: string
+                                  description: The object that it is about, for example Deployment shop/web.
+                                  maxLength: 400
+                                text:
+                                  type: string
+                                  description: One or more sentences. If there is a command, the last
+                                    one introduces it.
+                                  maxLength: 1024
+                                command:
+                                  type: string
+                                  description: A command that you can run.
+                                  maxLength: 1024
+                              required:
+                              - reason
+                              - text
+                        required:
+                        - cause
                       step:
                         type: integer
                         description: The index of the step that failed. Absent if all steps had succeeded.
@@ -5161,6 +5232,58 @@ spec:
                     type: string
                     description: Human-readable result.
                     maxLength: 1024
+                  note:
+                    type: object
+                    description: The message in parts. Absent after an internal error, and in results
+                      of 0.4.0 and earlier.
+                    properties:
+                      state:
+                        type: string
+                        description: The state that the request has left.
+                        maxLength: 1024
+                      needsAttention:
+                        type: boolean
+                        description: True if the request has failed, and a change is still applied, a
+                          workload is unhealthy, or either is unknown.
+                        default: false
+                      happened:
+                        type: string
+                        description: 'After a failure: what happened.'
+                        maxLength: 1024
+                      cause:
+                        type: string
+                        description: The cause, as seen at that time.
+                        maxLength: 1024
+                      advice:
+                        type: array
+                        description: What to do, the most urgent first.
+                        maxItems: 4
+                        items:
+                          type: object
+                          description: A warning or a piece of advice.
+                          properties:
+                            reason:
+                              type: string
+                              description: Its kind, for example Autoscaled.
+                              maxLength: 63
+                            target:
+                              type: string
+                              description: The object that it is about, for example Deployment shop/web.
+                              maxLength: 400
+                            text:
+                              type: string
+                              description: One or more sentences. If there is a command, the last one
+                                introduces it.
+                              maxLength: 1024
+                            command:
+                              type: string
+                              description: A command that you can run.
+                              maxLength: 1024
+                          required:
+                          - reason
+                          - text
+                    required:
+                    - state
                   changed:
                     type: boolean
                     description: Whether the cluster was changed.

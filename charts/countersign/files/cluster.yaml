@@ -3878,6 +3878,10 @@ spec:
                       type: string
                     maxItems: 8
                     type: array
+                  moreNotices:
+                    description: The number of warnings that did not fit into notices.
+                    minimum: 1
+                    type: integer
                   notes:
                     description: Which actions of the request are left out, and why.
                       Not part of the digest.
@@ -3885,6 +3889,37 @@ spec:
                       maxLength: 1024
                       type: string
                     maxItems: 32
+                    type: array
+                  notices:
+                    description: The warnings in structured form, the most important
+                      first. Absent if there are none, and in plans made by 0.4.0
+                      and earlier. Not part of the digest.
+                    items:
+                      description: A warning or a piece of advice.
+                      properties:
+                        command:
+                          description: A command that you can run.
+                          maxLength: 1024
+                          type: string
+                        reason:
+                          description: Its kind, for example Autoscaled.
+                          maxLength: 63
+                          type: string
+                        target:
+                          description: The object that it is about, for example Deployment
+                            shop/web.
+                          maxLength: 400
+                          type: string
+                        text:
+                          description: One or more sentences. If there is a command,
+                            the last one introduces it.
+                          maxLength: 1024
+                          type: string
+                      required:
+                      - reason
+                      - text
+                      type: object
+                    maxItems: 16
                     type: array
                   plannedAt:
                     description: When the plan was made. Not part of the digest.
@@ -5897,6 +5932,46 @@ spec:
                   failure:
                     description: The first failure.
                     properties:
+                      diagnosis:
+                        description: The message in parts, if it has more than the
+                          cause.
+                        properties:
+                          advice:
+                            description: What to do, unless a rollback follows.
+                            items:
+                              description: A warning or a piece of advice.
+                              properties:
+                                command:
+                                  description: A command that you can run.
+                                  maxLength: 1024
+                                  type: string
+                                reason:
+                                  description: Its kind, for example Autoscaled.
+                                  maxLength: 63
+                                  type: string
+                                target:
+                                  description: The object that it is about, for example
+                                    Deployment shop/web.
+                                  maxLength: 400
+                                  type: string
+                                text:
+                                  description: One or more sentences. If there is
+                                    a command, the last one introduces it.
+                                  maxLength: 1024
+                                  type: string
+                              required:
+                              - reason
+                              - text
+                              type: object
+                            maxItems: 4
+                            type: array
+                          cause:
+                            description: What was seen, and why.
+                            maxLength: 1024
+                            type: string
+                        required:
+                        - cause
+                        type: object
                       message:
                         description: The cause.
                         maxLength: 1024
@@ -6521,6 +6596,60 @@ spec:
                     description: Human-readable result.
                     maxLength: 1024
                     type: string
+                  note:
+                    description: The message in parts. Absent after an internal error,
+                      and in results of 0.4.0 and earlier.
+                    properties:
+                      advice:
+                        description: What to do, the most urgent first.
+                        items:
+                          description: A warning or a piece of advice.
+                          properties:
+                            command:
+                              description: A command that you can run.
+                              maxLength: 1024
+                              type: string
+                            reason:
+                              description: Its kind, for example Autoscaled.
+                              maxLength: 63
+                              type: string
+                            target:
+                              description: The object that it is about, for example
+                                Deployment shop/web.
+                              maxLength: 400
+                              type: string
+                            text:
+                              description: One or more sentences. If there is a command,
+                                the last one introduces it.
+                              maxLength: 1024
+                              type: string
+                          required:
+                          - reason
+                          - text
+                          type: object
+                        maxItems: 4
+                        type: array
+                      cause:
+                        description: The cause, as seen at that time.
+                        maxLength: 1024
+                        type: string
+                      happened:
+                        description: 'After a failure: what happened.'
+                        maxLength: 1024
+                        type: string
+                      needsAttention:
+                        default: false
+                        description: True if the request has failed, and a change
+                          is still applied, a workload is unhealthy, or either is
+                          unknown.
+                        type: boolean
+                      state:
+                        description: The state that the request has left.
+                        maxLength: 1024
+                        type: string
+                    required:
+                    - state
+                    type: object
                   output:
                     description: The last part of the output of a command or Job.
                     maxLength: 8192

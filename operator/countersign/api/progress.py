@@ -15,6 +15,7 @@ from countersign.operations.model.plan import MAX_NAMES, MAX_STEPS, VALUE_LIMIT
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.model.workloads import Names
 from countersign.schema.models import Model, Time
+from countersign.schema.notices import Diagnosis
 
 RollbackOutcome = Literal["rolled back", "partly rolled back", "rollback failed"]
 _OF_VERIFICATION = ("Degraded", "Superseded", "Timeout")
@@ -109,6 +110,9 @@ class Failure(Model):
 
     reason: str = Field(description="The reason of the condition that reports it.", max_length=64)
     message: str = Field(description="The cause.", max_length=VALUE_LIMIT)
+    diagnosis: Diagnosis | None = Field(
+        default=None, description="The message in parts, if it has more than the cause."
+    )
     step: int | None = Field(
         default=None,
         description="The index of the step that failed. Absent if all steps had succeeded.",

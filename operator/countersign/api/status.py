@@ -14,6 +14,7 @@ from countersign.api.signature import MAX_SIGNATURES, USER_NAME_LIMIT
 from countersign.cluster.interface import OUTPUT_LIMIT
 from countersign.operations.model.plan import MAX_STEPS, VALUE_LIMIT
 from countersign.schema.models import LeanModel, Model, Time
+from countersign.schema.notices import MAX_ADVICE, Notice
 
 MAX_APPROVERS = 8
 """The most groups, and the most users, that the status names as approvers."""
@@ -177,6 +178,26 @@ class StepResult(Model):
     )
 
 
+class ResultNote(LeanModel):
+    """The result in parts, like a short incident note."""
+
+    state: str = Field(description="The state that the request has left.", max_length=VALUE_LIMIT)
+    needs_attention: bool = Field(
+        default=False,
+        description="True if the request has failed, and a change is still applied, a workload "
+        "is unhealthy, or either is unknown.",
+    )
+    happened: str = Field(
+        default="", description="After a failure: what happened.", max_length=VALUE_LIMIT
+    )
+    cause: str = Field(
+        default="", description="The cause, as seen at that time.", max_length=VALUE_LIMIT
+    )
+    advice: tuple[Notice, ...] = Field(
+        default=(), description="What to do, the most urgent first.", max_length=MAX_ADVICE
+    )
+
+
 class Result(Model):
     """The result of the action."""
 
@@ -184,6 +205,11 @@ class Result(Model):
         description="From the start of the last attempt to its end, in milliseconds.", ge=0
     )
     message: str = Field(description="Human-readable result.", max_length=VALUE_LIMIT)
+    note: ResultNote | None = Field(
+        default=None,
+        description="The message in parts. Absent after an internal error, and in results of "
+        "0.4.0 and earlier.",
+    )
     changed: bool = Field(description="Whether the cluster was changed.")
     overwritten: bool | None = Field(
         default=None,

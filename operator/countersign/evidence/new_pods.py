@@ -12,7 +12,22 @@ from datetime import datetime
 from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.evidence.changed_workloads import ChangedWorkload, is_created_since
-from countersign.evidence.symptoms import cannot_start
+from countersign.evidence.diagnosis.symptoms import cannot_start
+
+_PRESENT = (
+    "the new pods cannot start",
+    "{broken} of {new} new pods cannot start",
+    "No old pod is ready",
+    "1 old pod is still ready",
+    "{ready} old pods are still ready",
+)
+_PAST = (
+    "the new pods could not start",
+    "{broken} of {new} new pods could not start",
+    "No old pod was ready",
+    "1 old pod was still ready",
+    "{ready} old pods were still ready",
+)
 
 
 @dataclass(frozen=True)
@@ -43,17 +58,11 @@ class WorkloadPods:
         is_ready = pods.is_ready
         return all(map(is_ready, self.new)) and not all(map(is_ready, self.old))
 
-    @property
-    def state(self) -> str:
+    def state(self, *, past: bool = False) -> str:
         """Sentences without the last full stop; empty unless new pods cannot start."""
-        broken = sum(map(cannot_start, self.new))
+        broken, ready = sum(map(cannot_start, self.new)), sum(map(pods.is_ready, self.old))
         if not broken:
             return ""
-        text = "the new pods cannot start"
-        if broken < len(self.new):
-            text = f"{broken} of {len(self.new)} new pods cannot start"
-        ready = sum(map(pods.is_ready, self.old))
-        if ready == 0:
-            return f"{text}. No old pod is ready"
-        old = "1 old pod is still ready" if ready == 1 else f"{ready} old pods are still ready"
-        return f"{text}. {old}"
+        all_new, some_new, *old = _PAST if past else _PRESENT
+        text = f"{some_new if broken < len(self.new) else all_new}. {old[min(ready, 2)]}"
+        return text.format(broken=broken, new=len(self.new), ready=ready)

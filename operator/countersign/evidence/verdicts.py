@@ -12,6 +12,7 @@ from countersign.evidence.effect import Effect, State
 from countersign.evidence.health import Health, HealthState
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep
+from countersign.schema.notices import Diagnosis, Notice
 from countersign.text.untrusted import clip
 
 CHANGED_LATER = "ChangedLater"
@@ -101,7 +102,8 @@ def with_advice(plan: Plan, failure: Progress) -> Progress:
     advice = "Check the target before you propose the change again"
     if plan.may_be_overwritten:
         advice = "See the warnings of the plan before you propose the change again"
-    return replace(failure, message=f"{failure.message}. {advice}")
+    parts = Diagnosis(cause=clip(failure.message), advice=(Notice.of("CheckTarget", f"{advice}."),))
+    return replace(failure, message=f"{failure.message}. {advice}", diagnosis=parts)
 
 
 def finding_of_effect(step: PlanStep, effect: Effect) -> Finding:

@@ -14,7 +14,9 @@ from countersign.cluster.pods import Workload
 from countersign.errors import ApiError, RejectedError
 from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads, workload_of
 from countersign.evidence.completion import completion_of, interruption_of
-from countersign.evidence.diagnosis import diagnose, readable_pods
+from countersign.evidence.diagnosis.causes import diagnose, readable_pods
+from countersign.evidence.diagnosis.next_step import NextStep, continuation, deleting_pods
+from countersign.evidence.diagnosis.symptoms import cannot_start
 from countersign.evidence.effect import effect_of
 from countersign.evidence.forced_rollback import blocking_pods, deletion_of_blocking_pods
 from countersign.evidence.health import CRASH_LOOP_RESTARTS, is_released
@@ -23,16 +25,13 @@ from countersign.evidence.indirect_effects import IndirectEffects
 from countersign.evidence.new_pods import WorkloadPods
 from countersign.evidence.pod_state import crashes
 from countersign.evidence.position import Position
-from countersign.evidence.symptoms import cannot_start
 from countersign.evidence.verdicts import progress_of, with_advice
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.outcome import Outcome, Progress, StepContext
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.objects.conventions import UNVERIFIED
-from countersign.operations.reverse.outlook import undo_outlook
-from countersign.operations.rollback_rollout import rollback_of
-from countersign.parsing.render import render
-from countersign.text.untrusted import clip, clip_before
+from countersign.schema.notices import Diagnosis, sentence
+from countersign.text.untrusted import clip, clip_before, clip_words
 from countersign.timing.clock import Clock
 from countersign.timing.stopping import Stop, StoppedError, unless_stopped
 
@@ -75,22 +74,24 @@ class Verifier:
             progress = await unless_stopped(self._wait(outcome, seconds), stop)
         except StoppedError:
             continues = await self._waits_for_pods(outcome) or self._continues()
-            return Progress("stopped", await self.stop(stop.reason, continues))
+            return await self.stop(stop.reason, continues)
         if progress.state in ("done", "unverified"):
             return progress
         if progress.state in ("underway", "degraded") and not progress.overwritten:
             progress = await self._attributed(progress)
         if progress.state in ("reverted", "superseded"):
             return with_advice(self.plan, progress)
-        continues = self._continues() if progress.state == "underway" or progress.continues else ""
-        return replace(progress, message=await self.explained(progress.message, outcome, continues))
+        continues = (
+            self._continues() if progress.state == "underway" or progress.continues else None
+        )
+        return await self.explained(progress, outcome, continues)
 
     async def harmed(self, outcome: Outcome, workload: Workload, harm: str) -> Progress:
         """The failure if a workload was harmed before the verification had a result."""
-        message = harm.removesuffix(".")
+        failure = Progress("degraded", harm.removesuffix("."))
         if workload == workload_of(self.step):
-            message = await self.explained(message, outcome, self._continues())
-        return Progress("degraded", message)
+            return await self.explained(failure, outcome, self._continues())
+        return failure
 
     def _judged(self, outcome: Outcome, live: JsonObject) -> Progress:
         """How far the change has taken effect."""
@@ -146,23 +147,27 @@ class Verifier:
         own = (change for change in changes if change.workload == workload)
         return next(own, ChangedWorkload(workload, (), (self.step,)))
 
-    async def explained(self, state: str, outcome: Outcome, continues: str = "") -> str:
-        """The state of the target, the cause and the next step, without the last full stop.
+    async def explained(
+        self, progress: Progress, outcome: Outcome, continues: NextStep | None = None
+    ) -> Progress:
+        """Add the cause and the next step to the message, which has no final period.
 
         ``continues`` is the next step, unless the rollout waits for pods to be deleted.
         """
-        cause = ""
+        state, past, cause = progress.message, progress.message, ""
         # What is left on a drained node does not explain why replacements are not ready.
         is_drained = self._is_target_done and self.step.operation.empties_node
         if outcome.live is not None and not is_drained:
             found = await self._pods(outcome.live)
-            state = found.state or state
+            state, past = found.state() or state, found.state(past=True) or past
             broken = [pod for pod in found.new if cannot_start(pod)]
             cause = await diagnose(self.api, self.step, outcome.live, broken)
-        advice = await self._waits_for_pods(outcome) or continues
+        advice, notices = await self._waits_for_pods(outcome) or continues or NextStep()
         advice = f". {advice[0].upper()}{advice[1:]}" if advice else ""
         text = f"{state.rstrip('.')}. Cause: {cause.rstrip('.')}" if cause else state
-        return clip_before(text, clip(advice, _MESSAGE_LIMIT // 2), _MESSAGE_LIMIT)
+        message = clip_before(text, clip(advice, _MESSAGE_LIMIT // 2), _MESSAGE_LIMIT)
+        parts = Diagnosis(cause=clip_words(f"{sentence(past)} {sentence(cause)}"), advice=notices)
+        return replace(progress, message=message, diagnosis=parts)
 
     async def _pods(self, live: JsonObject) -> WorkloadPods:
         """The pods of a workload whose rollout is watched; none for other targets."""
@@ -171,7 +176,7 @@ class Verifier:
         own_pods = await readable_pods(self.api, change.workload.kind, live)
         return WorkloadPods.of(change, self._live or live, own_pods, self.context.approved_at)
 
-    async def stop(self, reason: str, continues: str = "") -> str:
+    async def stop(self, reason: str, continues: NextStep | None = None) -> Progress:
         """Stop work in progress. Returns the reason, what was done, and the progress so far.
 
         ``continues`` is reported if nothing could be stopped.
@@ -180,40 +185,23 @@ class Verifier:
             ended = await self.step.operation.stop(self.api, self.step.planned, self.context)
         except (ApiError, RejectedError) as error:
             ended = f"the work in progress could not be stopped ({clip(str(error))})"
-        return "; ".join(filter(None, (f"it was {reason}", ended or continues, self.seen)))
-
-    async def _waits_for_pods(self, outcome: Outcome) -> str:
-        """Advice if a rollout waits for pods that a user may have to delete; otherwise empty."""
-        if outcome.watched is None:
-            return ""
-        deletion = await deletion_of_blocking_pods(self.api, outcome.watched)
-        if deletion is None:
-            return ""
-        return (
-            "Kubernetes first waits until all pods with the previous template are ready; if "
-            f"they never are, delete them: {render(deletion)}"
+        text, advice = NextStep(ended) if ended else continues or NextStep()
+        message, cause = (
+            "; ".join(filter(None, (f"it was {reason}", middle, self.seen)))
+            for middle in (text, ended)
         )
+        parts = Diagnosis(cause=clip_words(cause), advice=advice)
+        return Progress("stopped", message, diagnosis=parts)
 
-    def _continues(self) -> str:
-        """Report that an applied change, such as a rollout, continues, and how to undo it."""
-        if self.plan.safeguards.rollback:
-            return ""  # The outcome of the request reports what stays applied.
-        # The undo itself is not quoted: more users can read this message than the request.
-        undo = f"kubectl countersign undo {self.request.name} -n {self.request.namespace}"
-        # With several steps, the outcome of the request names the undo.
-        back = undo if len(self.plan.steps) == 1 and undo_outlook(self.plan).undone else ""
-        if isinstance(self.step.operation, Polled):
-            leaves, back = self.step.operation.leaves, back and f" ({back} undoes it)"
-            return f"{leaves}{back}" if leaves else ""
-        if self.step.target.kind == "Service" and not self.step.is_deletion:
-            return back and f"To undo it: {back}"
-        if self.step.operation.restores_revision:
-            # Its undo would restore the broken revision.
-            return "Kubernetes continues to apply the change"
-        if not self.step.undo and (rollback := rollback_of(self.step)):
-            back = render(rollback)
-        how = f" ({back} undoes it)" if back else ""
-        return f"Kubernetes continues to apply the change{how}"
+    async def _waits_for_pods(self, outcome: Outcome) -> NextStep | None:
+        """Advice if a rollout waits for pods that a user may have to delete."""
+        if outcome.watched is None:
+            return None
+        deletion = await deletion_of_blocking_pods(self.api, outcome.watched)
+        return None if deletion is None else deleting_pods(deletion)
+
+    def _continues(self) -> NextStep:
+        return continuation(self.request, self.plan, self.step)
 
     async def _wait(self, outcome: Outcome, seconds: float) -> Progress:
         """Wait for the target, and then for the other places in which the step takes effect."""

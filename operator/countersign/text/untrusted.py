@@ -71,6 +71,14 @@ def clip(text: str, limit: int = MESSAGE_LIMIT) -> str:
     return line if len(line) <= limit else line[: limit - 1] + "…"
 
 
+def clip_words(text: str, limit: int = MESSAGE_LIMIT) -> str:
+    """Like ``clip``, but it cuts between words, unless that would lose half of the room."""
+    line = one_line(text)
+    if len(line) <= limit or (end := line.rfind(" ", limit // 2, limit - 1)) < 0:
+        return clip(line, limit)
+    return f"{line[:end]} …"
+
+
 def clip_bytes(text: str, limit: int) -> str:
     """Like ``clip``, for limits that count the bytes of UTF-8."""
     line = one_line(text).encode()
@@ -81,7 +89,7 @@ def clip_bytes(text: str, limit: int) -> str:
 
 def clip_before(text: str, words: str, limit: int = MESSAGE_LIMIT) -> str:
     """Return ``text + words`` as one line of at most ``limit`` characters. Only ``text`` is cut."""
-    return clip(text, limit - len(words)) + words
+    return clip_words(text, limit - len(words)) + words
 
 
 def ending(text: str, limit: int) -> str:

@@ -13,7 +13,7 @@ from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.plan import MeasuredRadius, Plan
 from countersign.operations.reverse.outlook import undo_outlook
-from countersign.text.commands import RELEASE
+from countersign.schema.notices import MERGE_UNSEEN, Notice
 from countersign.view import approvals
 from countersign.view.affected import affected_warnings
 from countersign.view.checks import check_reports
@@ -61,7 +61,7 @@ def view_of(
     warnings = (
         *map(language.word, _unhealthy(request, plan, language)),
         *map(language.word, _warnings(plan, radius, language)),
-        *(language.translate(text) for text in plan.all_warnings if _applies(text, request)),
+        *(language.translate(n.written) for n in plan.all_notices if _applies(n, request)),
     )
     evidence = no_help(request, language)
     bad_news = filter(None, (evidence, undo_offer(request, language))) if evidence else ()
@@ -85,9 +85,9 @@ def view_of(
     )
 
 
-def _applies(warning: str, request: ApprovalRequest) -> bool:
+def _applies(notice: Notice, request: ApprovalRequest) -> bool:
     """The advice to end a hold no longer applies once it has ended."""
-    return not (request.status.hold and not request.may_hold and RELEASE in warning)
+    return not (request.status.hold and not request.may_hold and notice.reason == MERGE_UNSEEN)
 
 
 def _unhealthy(request: ApprovalRequest, plan: Plan, language: Language) -> Iterator[Phrase]:

@@ -12,7 +12,7 @@ from countersign.cluster.interface import Api, ObjectPath
 from countersign.cluster.kinds import Resource
 from countersign.errors import ApiError, RejectedError
 from countersign.evidence import diagnosis
-from countersign.evidence.diagnosis import REASONS_LIMIT, diagnose
+from countersign.evidence.diagnosis.causes import REASONS_LIMIT, diagnose
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import ObjectReference, PlanStep
 from tests.support.for_each import for_each

@@ -42,6 +42,7 @@ from countersign.lifecycle.execution.health_watch import unsteady_workloads
 from countersign.lifecycle.execution.journal import Journal, TakenOverError, journal_of
 from countersign.lifecycle.execution.looking import recheck
 from countersign.lifecycle.execution.next_action import next_action
+from countersign.lifecycle.execution.note import note_of
 from countersign.lifecycle.execution.observation import Observation
 from countersign.lifecycle.execution.recovery import recover
 from countersign.lifecycle.execution.step import Execution, RetryError, StepRunner, SuspendedError
@@ -129,25 +130,27 @@ class Engine:
             self._meter.decided("Stale")
         attempt = self._attempt(started, execution.error)
         ending = result.ending_of(journal.request, journal.plan, journal.progress, attempt)
-        ending = await self._with_other_holds(execution, ending)
+        ending = await self._with_note(execution, ending)
         await journal.checkpoint(ending.message)
         request = journal.recorded
         if execution.stop.is_set() and not request.spec.cancelled:
             request = await self._with_latest_generation(request)
         return await self.finish(request, replace(ending, results=journal.step_results()))
 
-    async def _with_other_holds(self, execution: Execution, ending: status.Ending) -> status.Ending:
-        """A sync reports success although a hold has kept some of its values from arriving."""
+    async def _with_note(self, execution: Execution, ending: status.Ending) -> status.Ending:
+        """Add the result in parts, and any hold that has kept a sync from changing some values."""
         journal = execution.journal
         steps = [(journal.operation(ref), made.live) for ref, made in execution.outcomes.items()]
         try:
             holds = await self._other_holds.defeating(journal.request, steps, self._clock.now())
         except ApiError as error:
             log.warning("failed to look up holds", error=str(error))
-            return ending
-        if not holds:
-            return ending
-        return replace(ending, message=clip_before(ending.message.rstrip("."), f". {holds[0]}"))
+            holds = []
+        message = ending.message
+        if holds:
+            message = clip_before(message.rstrip("."), f". {holds[0].written}")
+        note = note_of(journal.request, journal.plan, journal.progress, holds)
+        return replace(ending, message=message, note=note)
 
     async def _run(self, execution: Execution) -> None:
         """Do what ``next_action`` chooses, until the journal has the outcome."""

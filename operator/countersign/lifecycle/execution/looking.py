@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Collection, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from countersign.api.progress import Failure
@@ -87,12 +87,15 @@ class Look:
         for index, progress in self.changed.items():
             if progress.state == "unverified":
                 continue
+            about = replace(progress, message=self._about(index, progress.message))
+            advised = with_advice(self.journal.plan, about)
             message = clip(with_advice(self.journal.plan, progress).message, VALUE_LIMIT)
             self.journal.note(
                 StepRef(index), state="Failed", verified=False, overwritten=True, message=message
             )
-            cause = self._about(index, message)
-            yield index, failure_of(REASONS[progress.state], cause, roll_back=progress.rolls_back)
+            reason = REASONS[progress.state]
+            failure = failure_of(reason, advised.message, roll_back=progress.rolls_back)
+            yield index, failure.model_copy(update={"diagnosis": advised.diagnosis})
 
     def record_evidence(self) -> list[Finding]:
         """A step is verified only while the evidence lasts. Returns what was found."""

@@ -66,7 +66,7 @@ async def _report(
         if verifier.seen != seen:
             progressed, seen, state = clock.now(), verifier.seen, verifier.seen
         elif clock.now() - progressed >= _EXPLAIN_AFTER:
-            state = await verifier.explained(seen, outcome)
+            state = (await verifier.explained(Progress("underway", seen), outcome)).message
             progressed = clock.now()
         try:
             if state == written:

@@ -12,6 +12,7 @@ from countersign.api.progress import ExecutionProgress, Failure, Recovery
 from countersign.api.status import Attempt
 from countersign.api.workloads import WorkloadRecord
 from countersign.errors import OUTCOME_UNKNOWN
+from countersign.evidence.diagnosis.next_step import undo_advice
 from countersign.evidence.recovery import deleted_pods, recovery_sentences
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.rollback_order import (
@@ -36,6 +37,7 @@ REASONS = {
 COMMAND_FAILED = "CommandFailed"
 NOT_MET = "PreconditionFailed"
 """The reason if a check before the first step has failed."""
+UNCHANGED = "Nothing was changed."
 NOTHING_LEFT = "Nothing is left to restore"
 _MAYBE_APPLIED = (
     " An earlier attempt may have been applied: check the target, and create a new request if "
@@ -75,36 +77,42 @@ def ending_of(
 def outcome_message(request: ApprovalRequest, plan: Plan, progress: ExecutionProgress) -> str:
     failure, is_one_step = progress.failure, len(plan.steps) == 1
     if failure is None:
-        start = (
-            _action_done(request, plan, progress) if is_one_step else _steps_done(plan, progress)
-        )
-        checks = "All metric checks passed." if progress.checks else ""
-        return clip(
-            " ".join(
-                filter(None, (start, *deleted_pods(progress.steps), progress.observation, checks))
-            ),
-            VALUE_LIMIT,
-        )
+        summary = f"{plan.steps[0].bare_summary}: " if is_one_step else ""
+        return clip(summary + success_message(request, plan, progress), VALUE_LIMIT)
     if failure.reason == NOT_MET:
         return clip(f"Nothing was changed. Error: {failure.message}.", VALUE_LIMIT)
     remaining = still_to_roll_back(plan, progress)
     if is_one_step and not (progress.rollback or remaining or progress.kept):
         return _action_failed(request, plan, progress, failure)
     state = " ".join(
-        (*_recovery(plan, progress), _headline(plan, failure), *_state(plan, progress))
+        (
+            *workload_states(plan, progress),
+            where_it_ended(plan, failure),
+            *step_states(plan, progress),
+        )
     )
-    causes = [f"Error: {failure.message.rstrip('.')}."]
-    causes += (
-        f"Rollback of step {entry.step + 1}: {(entry.message or '').rstrip('.')}."
-        for entry in progress.rollback_entries
-        if entry.state == "Failed"
-    )
-    if remaining:
-        causes.append("The rollback was stopped.")
+    causes = (f"Error: {failure.message.rstrip('.')}.", *rollback_errors(plan, progress))
     return clip_before(f"{state} {' '.join(causes)}", _undo_advice(request, plan, progress))
 
 
-def _recovery(plan: Plan, progress: ExecutionProgress) -> tuple[str, ...]:
+def success_message(request: ApprovalRequest, plan: Plan, progress: ExecutionProgress) -> str:
+    """Report what was done and seen. For one step, it starts with a lowercase letter."""
+    is_one_step = len(plan.steps) == 1
+    start = _action_done(request, plan, progress) if is_one_step else _steps_done(plan, progress)
+    checks = "All metric checks passed." if progress.checks else ""
+    sentences = (start, *deleted_pods(progress.steps), progress.observation, checks)
+    return " ".join(filter(None, sentences))
+
+
+def rollback_errors(plan: Plan, progress: ExecutionProgress) -> Iterator[str]:
+    for entry in progress.rollback_entries:
+        if entry.state == "Failed":
+            yield f"Rollback of step {entry.step + 1}: {(entry.message or '').rstrip('.')}."
+    if still_to_roll_back(plan, progress):
+        yield "The rollback was stopped."
+
+
+def workload_states(plan: Plan, progress: ExecutionProgress) -> tuple[str, ...]:
     """Whether the workloads have recovered after a rollback, which users need to know first."""
     unknown = (Recovery(workload=workload.described) for workload in recovering(plan, progress))
     return recovery_sentences(plan, progress, progress.recovery or tuple(unknown))
@@ -161,8 +169,7 @@ def _title(plan: Plan, ref: StepRef) -> str:
 def _action_done(request: ApprovalRequest, plan: Plan, progress: ExecutionProgress) -> str:
     is_verified = request.verification.enabled
     outcome = "applied, not verified" if is_verified and _unverified(plan, progress) else "done"
-    summary = plan.steps[0].bare_summary
-    text = f"{summary}: {outcome if progress.in_effect else 'nothing to change'}"
+    text = outcome if progress.in_effect else "nothing to change"
     if retries := len(request.status.attempts):
         text += f", succeeded after {retries} {'retry' if retries == 1 else 'retries'}"
     text = "; ".join(filter(None, (text, progress.steps[0].message)))
@@ -211,7 +218,7 @@ def _unverified(plan: Plan, progress: ExecutionProgress) -> list[int]:
     return [index for index in changed if plan.steps[index].operation.repeatable]
 
 
-def _headline(plan: Plan, failure: Failure) -> str:
+def where_it_ended(plan: Plan, failure: Failure) -> str:
     is_stopped = failure.reason == STOPPED
     if failure.step is None:
         return "Stopped after the last step." if is_stopped else "Failed after the last step."
@@ -219,7 +226,7 @@ def _headline(plan: Plan, failure: Failure) -> str:
     return f"Stopped at step {position}." if is_stopped else f"Step {position} failed."
 
 
-def _state(plan: Plan, progress: ExecutionProgress) -> Iterator[str]:
+def step_states(plan: Plan, progress: ExecutionProgress) -> Iterator[str]:
     """Accounts for every step that changed something, may have, or did not run."""
     entries = (*progress.steps, *progress.rollback)
     unknown = {entry.step for entry in entries if entry.changed is None} - {*progress.rolled_back}
@@ -232,7 +239,7 @@ def _state(plan: Plan, progress: ExecutionProgress) -> Iterator[str]:
         "Overwritten": [index for index in left if index in progress.overwritten],
         "Unknown whether applied": sorted(unknown),
     }
-    yield from list(_listed(groups)) or ["Nothing was changed."]
+    yield from list(_listed(groups)) or [UNCHANGED]
     ran = {entry.step for entry in progress.steps if not entry.has_done_nothing}
     not_run = [index for index in range(len(plan.steps)) if index not in ran]
     yield from _listed({"Not run": not_run})
@@ -245,11 +252,12 @@ def _listed(groups: Mapping[str, Sequence[int]]) -> Iterator[str]:
             yield f"{name}: {', '.join(f'step {index + 1}' for index in indexes)}."
 
 
-def _undo_advice(request: ApprovalRequest, plan: Plan, progress: ExecutionProgress) -> str:
-    """The command, if it undoes everything that is still applied; otherwise empty."""
+def can_undo_the_rest(plan: Plan, progress: ExecutionProgress) -> bool:
+    """Whether an undo reverses everything that is still applied, and no rollback has tried to."""
     applied = [index for index in progress.in_effect if index not in progress.overwritten]
-    outlook = undo_outlook(plan, applied)
-    if (progress.rollback and not progress.kept) or outlook.lasting or not outlook.undone:
-        return ""
-    name, namespace = request.metadata.name, request.metadata.namespace
-    return f" To undo it: kubectl countersign undo {name} -n {namespace}"
+    outlook, was_tried = undo_outlook(plan, applied), progress.rollback and not progress.kept
+    return bool(outlook.undone) and not (was_tried or outlook.lasting)
+
+
+def _undo_advice(request: ApprovalRequest, plan: Plan, progress: ExecutionProgress) -> str:
+    return f" {undo_advice(request.metadata).written}" if can_undo_the_rest(plan, progress) else ""

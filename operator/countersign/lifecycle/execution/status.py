@@ -13,7 +13,7 @@ from countersign.api.approval_request_spec import Retry
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.conditions import NO_CHANGE, OBSERVING, SUSPENDED, ConditionType, Status
 from countersign.api.progress import ExecutionProgress
-from countersign.api.status import Attempt, Result, StepResult
+from countersign.api.status import Attempt, Result, ResultNote, StepResult
 from countersign.api.status_draft import StatusDraft
 from countersign.errors import OUTCOME_UNKNOWN, is_transient
 from countersign.lifecycle.followups.tasks import with_tasks
@@ -44,6 +44,7 @@ class Ending:
     results: tuple[StepResult, ...] = ()
     output: str = ""
     pod_specs: dict[str, str] = field(default_factory=dict)
+    note: ResultNote | None = None
 
     @property
     def success(self) -> bool:
@@ -52,19 +53,19 @@ class Ending:
 
 def outcome_unknown(summary: str, why: str, now: datetime) -> Ending:
     """An execution was interrupted, and no attempt can find out what it has done."""
-    message = clip_before(f"{summary}: {why}", unknown_advice(has_printed=False))
+    message = clip_before(f"{summary}: {why}", f". {unknown_advice(has_printed=False)}")
     return _interrupted(OUTCOME_UNKNOWN, message, now)
 
 
 def unknown_advice(*, has_printed: bool) -> str:
     """What follows the reason why the outcome of a command is unknown."""
     advice = (
-        ". It may or may not have run, and is not retried: check the target, and create a new "
+        "It may or may not have run, and is not retried: check the target, and create a new "
         "request if it is still needed."
     )
     if has_printed:
         advice = (
-            ". The command has started and may still be running. Check its output so far and the "
+            "The command has started and may still be running. Check its output so far and the "
             "pod before you propose it again."
         )
     return advice
@@ -185,6 +186,7 @@ def finished(request: ApprovalRequest, ending: Ending, now: datetime) -> Approva
         "result": Result(
             duration_milliseconds=duration,
             message=clip(ending.message, VALUE_LIMIT),
+            note=ending.note,
             changed=ending.changed,
             overwritten=ending.overwritten or None,
             output=ending.output or None,

@@ -40,7 +40,8 @@ from countersign.operations.model.outcome import Outcome, Progress
 from countersign.operations.model.plan import VALUE_LIMIT, PlanStep
 from countersign.operations.objects.output import labelled
 from countersign.operations.reverse.saved_values import SavedValues
-from countersign.text.untrusted import clip, clip_before
+from countersign.schema.notices import Diagnosis, Notice
+from countersign.text.untrusted import clip, clip_before, clip_words
 from countersign.timing.clock import Clock
 from countersign.timing.stopping import Stop, StoppedError, unless_stopped
 
@@ -169,7 +170,7 @@ class StepRunner:
         if entry is not None and not self._operation.repeatable:
             return self._fail_unknown(_INTERRUPTED)
         if self._journal.may_have_started(self._ref) and (step := self._step) is not None:
-            stopped = await self._verifier(step).stop(self._stop.reason)
+            stopped = (await self._verifier(step).stop(self._stop.reason)).message
         self._execution.error = RejectedError(STOPPED, stopped)
         return await self._fail(STOPPED, stopped)
 
@@ -285,7 +286,9 @@ class StepRunner:
         else:
             self._note(verified=False, overwritten=progress.overwritten or None)
             reason = result.REASONS[progress.state]
-            self._record_failure(reason, progress.message, roll_back=progress.rolls_back)
+            self._record_failure(
+                reason, progress.message, progress.diagnosis, roll_back=progress.rolls_back
+            )
 
     # --- Failures -----------------------------------------------------------------------------
 
@@ -335,13 +338,16 @@ class StepRunner:
 
     def _fail_unknown(self, why: str) -> None:
         """Fail a command that may have run, or may still be running."""
-        message = clip_before(why, unknown_advice(has_printed=bool(self._journal.progress.output)))
+        advice = unknown_advice(has_printed=bool(self._journal.progress.output))
+        parts = Diagnosis(cause=clip(why), advice=(Notice.of("CheckTarget", advice),))
         self._execution.error = RejectedError(OUTCOME_UNKNOWN, why)
         self._note(changed=None)
-        self._record_failure(OUTCOME_UNKNOWN, message)
+        self._record_failure(OUTCOME_UNKNOWN, clip_before(why, f". {advice}"), parts)
 
-    def _record_failure(self, reason: str, message: str, *, roll_back: bool = True) -> None:
-        message = clip(message, VALUE_LIMIT)
+    def _record_failure(
+        self, reason: str, message: str, parts: Diagnosis | None = None, *, roll_back: bool = True
+    ) -> None:
+        message = clip_words(message, VALUE_LIMIT)
         entry = self._entry
         was_prevented = reason == STOPPED and not self._ref.is_rollback
         if entry is not None and not (was_prevented and entry.has_done_nothing):
@@ -349,7 +355,13 @@ class StepRunner:
         if not self._ref.is_rollback:
             roll_back = roll_back and reason not in _NO_ROLLBACK
             self._journal.fail(
-                Failure(reason=reason, message=message, step=self._ref.index, roll_back=roll_back)
+                Failure(
+                    reason=reason,
+                    message=message,
+                    diagnosis=parts,
+                    step=self._ref.index,
+                    roll_back=roll_back,
+                )
             )
 
     # --- The step and its entry in the journal ------------------------------------------------

@@ -14,6 +14,7 @@ from countersign.operations.model.change import starts_rollout
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.target import FUTURE_UID
 from countersign.schema.models import format_time
+from countersign.schema.notices import Notice
 
 _ONE_WAY = ("immutable", "spec.activeDeadlineSeconds", "spec.resources.requests.storage")
 """After a change of these fields, the API server rejects changes that it accepted before."""
@@ -78,7 +79,7 @@ def replaced_pods(operation: Operation, draft: Draft) -> int:
     return 0 if disruption is None else disruption.pods
 
 
-def replica_warnings(drafts: Sequence[Drafted]) -> Iterator[str]:
+def replica_warnings(drafts: Sequence[Drafted]) -> Iterator[Notice]:
     """Warn if steps scale a workload down and up again, but not to its present replicas.
 
     The number in a runbook may be from an earlier incident.
@@ -89,4 +90,5 @@ def replica_warnings(drafts: Sequence[Drafted]) -> Iterator[str]:
             counts.setdefault(draft.target.described, [replicas.before]).append(replicas.after)
     for name, (first, *between, last) in counts.items():
         if first != last and min(between, default=first) < min(first, last):
-            yield f"{name} has {first} replicas now, and the steps leave it with {last}."
+            text = f"{name} has {first} replicas now, and the steps leave it with {last}."
+            yield Notice.of("ReplicasNotRestored", text, name)

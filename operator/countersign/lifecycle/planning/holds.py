@@ -28,9 +28,11 @@ from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import FUTURE_UID, ObjectReference
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.parsing.render import on_one_line
+from countersign.schema.notices import MERGE_UNSEEN, Notice
 from countersign.text.untrusted import clip
 
 _COMMAND_LIMIT, _FIELD_LIMIT = 300, 200
+_DOUBT = "GitValueUnknown"
 _NO_POLICY = (
     "This cluster cannot hold a change: that requires Kubernetes 1.36 or later, and the "
     "MutatingAdmissionPolicy countersign-hold. Change it in Git, or pause the sync yourself and "
@@ -126,7 +128,7 @@ async def with_hold(
         raise RejectedError("Unsupported", _NO_POLICY)
     gaps = list(_gaps(objects))
     if not held:
-        sentences = (_NOTHING, *gaps[:1], "Propose it without a hold.")
+        sentences = (_NOTHING, *(gap.text for gap in gaps[:1]), "Propose it without a hold.")
         raise RejectedError("Unsupported", " ".join(sentences))
     for changed in held:
         for version, marks in changed.versions:
@@ -138,17 +140,18 @@ async def with_hold(
 def _silenced(cautions: list[Caution], objects: Sequence[ChangedObject]) -> list[Caution]:
     """The controller is still named, so that the operator watches whether the change stays."""
     names = {changed.target.described for changed in objects}
-    return [replace(c, text="", steps=None) if c.reverts in names else c for c in cautions]
+    return [replace(c, notice=None, steps=None) if c.reverts in names else c for c in cautions]
 
 
-def _gaps(objects: Sequence[ChangedObject]) -> Iterator[str]:
+def _gaps(objects: Sequence[ChangedObject]) -> Iterator[Notice]:
     for changed in objects:
         for keys, reason in changed.gaps.items():
             where = field_of(keys, changed.target)
-            yield f"The hold cannot keep {where}, so a sync may revert it: {clip(reason, 200)}."
+            text = f"The hold cannot keep {where}, so a sync may revert it: {clip(reason, 200)}."
+            yield Notice.of("NotHeld", text, changed.target.described)
 
 
-def _doubts(request: ApprovalRequest, held: Sequence[ChangedObject]) -> Iterator[str]:
+def _doubts(request: ApprovalRequest, held: Sequence[ChangedObject]) -> Iterator[Notice]:
     for changed in held:
         own, (live, marks) = changed.held_paths(request), changed.versions[0]
         doubts = [keys for keys in changed.doubts if values.path_of(keys) in own]
@@ -159,31 +162,33 @@ def _doubts(request: ApprovalRequest, held: Sequence[ChangedObject]) -> Iterator
             yield doubt_about(changed.target, doubts[0])
 
 
-def doubt_about(target: ObjectReference, keys: values.Keys) -> str:
-    return (
-        f"{_changed_earlier(target)} so the present value of {clip('.'.join(keys), _FIELD_LIMIT)} "
-        "may not be the one in Git. If it is not, the next sync ends the hold and reverts the "
-        "change."
+def doubt_about(target: ObjectReference, keys: values.Keys) -> Notice:
+    text = (
+        f"An earlier request has changed {target.described}, so the present value of "
+        f"{clip('.'.join(keys), _FIELD_LIMIT)} may not be the one in Git. If it is not, the next "
+        "sync ends the hold and reverts the change."
     )
+    return Notice.of(_DOUBT, text, target.described)
 
 
 def is_sure_of_git(holding: ApprovalRequest | None, target: ObjectReference) -> bool:
-    """Whether a request is known to hold an object against the values that Git had."""
+    """Whether a request is known to hold an object against the values that Git had.
+
+    That is unknown if its plan has warnings that are only counted, or only stored as text.
+    """
     plan = holding.status.plan if holding else None
-    doubt = _changed_earlier(target)
-    return plan is not None and not any(text.startswith(doubt) for text in plan.warnings)
+    if plan is None or plan.more_notices or (plan.warnings and not plan.notices):
+        return False
+    return (_DOUBT, target.described) not in ((n.reason, n.target) for n in plan.notices or ())
 
 
-def _changed_earlier(target: ObjectReference) -> str:
-    return f"An earlier request has changed {target.described},"
-
-
-def _unseen_merge(request: ApprovalRequest, held: Sequence[ChangedObject]) -> Iterator[str]:
+def _unseen_merge(request: ApprovalRequest, held: Sequence[ChangedObject]) -> Iterator[Notice]:
     if not all(_shows_merges(changed.versions[0][0]) for changed in held):
-        yield (
+        yield Notice.of(
+            MERGE_UNSEEN,
             "Countersign may not notice when Git has this change, and would then hold back a "
-            "revert of that commit. After the merge, end the hold: "
-            f"kubectl countersign release {request.key}"
+            "revert of that commit. After the merge, end the hold",
+            command=f"kubectl countersign release {request.key}",
         )
 
 
@@ -213,22 +218,21 @@ def _with_offer(
     """Add the command with ``--hold`` to the first warning that a hold would remove."""
     names = {changed.target.described for changed in holdable}
     for index, caution in enumerate(cautions):
-        if caution.text and caution.reverts in names:
-            offered = replace(caution, text=f"{caution.text} {_offer(request)}")
+        if caution.notice and caution.reverts in names:
+            offered = replace(caution, notice=_offer(request, caution.notice))
             return [*cautions[:index], offered, *cautions[index + 1 :]]
     return cautions
 
 
-def _offer(request: ApprovalRequest) -> str:
+def _offer(request: ApprovalRequest, warning: Notice) -> Notice:
     actions = [each.action or "" for each in request.spec.all_steps]
     text = on_one_line("\n".join(actions))
     # A comment would swallow the steps after it.
     is_plain = all(action and action.isprintable() and "#" not in action for action in actions)
-    if not is_plain or len(text) > _COMMAND_LIMIT:
-        return (
-            "To keep the change until then, propose it with --hold 4h (Kubernetes 1.36 or later)."
-        )
-    command = f"kubectl countersign propose -n {request.metadata.namespace} --hold 4h"
-    return (
-        f"To keep the change until then (Kubernetes 1.36 or later): {command} {shlex.quote(text)}"
-    )
+    offer = "To keep the change until then, propose it with --hold 4h (Kubernetes 1.36 or later)."
+    command = ""
+    if is_plain and len(text) <= _COMMAND_LIMIT:
+        offer = "To keep the change until then (Kubernetes 1.36 or later)"
+        propose = f"kubectl countersign propose -n {request.metadata.namespace}"
+        command = f"{propose} --hold 4h {shlex.quote(text)}"
+    return Notice.of(warning.reason, f"{warning.text} {offer}", warning.target, command)

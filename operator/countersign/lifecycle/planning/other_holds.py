@@ -25,6 +25,7 @@ from countersign.operations.holds.values import keys_of
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import ObjectReference
+from countersign.schema.notices import Notice
 
 _Identity = tuple[str, str, str]
 """The namespace, kind and name of an object."""
@@ -43,7 +44,7 @@ class OtherHolds:
         objects: Sequence[ChangedObject],
         drafts: Sequence[Drafted],
         now: datetime,
-    ) -> list[str]:
+    ) -> list[Notice]:
         """Raises ``ApiError``."""
         affected = [*_affected(request, objects, now), *_deleted(drafts, now)]
         namespaces = {target.namespace or "" for _, target, _ in affected}
@@ -72,15 +73,20 @@ class OtherHolds:
         request: ApprovalRequest,
         steps: Iterable[tuple[Operation, JsonObject | None]],
         now: datetime,
-    ) -> list[str]:
-        """A sentence for each hold on an object that these steps sync. Raises ``ApiError``."""
+    ) -> list[Notice]:
+        """A warning for each hold on an object that these steps sync. Raises ``ApiError``."""
         synced = {identity for step in steps for identity in _synced_by(*step)}
         if not synced:
             return []
         namespaces = {request.metadata.namespace, *(namespace for namespace, _, _ in synced)}
         return [
-            f"Request {other.key} holds fields of {step.described}, so a sync does not change them "
-            f"back. To end the hold: kubectl countersign release {other.key}"
+            Notice.of(
+                "HeldElsewhere",
+                f"Request {other.key} holds fields of {step.described}, so a sync does not change "
+                "them back. To end the hold",
+                step.described,
+                f"kubectl countersign release {other.key}",
+            )
             for other in await self._holding(namespaces)
             async for step in self._held_steps(other, synced, now)
         ]
@@ -142,15 +148,19 @@ def _deleted(
             yield from ((uid, draft.target, None) for uid in holds_on(draft.live, now))
 
 
-def _describe(name: str, target: ObjectReference, path: str | None) -> str:
+def _describe(name: str, target: ObjectReference, path: str | None) -> Notice:
     if path is None:
-        return (
+        return Notice.of(
+            "EndsHold",
             f"This ends the hold of request {name} on {target.described}. The next sync reverts "
-            "all fields that it holds there."
+            "all fields that it holds there.",
+            target.described,
         )
-    return (
+    return Notice.of(
+        "TakesOverHold",
         f"This takes over {field_of(keys_of(path), target)} from the hold of request {name}. When "
-        "this hold ends, that one ends too."
+        "this hold ends, that one ends too.",
+        target.described,
     )
 
 

@@ -34,6 +34,7 @@ from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.plan import MAX_STEPS, STEPS_FORMAT, VALUE_LIMIT, Danger, PlanStep
 from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.objects.secrets import HIDDEN
+from countersign.schema.notices import Notice
 from countersign.text.untrusted import clip
 
 _MAX_STEPS = MAX_STEPS - 1
@@ -159,16 +160,18 @@ class PlanBuilder:
         return [drafted for each in self._steps for drafted in each.assessed]
 
     @property
-    def warnings(self) -> Iterator[str]:
-        for number, each in enumerate(self._steps, start=1):
-            yield from each.draft.warnings
-            if each.not_validated:
-                yield f"Step {number} is not validated, because {each.not_validated}."
-            yield from each.rollback.warnings
+    def warnings(self) -> Iterator[Notice]:
+        for number, step in enumerate(self._steps, start=1):
+            target = step.draft.target.described
+            yield from (Notice.of("SideEffect", text, target) for text in step.draft.warnings)
+            if step.not_validated:
+                text = f"Step {number} is not validated, because {step.not_validated}."
+                yield Notice.of("NotValidated", text, target)
+            yield from step.rollback.warnings
         yield from replica_warnings(self.drafts)
         yield from self._repair_warnings()
 
-    def _repair_warnings(self) -> Iterator[str]:
+    def _repair_warnings(self) -> Iterator[Notice]:
         drafts = self.drafts
         awaited = verified_after(drafts, unavailable_workloads(drafts))
         for name in sorted(unavailable_workloads(drafts)):
@@ -176,9 +179,11 @@ class PlanBuilder:
                 at for (_, d), at in zip(drafts, awaited, strict=True) if d.target.described == name
             )
             if (last := max(filter(None, own), default=None)) is not None:
-                yield (
+                yield Notice.of(
+                    "VerifiedTogether",
                     f"{name} is not fully available, so the steps that change it are verified "
-                    f"together after step {last + 1}."
+                    f"together after step {last + 1}.",
+                    name,
                 )
 
     @property

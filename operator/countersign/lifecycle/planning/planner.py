@@ -21,6 +21,7 @@ from countersign.lifecycle.planning.holds import changed_objects, with_held_fiel
 from countersign.lifecycle.planning.lookup import look_up
 from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.planning.plan_builder import PlanBuilder
+from countersign.lifecycle.planning.ranking import with_notices
 from countersign.lifecycle.planning.rollback_plan import RollbackPlanner
 from countersign.lifecycle.planning.waits import WaitPlanner
 from countersign.operations.impact import overwriting
@@ -43,6 +44,7 @@ from countersign.operations.model.safeguards import NO_SAFEGUARDS, Safeguards
 from countersign.operations.model.wait import Wait, awaited
 from countersign.parsing.characters import look_alike
 from countersign.parsing.runbook import ReadOnly
+from countersign.schema.notices import Notice
 from countersign.text.untrusted import clip, clip_before, code_point
 
 _MAX_MEASUREMENTS = 4
@@ -106,8 +108,13 @@ class Planner:
         steps = _with_owner_steps(waits.added_to(builder.plan_steps(assessor)), cautions)
         steps = with_held_fields(request, steps, objects)
         doomed = self._why_it_would_fail(request, zip(steps, drafts, strict=True), safeguards)
-        own = (*waits.warnings, *builder.warnings)
-        warnings = _bounded((*doomed, *holds, *own, *(each.text for each in cautions)))
+        notices = (
+            *doomed,
+            *holds,
+            *(Notice.of("DoubtfulCheck", text) for text in waits.warnings),
+            *builder.warnings,
+            *(caution.notice for caution in cautions if caution.notice),
+        )
         _reject_look_alikes(change for _, draft in drafts for change in draft.changes)
         plan = Plan(
             digest=plan_digest(steps, revision, safeguards if is_sequence else None),
@@ -115,17 +122,14 @@ class Planner:
             summary=_with_hold(_summary(steps, safeguards, is_sequence=is_sequence), safeguards),
             steps=steps,
             blast_radius=impact.radius,
-            warnings=warnings,
-            managed_by=_bounded(each.manager for each in cautions)
-            if warnings or cautions
-            else None,
+            managed_by=_bounded(each.manager for each in cautions) if notices or cautions else None,
             notes=tuple(dict.fromkeys(map(clip, waits.notes)))[:MAX_NAMES] or None,
             risk_reasons=reasons[:MAX_WARNINGS],
             planned_at=now,
             safeguards=safeguards,
         )
         async with self._measurements:
-            plan = await with_affected(plan, api, builder, impact, rollbacks)
+            plan = await with_affected(with_notices(plan, notices), api, builder, impact, rollbacks)
         if plan.replaces_stuck_pods and not is_sequence:  # Only steps can have format 5.
             return await self.plan(request, wanted, revision, now, safeguards, is_sequence=True)
         return _of_limited_size(with_format(plan, builder)), risk
@@ -139,19 +143,23 @@ class Planner:
         request: ApprovalRequest,
         steps: Iterable[tuple[PlanStep, Drafted]],
         safeguards: Safeguards,
-    ) -> Iterator[str]:
+    ) -> Iterator[Notice]:
         if safeguards.checks and not self._has_prometheus:
-            yield (
+            yield Notice.of(
+                "WillFail",
                 "The operator has no Prometheus address (COUNTERSIGN_PROMETHEUS_URL), so the "
-                "metric checks cannot pass. The change would stay applied, with an unknown outcome."
+                "metric checks cannot pass. The change would stay applied, with an unknown "
+                "outcome.",
             )
         for step, (_, draft) in steps if request.spec.verify.under(safeguards).enabled else ():
             timeout = request.spec.verify.timeout_of(step)
             if (needed := timedelta(seconds=least_seconds(draft))) >= timeout:
-                yield (
+                yield Notice.of(
+                    "WillFail",
                     f"The rollout of {draft.target.described} takes at least "
                     f"{format_duration(needed)}, and fails after {format_duration(timeout)}. "
-                    "Propose it with a longer --verify-timeout (spec.verify.timeout)."
+                    "Propose it with a longer --verify-timeout (spec.verify.timeout).",
+                    step.described,
                 )
 
     async def why_stale(self, request: ApprovalRequest, plan: Plan, now: datetime) -> str | None:

@@ -25,6 +25,7 @@ from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.restart_rollout import RestartRollout
 from countersign.operations.reverse.reverse_patch import reverse_of
 from countersign.operations.reverse.saved_values import SavedValues, copy_name
+from countersign.schema.notices import Notice
 
 _NEW = (None, FUTURE_UID)
 
@@ -37,7 +38,10 @@ class StepRollback:
     assessed: list[Drafted] = field(default_factory=list)
     restart_after: tuple[int, ...] = ()
     deletes_stuck_pods: bool = False
-    warnings: list[str] = field(default_factory=list)
+    warnings: list[Notice] = field(default_factory=list)
+
+    def warn(self, reason: str, text: str) -> None:
+        self.warnings.append(Notice.of(reason, text, self.draft.target.described))
 
 
 @dataclass(frozen=True)
@@ -126,7 +130,9 @@ class RollbackPlanner:
                 planned.draft = replace(draft, undo=undo)
                 return
         if draft.undo is None:
-            planned.warnings.append(f"The old values of step {index + 1} cannot be saved: {why}.")
+            planned.warn(
+                "IncompleteRollback", f"The old values of step {index + 1} cannot be saved: {why}."
+            )
 
     def _assess(self, planned: StepRollback, index: int, undo: Operation) -> None:
         reversal = with_data_loss(undo, _opposite(planned.draft))
@@ -135,7 +141,10 @@ class RollbackPlanner:
 
     def _warn_of_data_loss(self, planned: StepRollback, number: int, reversal: Draft) -> None:
         if deleted := ", ".join(reversal.deletes):
-            planned.warnings.append(f"The rollback of step {number} deletes the data of {deleted}.")
+            planned.warn(
+                "RollbackDeletesData",
+                f"The rollback of step {number} deletes the data of {deleted}.",
+            )
 
     async def _plan_restart(
         self,
@@ -157,10 +166,11 @@ class RollbackPlanner:
             restarted = await restart.plan(self._api)
         except (ApiError, RejectedError) as error:
             if self.is_wanted:
-                planned.warnings.append(
+                planned.warn(
+                    "IncompleteRollback",
                     f"After a rollback, {restart.one.described} keeps the new values of "
                     f"{earlier[changed[0]][1].target.described} until you restart it: "
-                    f"{_final(error).rstrip('.')}."
+                    f"{_final(error).rstrip('.')}.",
                 )
             return
         planned.restart_after = changed
@@ -176,9 +186,11 @@ class RollbackPlanner:
         planned.deletes_stuck_pods = await self.may_delete(workload.namespace, f"{path.name}-0")
         if not planned.deletes_stuck_pods:
             why = "the service account may not delete pods"
-            planned.warnings.append(
+            planned.warn(
+                "IncompleteRollback",
                 f"If a new pod of {workload.described} never becomes ready, you have to delete it "
-                f"after the rollback, because {why if self.is_verified else 'verification is off'}."
+                "after the rollback, because "
+                f"{why if self.is_verified else 'verification is off'}.",
             )
 
 

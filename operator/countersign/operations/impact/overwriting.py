@@ -18,6 +18,7 @@ from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.objects.fields import is_only_moved, managers
 from countersign.operations.objects.managed_fields import entries_of
+from countersign.schema.notices import Notice
 
 GITOPS_MANAGERS = {
     "argocd-controller": ("Argo CD", "may"),
@@ -38,14 +39,14 @@ _AUTOSCALERS = ("autoscaling/v2", "horizontalpodautoscalers")
 
 @dataclass(frozen=True)
 class Caution:
-    """A warning of a plan.
+    """A program that may overwrite a change, and the warning about it, unless a hold replaces that.
 
     ``manager`` is the controller that may overwrite the change by itself, such as ``Flux``; empty
     if the warning is about something else. ``reverts`` names the object if a GitOps controller
     would restore its fields.
     """
 
-    text: str
+    notice: Notice | None
     manager: str = ""
     reverts: str = ""
     owner: pods.Workload | None = None
@@ -86,7 +87,9 @@ def _with_owner_step(
                 f"Step {at + 1} changes {target.described}, whose controller may then undo step "
                 f"{index + 1}. That does not fail the request."
             )
-            return replace(caution, text=text, steps=(index, at))
+            return replace(
+                caution, notice=Notice.of("HandedBack", text, target.described), steps=(index, at)
+            )
     return caution
 
 
@@ -97,10 +100,10 @@ async def _autoscalers(api: Api, operation: Operation, wanted: int) -> list[Caut
         found = await api.select(ObjectPath(*_AUTOSCALERS, target.namespace))
     except ApiError as error:
         text = f"It is not known whether an autoscaler changes {target.described}: {error}"
-        return [Caution(text, "unknown")]
+        return [Caution(Notice.of("AutoscalerUnknown", text, target.described), "unknown")]
     return [
         Caution(
-            _autoscaler(autoscaler, wanted),
+            Notice.of("Autoscaled", _autoscaler(autoscaler, wanted), target.described),
             f"HorizontalPodAutoscaler {pods.name_of(autoscaler)[1]}",
             owner=pods.workload_of(autoscaler)
             or pods.Workload(
@@ -151,27 +154,24 @@ def _overwritten(draft: Draft, manager: str) -> Iterator[str]:
 def _gitops(operation: Operation, draft: Draft) -> Iterator[Caution]:
     """Warn of each GitOps program that manages the deleted object or one of the changed fields."""
     live = draft.live or {}
-    source = _source(live)
+    source, where = _source(live), operation.one.described
     named = f" ({source.kind} {source.name})" if source else ""
     for manager in dict.fromkeys(str(entry.get("manager")) for entry in entries_of(live)):
         program, will = GITOPS_MANAGERS.get(manager, ("", ""))
         if not program:
             continue
         if operation.is_deletion:
-            yield Caution(
-                f"{program} manages {operation.one.described} and {will} create it again"
-                f"{named}. Delete it in Git instead.",
-                program,
-                owner=source,
+            text = (
+                f"{program} manages {where} and {will} create it again{named}. Delete it in Git "
+                "instead."
             )
+            yield Caution(Notice.of("GitOps", text, where), program, owner=source)
         elif field := next(_overwritten(draft, manager), None):
-            yield Caution(
-                f"{program} manages {field} of {operation.one.described} and {will} change it "
-                f"back{named}. Change it in Git instead.",
-                program,
-                draft.target.described,
-                source,
+            text = (
+                f"{program} manages {field} of {where} and {will} change it back{named}. Change "
+                "it in Git instead."
             )
+            yield Caution(Notice.of("GitOps", text, where), program, draft.target.described, source)
 
 
 def _source(live: JsonObject) -> pods.Workload | None:
@@ -193,12 +193,14 @@ def _helm(operation: Operation, draft: Draft) -> Iterator[Caution]:
         return
     where = operation.one.described
     if operation.is_deletion:
-        yield Caution(f"Helm manages {where}, and the next helm upgrade may create it again.")
+        text = f"Helm manages {where}, and the next helm upgrade may create it again."
+        yield Caution(Notice.of("Helm", text, where))
         return
     # An earlier request may have taken a field from Helm. Annotations are usually our own.
     taken = (field for field in _overwritten(draft, FIELD_MANAGER) if "annotations" not in field)
     if field := next(chain(_overwritten(draft, "helm"), taken), None):
-        yield Caution(f"{_next_upgrade(helm, where, field)} Update the release as well.")
+        text = f"{_next_upgrade(helm, where, field)} Update the release as well."
+        yield Caution(Notice.of("Helm", text, where))
 
 
 def _next_upgrade(entries: Sequence[JsonObject], where: str, field: str) -> str:
@@ -217,12 +219,10 @@ def _owner(operation: Operation, changes: Sequence[Change], live: JsonObject) ->
         return
     name = f"{owner.get('kind')} {owner.get('name')}"
     if operation.one.group_kind == "ReplicaSet" and loses_label(changes):
-        yield Caution(
+        text = (
             f"If {name} no longer selects {where}, it creates another ReplicaSet. The existing "
             "pods then keep running, and no rollout replaces them."
         )
-    yield Caution(
-        f"{where} belongs to {name}, whose controller may undo this. Change {name} instead.",
-        name,
-        owner=pods.workload_of(live),
-    )
+        yield Caution(Notice.of("SideEffect", text, where))
+    text = f"{where} belongs to {name}, whose controller may undo this. Change {name} instead."
+    yield Caution(Notice.of("Owned", text, where), name, owner=pods.workload_of(live))

@@ -28,6 +28,7 @@ from countersign.operations.model.version_guard import guard, is_guard
 from countersign.operations.model.wait import MAX_WAITS, Wait
 from countersign.operations.model.workloads import Affected, Names, WorkloadState
 from countersign.schema.models import Model, Time
+from countersign.schema.notices import MAX_NOTICES, Notice, omission
 from countersign.text.untrusted import clip_before
 
 FORMAT = 2
@@ -382,6 +383,15 @@ class Plan(Model):
         max_length=MAX_WARNINGS,
         json_schema_extra={"items": {"type": "string", "maxLength": VALUE_LIMIT}},
     )
+    notices: tuple[Notice, ...] | None = Field(
+        default=None,
+        description="The warnings in structured form, the most important first. Absent if there "
+        "are none, and in plans made by 0.4.0 and earlier. Not part of the digest.",
+        max_length=MAX_NOTICES,
+    )
+    more_notices: int | None = Field(
+        default=None, description="The number of warnings that did not fit into notices.", ge=1
+    )
     managed_by: tuple[str, ...] | None = Field(
         default=None,
         description="Controllers that manage a target and may overwrite the change, such as Flux. "
@@ -462,15 +472,24 @@ class Plan(Model):
         return all(step.operation.repeatable for step in self.steps)
 
     @property
-    def all_warnings(self) -> tuple[str, ...]:
-        """All warnings for approvers, including those of the API server."""
-        flapping = () if self.flapping is None else (self.flapping,)
+    def all_notices(self) -> tuple[Notice, ...]:
+        """All warnings for approvers, including those of the API server.
+
+        Those of older plans have the reason Unknown, and their commands are part of their texts.
+        """
+        own = self.notices or (Notice.of("Unknown", text) for text in self.warnings)
+        flapping = () if self.flapping is None else (Notice.of("Flapping", self.flapping),)
         from_server = (
-            f"API server warning for {step.described}: {text}"
+            Notice.model_construct(  # It is not stored, and can be longer than those that are.
+                reason="ServerWarning",
+                target=step.described,
+                text=f"API server warning for {step.described}: {text}",
+            )
             for step in self.steps
             for text in step.server_warnings
         )
-        return (*flapping, *self.warnings, *from_server)
+        more = (omission(self.more_notices),) if self.more_notices else ()
+        return (*flapping, *own, *from_server, *more)
 
     @property
     def may_be_overwritten(self) -> bool:

@@ -417,7 +417,7 @@ async def test_warnings_of_the_api_server_are_in_the_plan_without_secrets() -> N
     plan = harness.request.status.plan
     assert plan is not None
     assert plan.steps[0].server_warnings == ("the URL postgres://web:(hidden) is deprecated",)
-    assert plan.all_warnings == (
+    assert tuple(notice.text for notice in plan.all_notices) == (
         f"API server warning for Deployment shop/web: {plan.steps[0].server_warnings[0]}",
     )
 

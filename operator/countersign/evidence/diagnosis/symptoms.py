@@ -16,7 +16,7 @@ from countersign.cluster.objects import listed, number, part
 from countersign.evidence import pod_state
 from countersign.operations.objects.secrets import without_secrets
 from countersign.schema.models import format_seconds
-from countersign.text.untrusted import one_line
+from countersign.text.untrusted import clip_words, one_line
 
 _MESSAGE_LIMIT = 150
 _WITH_OUTPUT = frozenset({"FailedPostStartHook", "FailedPreStopHook", "ProbeWarning", "Unhealthy"})
@@ -160,9 +160,13 @@ def _join(reason: str, message: object) -> str:
 
 
 def shorten(text: str, limit: int) -> str:
-    """One line of at most ``limit`` characters: the start and, twice as long, the end."""
-    line, start = one_line(text), limit // 3
-    return line if len(line) <= limit else f"{line[:start]}…{line[start + 1 - limit :]}"
+    """One line of at most ``limit`` characters: the first words and, twice as many, the last."""
+    line = one_line(text)
+    if len(line) <= limit:
+        return line
+    start = clip_words(line, limit // 3 + 1)
+    end = line[len(start) - limit :]
+    return start + end[max(end.find(" ", 0, len(end) // 2), 0) :]
 
 
 def describe_event(event: JsonObject) -> str:

@@ -1,0 +1,1 @@
+"""Why a change has not taken effect, and what to do. Nothing here changes an outcome."""

@@ -1,0 +1,105 @@
+"""The result of an execution in parts: the state now, what happened, the cause, and what to do."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.progress import ExecutionProgress, Failure
+from countersign.api.status import ResultNote
+from countersign.errors import OUTCOME_UNKNOWN
+from countersign.evidence.diagnosis.next_step import undo_advice
+from countersign.lifecycle.execution import result
+from countersign.lifecycle.execution.rollback_order import recovering
+from countersign.lifecycle.execution.status import STOPPED
+from countersign.operations.model.plan import Plan
+from countersign.schema.notices import MAX_ADVICE, Notice, sentence
+from countersign.text.untrusted import clip_words
+
+
+def note_of(
+    request: ApprovalRequest, plan: Plan, progress: ExecutionProgress, holds: Sequence[Notice]
+) -> ResultNote:
+    """``holds`` are the warnings about holds of other requests, which follow the advice."""
+    if (failure := progress.failure) is None:
+        state = sentence(result.success_message(request, plan, progress))
+        return ResultNote(state=clip_words(state), advice=tuple(holds[:MAX_ADVICE]))
+    changes, is_left = _state_of_changes(plan, progress, failure)
+    state, *workloads = result.workload_states(plan, progress) or (changes,)
+    steps = result.step_states(plan, progress) if len(plan.steps) > 1 else (changes,)
+    events = (_event(plan, progress, failure), *steps, *workloads)
+    cause = failure.diagnosis.cause if failure.diagnosis else failure.message
+    advice = dict.fromkeys((*_advice(request, plan, progress, failure), *holds))
+    return ResultNote(
+        state=clip_words(state),
+        needs_attention=is_left or not _has_recovered(plan, progress),
+        happened=clip_words(" ".join(event for event in events if event != state)),
+        cause=clip_words(" ".join((sentence(cause), *result.rollback_errors(plan, progress)))),
+        advice=tuple(advice)[:MAX_ADVICE],
+    )
+
+
+def _has_recovered(plan: Plan, progress: ExecutionProgress) -> bool:
+    if progress.recovery:
+        return all(workload.recovered for workload in progress.recovery)
+    return not recovering(plan, progress)
+
+
+def _is_unknown(plan: Plan, progress: ExecutionProgress, failure: Failure) -> bool:
+    """Whether a change may be applied. An interrupted attempt can have made a plan stale."""
+    entries = (*progress.steps, *progress.rollback)
+    if any(e.changed is None and e.step not in progress.rolled_back for e in entries):
+        return True
+    return failure.reason == "Stale" and len(plan.steps) == 1 and not progress.rolled_back
+
+
+def _state_of_changes(
+    plan: Plan, progress: ExecutionProgress, failure: Failure
+) -> tuple[str, bool]:
+    """Return a sentence about what is left of the changes, and whether that needs attention."""
+    is_one_step = len(plan.steps) == 1
+    if _is_unknown(plan, progress, failure):
+        return "It is unknown which changes are applied.", True
+    if not progress.in_effect:
+        restored = "The change was rolled back." if is_one_step else "The changes were rolled back."
+        return restored if progress.rolled_back else result.UNCHANGED, False
+    if {*progress.in_effect} <= {*progress.overwritten}:
+        return "Another writer has overwritten the change.", True
+    if is_one_step and not plan.repeatable:
+        return "The command has run.", True
+    is_whole = is_one_step and progress.has_applied(1)
+    return "The change is still applied." if is_whole else "Some changes are still applied.", True
+
+
+def _event(plan: Plan, progress: ExecutionProgress, failure: Failure) -> str:
+    """Report in the past tense at which point the request has failed."""
+    if failure.reason == result.NOT_MET:
+        return "A check before the first step failed."
+    if failure.wait is not None and failure.step is not None:
+        return f"A check after step {failure.step + 1} failed."
+    if len(plan.steps) > 1:
+        return result.where_it_ended(plan, failure)
+    by_reason = {
+        STOPPED: "The request was stopped.",
+        OUTCOME_UNKNOWN: "The outcome could not be determined.",
+        result.REASONS["underway"]: "The change did not complete in time.",
+    }
+    is_later = progress.failed_verification or failure.step is None
+    return by_reason.get(failure.reason) or (
+        "The verification failed." if is_later else "The action failed."
+    )
+
+
+def _advice(
+    request: ApprovalRequest, plan: Plan, progress: ExecutionProgress, failure: Failure
+) -> Iterator[Notice]:
+    """The advice of a failed step no longer applies once that step is rolled back."""
+    is_current = failure.step not in progress.rolled_back
+    if own := failure.diagnosis.advice if failure.diagnosis and is_current else ():
+        yield from own
+    elif _is_unknown(plan, progress, failure) or progress.rollback_outcome == "rollback failed":
+        yield Notice.of("CheckTarget", "Check the target before you propose the change again.")
+    # The undo of a rollback would restore the broken revision.
+    is_rollback = all(step.operation.restores_revision for step in plan.steps)
+    if result.can_undo_the_rest(plan, progress) and not is_rollback:
+        yield undo_advice(request.metadata)

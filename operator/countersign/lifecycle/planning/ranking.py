@@ -1,0 +1,39 @@
+"""Orders the warnings of a plan, so that those that do not fit are the least important."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from countersign.operations.model.plan import MAX_WARNINGS, Plan
+from countersign.schema.notices import MAX_NOTICES, MERGE_UNSEEN, Notice, omission
+from countersign.text.untrusted import clip_words
+
+_REASONS = (
+    *("SideEffect", "RollbackDeletesData"),  # It does more than its changes show.
+    *("WillFail", "DoubtfulCheck", "EndsHold", "HeldElsewhere", "ReplicasNotRestored"),
+    *("Autoscaled", "GitOps", "NotHeld", "GitValueUnknown", "Owned"),  # It may not last.
+    *("IncompleteRollback", "TakesOverHold", "NotValidated", "AutoscalerUnknown"),
+    *("Helm", MERGE_UNSEEN, "HandedBack", "VerifiedTogether"),
+)
+"""The reasons of warnings, the most important first."""
+
+
+def with_notices(plan: Plan, notices: Iterable[Notice]) -> Plan:
+    """Return the plan with as many warnings as fit, as data and as text. The others are counted.
+
+    Each reason gets one place before any gets a second, so that repeated warnings hide no others.
+    """
+    by_reason: dict[str, list[Notice]] = {reason: [] for reason in _REASONS}
+    for notice in dict.fromkeys(notices):
+        by_reason[notice.reason].append(notice)
+    turns = (turn for group in by_reason.values() for turn in enumerate(group))
+    ranked = [notice for _, notice in sorted(turns, key=lambda turn: turn[0] > 0)]
+    as_text = ranked
+    if len(ranked) > MAX_WARNINGS:
+        as_text = [*ranked[: MAX_WARNINGS - 1], omission(len(ranked) - MAX_WARNINGS + 1)]
+    fields = {
+        "notices": tuple(ranked[:MAX_NOTICES]) or None,
+        "more_notices": len(ranked[MAX_NOTICES:]) or None,
+        "warnings": tuple(clip_words(notice.written) for notice in as_text),
+    }
+    return plan.model_copy(update=fields)

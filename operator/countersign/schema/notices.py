@@ -1,0 +1,67 @@
+"""Warnings, advice and the causes of failures as data, which each interface lays out."""
+
+from __future__ import annotations
+
+from typing import Self
+
+from pydantic import Field
+
+from countersign.schema.models import LeanModel
+from countersign.text.untrusted import MESSAGE_LIMIT, clip_words
+
+MAX_NOTICES, MAX_ADVICE = 16, 4
+UNDO = "Undo"
+"""The reason of the advice to undo a request. Some interfaces have a button or a tool for it."""
+MERGE_UNSEEN = "MergeUnseen"
+"""The reason of the advice to end a request's own hold after the merge."""
+
+
+class Notice(LeanModel):
+    """A warning or a piece of advice."""
+
+    reason: str = Field(description="Its kind, for example Autoscaled.", max_length=63)
+    target: str = Field(
+        default="",
+        description="The object that it is about, for example Deployment shop/web.",
+        max_length=400,
+    )
+    text: str = Field(
+        description="One or more sentences. If there is a command, the last one introduces it.",
+        max_length=MESSAGE_LIMIT,
+    )
+    command: str = Field(
+        default="", description="A command that you can run.", max_length=MESSAGE_LIMIT
+    )
+
+    @classmethod
+    def of(cls, reason: str, text: str, target: str = "", command: str = "") -> Self:
+        """Create a notice within the limits of its fields. A command is never shortened."""
+        command = command if len(command) <= MESSAGE_LIMIT else ""
+        return cls(reason=reason, text=clip_words(text), target=target[:400], command=command)
+
+    @property
+    def written(self) -> str:
+        """The text with its command, for fields and interfaces that have only text."""
+        return f"{self.text}: {self.command}" if self.command else self.text
+
+
+class Diagnosis(LeanModel):
+    """The message of a failure, in parts."""
+
+    cause: str = Field(description="What was seen, and why.", max_length=MESSAGE_LIMIT)
+    advice: tuple[Notice, ...] = Field(
+        default=(), description="What to do, unless a rollback follows.", max_length=MAX_ADVICE
+    )
+
+
+def omission(count: int) -> Notice:
+    """Return the warning that stands for those that did not fit."""
+    text = "1 more warning is not shown." if count == 1 else f"{count} more warnings are not shown."
+    return Notice.of("Omitted", text)
+
+
+def sentence(clause: str) -> str:
+    """Start a text with a capital letter and end it with a period. A field path keeps its case."""
+    first = clause.partition(" ")[0].rstrip(",;:.")
+    start = clause[:1].upper() if first.isalpha() and first.islower() else clause[:1]
+    return clause and f"{start}{clause[1:]}{'' if clause.endswith(('.', '!', '?')) else '.'}"
