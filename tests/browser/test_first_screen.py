@@ -1,4 +1,4 @@
-"""The first screen shows what will happen, the worst thing about it, and why it was proposed."""
+"""The first screen shows what will happen, and the worst thing about it."""
 
 from __future__ import annotations
 
@@ -20,23 +20,30 @@ PHONE, DESK = {"width": 390, "height": 664}, {"width": 1440, "height": 800}
 """What a browser leaves for the page, on screens of 390 by 844 and 1440 by 900 pixels."""
 EXPECTED = {
     "restart": ("Restart checkout", "", "Replaces 3 pods."),
-    "privileged": ("Create Deployment debug-proxy", "Runs a privileged container", "Starts new"),
+    "privileged": ("Create Deployment debug-proxy", "", "Starts new"),
     "command": ("Run redis-cli FLUSHALL in redis", "", "effect is unknown"),
-    "runbook": ("Set QUEUE of worker (3 steps)", "worker loses all its ready pods", "Removes 3"),
+    "runbook": ("Change replicas and env QUEUE of worker", "", "Removes 3"),
     "hold": (
         "Scale git from 1 to 4 replicas",
         "",
         "Includes a hold against GitOps syncs for up to 4h",
     ),
-    "image": ("Replace the image of checkout", "Runs a different image in checkout", "Replaces"),
+    "image": ("Replace the image of checkout", "", "Replaces"),
     "settings": ("Change nginx.conf of proxy", "", "Restarts no pods"),
     "undo": ("Undo pool: ", "", "Replaces 3 pods"),
     "pool": ("Set POOL_SIZE of mailer", "", "Done; 3 of 3"),
     "no-help": ("Scale search from 3 to 4 replicas", "It did not help", ""),
-    "rolled-back": ("Change 2 fields of web (3 steps)", "Step 2 of 3 failed", ""),
+    "rolled-back": ("of web, and 3 more changes", "Step 2 of 3 failed", ""),
     "typo": ("chekout", "", "Nothing was changed."),
 }
 """Parts of the title, of the red line, and of the line after it."""
+DANGERS = {
+    "privileged": "privileged",
+    "command": "redis-cli FLUSHALL",
+    "runbook": "replicas 3 → 0 → 3",
+    "image": "→ exarnple/web:2",
+}
+"""Parts of the first line of the net change."""
 NGINX = "server {{\n  listen 80;\n  client_max_body_size {};\n  location / {{ proxy_pass http://web; }}\n}}\n"
 
 
@@ -132,7 +139,7 @@ if SCREENSHOTS:
 
 
 @pytest.mark.parametrize(("scheme", "locale"), LOOKS)
-def test_the_first_screen_shows_the_title_the_warning_and_the_reason(
+def test_the_first_screen_shows_the_title_and_the_net_change(
     shop: Team, opened: Open, scheme: str, locale: str
 ) -> None:
     page = opened("carol", size=PHONE, scheme=scheme, locale=locale)
@@ -143,7 +150,9 @@ def test_the_first_screen_shows_the_title_the_warning_and_the_reason(
             expect(page.locator(selector)).to_have_count(int(bool(expected)))
             if expected and locale == "en":
                 expect(page.locator(selector)).to_contain_text(expected)
-        assert is_on_first_screen(page, "blockquote"), name
+        if name in DANGERS:
+            expect(page.locator(".net .danger").first).to_contain_text(DANGERS[name])
+        assert is_on_first_screen(page, "blockquote" if name == "typo" else ".net li"), name
         assert "kubectl countersign" not in page.locator("main").inner_text()
         is_pending = shop.request(name)["status"]["phase"] == "Pending"
         if is_pending:

@@ -109,12 +109,14 @@ def test_every_interface_shows_every_warning_and_mark(cluster, operator):
         )
         view = views[name] = view_of(ApprovalRequest.model_validate(item))
         marks = [row.mark for step in view.steps for row in step.rows if row.mark]
+        net = [line.text for changed in view.net_change.objects for line in changed.lines]
         states = [step.state for step in view.steps if step.state]
-        facts = (view.title, view.dangers, view.consequences, view.undo, *view.warnings)
+        facts = (view.title, view.alarm, view.consequences, view.undo, *view.plan_warnings)
         facts += (*view.unknown, *view.missing)
         for interface, text in interfaces(item).items():
             print(f"{name}, {interface}: {text}")  # To read them side by side, run pytest -s.
-            lacking = [each for each in (*facts, *marks, *states) if each not in text]
+            own = view.warnings if interface == "webhook" else net
+            lacking = [each for each in (*facts, *own, *marks, *states) if each not in text]
             assert not lacking, f"{interface} lacks this for {name}"
     assert {name for name, view in views.items() if view.warnings} >= WITH_WARNINGS
     assert {name for name, view in views.items() if view.marks} == WITH_MARKS
@@ -158,10 +160,10 @@ def test_every_interface_shows_the_steps_and_the_rollback(cluster, operator):
         limits = (
             line.partition(": ")[2] for line in rollback.repeats
         )  # Without the step's number.
-        facts = (view.title, view.dangers, view.consequences, view.undo, *view.warnings)
+        facts = (view.title, view.alarm, view.consequences, view.undo, *view.plan_warnings)
         facts += (*view.unknown, *rollback.own_lines, *limits)
         assert not_shown(item, "signature-wanted-1", facts) == {}
-    assert views["one-object"].title == "Set LOG_LEVEL of web (3 steps)"
+    assert views["one-object"].title == "Change replicas and env LOG_LEVEL of web"
     assert views["one-object"].effect.endswith(
         "loses all its ready pods. Removes 2 pods. Adds 2 pods."
     )

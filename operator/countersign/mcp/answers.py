@@ -90,6 +90,7 @@ class PlanAnswer(Answer):
     """What exactly will be done."""
 
     summary: str
+    net_change: tuple[str, ...] = ()
     effect: str = Field(default="", description="What happens to pods and data.")
     undo: str = Field(default="", description="Whether it can be undone.")
     state: tuple[str, ...] = Field(default=(), description="The targets when it was planned.")
@@ -276,8 +277,11 @@ def _plan(request: ApprovalRequest, plan: Plan, view: RequestView, *, brief: boo
     if brief and steps:
         changes, per_step = [], max(per_step, _MAX_CHANGES // len(steps))
     warnings = view.plan_warnings if brief else view.warnings
+    objects = view.net_change.objects
+    net = [f"{changed.target}: {line.with_mark}" for changed in objects for line in changed.lines]
     return PlanAnswer(
         summary=plan.summary,
+        net_change=(*net, view.net_change.more) if view.net_change.omitted else tuple(net),
         effect=view.effect,
         undo=view.undo,
         state=view.states,

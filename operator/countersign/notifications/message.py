@@ -25,7 +25,7 @@ from countersign.operations.model.plan import MeasuredRadius
 from countersign.operations.objects.secrets import HIDDEN, without_secrets
 from countersign.schema.models import Model, Time
 from countersign.text.untrusted import clip, one_line
-from countersign.view.model import RequestView
+from countersign.view.model import NetChange, RequestView
 from countersign.view.request import view_of
 
 _TITLE_LIMIT = 100
@@ -128,6 +128,7 @@ class Notification(Model):
         view = view_of(self.approval_request, language)
         if self.action == HIDDEN:
             view = replace(view, effect=view.consequences, dangers="")  # They can quote a command.
+            view = replace(view, net_change=NetChange())
             view = replace(view, title=HIDDEN, steps=(), reported_steps=(), sections=(), checks=())
         return view
 

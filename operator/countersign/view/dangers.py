@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import re
 import shlex
 from collections.abc import Iterator, Sequence
 
@@ -16,18 +15,17 @@ from countersign.operations.model.plan import MAX_NAMES, MeasuredRadius, Plan, P
 from countersign.operations.objects.secrets import contains_secret
 from countersign.text.untrusted import clip, one_line
 from countersign.view.affected import emptied_services
+from countersign.view.changes.fields import LONGEST_COMMAND
+from countersign.view.changes.net import COMMAND, TASKS
 from countersign.view.title import MOST_NAMES, joined, some, step_title, titled_steps
 
-_MOST_SENTENCES, _LONGEST_COMMAND = 3, 200
+_MOST_SENTENCES = 3
 """More would push the requester's reason off the first screen of a phone."""
-_COMMAND = re.compile(r"(.*[cC]ontainers\[[^\]]*\])\.(command|args)")
 _LOSES_ALL = Phrase("{names} loses all its ready pods.", "{names} lose all their ready pods.")
 _MAY_LOSE_ALL = Phrase(
     "{names} loses all its ready pods unless the newly selected pods are ready in time.",
     "{names} lose all their ready pods unless the newly selected pods are ready in time.",
 )
-_TASKS = ("Pod", "Job", "CronJob")
-"""New objects of these kinds exist for their command."""
 
 
 def dangers(plan: Plan, language: Language) -> str:
@@ -49,8 +47,21 @@ def _dangers(plan: Plan, language: Language) -> Iterator[Phrase]:
     yield from risky[:_MOST_SENTENCES]
     more = Phrase("{count} more change needs attention.", "{count} more changes need attention.")
     yield from unless_zero(more, len(risky[_MOST_SENTENCES:]))
-    if plan.blast_radius is not None and plan.blast_radius.all_replicas:
-        yield _without_pods(plan.blast_radius, language)
+    yield from _outages(plan, language, evident=set())
+
+
+def outages(plan: Plan, language: Language) -> str:
+    """Name what loses all its pods, unless the net change shows it as deleted or scaled to zero."""
+    evident = {step.described for step in plan.steps if step.scales_to_zero or step.is_deletion}
+    phrases = _outages(plan, language, evident) if plan.changes_anything else ()
+    return language.sentences(map(language.word, phrases))
+
+
+def _outages(plan: Plan, language: Language, evident: set[str]) -> Iterator[Phrase]:
+    if (radius := plan.blast_radius) is not None and radius.all_replicas:
+        names = {workload.name for workload in radius.affected if workload.all_replicas}
+        if not names or names - evident:
+            yield _without_pods(radius, language)
     emptied = emptied_services(plan)
     for text, is_conditional in ((_LOSES_ALL, False), (_MAY_LOSE_ALL, True)):
         if services := [name for name in emptied if emptied[name] == is_conditional]:
@@ -62,11 +73,11 @@ def _commands(step: PlanStep) -> Iterator[Phrase]:
     operation, name = step.operation, step.target.name
     if operation.argv and operation.title(step.planned) == operation.headline:
         yield _command(operation.argv, name)
-    if step.target.uid is None and step.target.kind not in _TASKS:
+    if step.target.uid is None and step.target.kind not in TASKS:
         return
     containers: dict[str, dict[str, str]] = {}
     for change in step.in_full:
-        if change.after and (field := _COMMAND.fullmatch(change.field)):
+        if change.after and (field := COMMAND.fullmatch(change.field)):
             containers.setdefault(field[1], {})[field[2]] = change.after
     for values in containers.values():
         parts = (values[part] for part in ("command", "args") if part in values)
@@ -87,7 +98,7 @@ def _words(value: str) -> list[str]:
 def _command(words: Sequence[str], name: str, *, is_whole: bool = True) -> Phrase:
     """The whole command or none of it, because its beginning can look harmless."""
     command = one_line(shlex.join(words))
-    if len(command) > _LONGEST_COMMAND or contains_secret(list(words)):
+    if len(command) > LONGEST_COMMAND or contains_secret(list(words)):
         return Phrase("Runs a command in {name} that is not shown here: read it.").of(name=name)
     runs = Phrase("Runs in {name}: `{command}`.")
     sets = Phrase("Sets a command or its arguments in {name}: `{command}`.")

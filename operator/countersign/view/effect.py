@@ -40,7 +40,7 @@ def _consequences(plan: Plan, language: Language) -> Iterator[Phrase]:
         if radius is None or radius.unknown:
             partial = Phrase("Part of the impact is unknown.")
             yield partial if pods or (plan.is_ordered and effects) else Phrase("Impact unknown.")
-        elif not effects:
+        elif not effects and not any(step.deletes for step in steps):
             yield Phrase("Restarts no pods.")
     if seconds := plan.safeguards.hold_seconds:
         hold = Phrase("Includes a hold against GitOps syncs for up to {duration}.")

@@ -51,7 +51,7 @@ def _planned(request: ApprovalRequest, view: RequestView, language: Language) ->
         dry_run = Phrase("A dry run changes nothing. What the plan would do: {effect}")
         return Headline("", language.word(dry_run.of(effect=view.effect)))
     undo, caution = (view.undo, "") if view.can_undo else ("", view.undo)
-    return Headline(view.dangers, language.sentences((view.consequences, undo)), caution)
+    return Headline(view.alarm, language.sentences((view.consequences, undo)), caution)
 
 
 def is_only_planned(request: ApprovalRequest) -> bool:

@@ -6,6 +6,7 @@ All texts are translated, but not escaped: they can contain anything that a requ
 from __future__ import annotations
 
 from dataclasses import dataclass
+from enum import IntEnum, auto
 from functools import cached_property
 from typing import Literal
 
@@ -88,6 +89,63 @@ class Row:
             for kind, pieces in sides.items()
             if pieces is not None
         )
+
+
+class Rank(IntEnum):
+    """The order of the lines of a net change."""
+
+    DANGER = auto()
+    REMOVAL = auto()
+    BEHAVIOR = auto()
+    """A field that Kubernetes acts on, or a setting that looks like that of a connection."""
+    CHANGE = auto()
+    ADDITION = auto()
+    METADATA = auto()
+
+
+@dataclass(frozen=True)
+class NetLine:
+    """One change in a few words. ``mark`` explains its danger, unless that is evident.
+
+    ``field`` is the short name of what changes; empty for an action, such as a restart.
+    """
+
+    text: str
+    rank: Rank = Rank.METADATA
+    mark: str = ""
+    severity: int = 0
+    field: str = ""
+    is_removal: bool = False
+
+    @property
+    def is_dangerous(self) -> bool:
+        return self.rank is Rank.DANGER
+
+    @property
+    def order(self) -> tuple[int, int]:
+        return self.rank, -self.severity
+
+    @property
+    def with_mark(self) -> str:
+        return f"{self.text} — {self.mark}" if self.mark else self.text
+
+
+@dataclass(frozen=True)
+class NetObject:
+    """The net change of one object, such as ``Deployment shop/web``."""
+
+    target: str
+    lines: tuple[NetLine, ...]
+
+
+@dataclass(frozen=True)
+class NetChange:
+    """What all steps change together. ``more`` is the number of ``omitted`` lines in words."""
+
+    objects: tuple[NetObject, ...] = ()
+    omitted: int = 0
+    more: str = ""
+    has_all_dangers: bool = False
 
 
 @dataclass(frozen=True)
@@ -231,10 +289,13 @@ class RequestView:
     effect: str = ""
     """``dangers`` and ``consequences``, a few short sentences. Empty if there is no plan."""
     dangers: str = ""
+    outages: str = ""
+    """The part of ``dangers`` that no line of a net change has: what loses all its pods."""
     consequences: str = ""
+    net_change: NetChange = NetChange()
     steps: tuple[StepView, ...] = ()
     warnings: tuple[str, ...] = ()
-    """The warning that the request did not help, if any, and ``plan_warnings``."""
+    """The warning that the request did not help, the loss of data, and ``plan_warnings``."""
     plan_warnings: tuple[str, ...] = ()
     unknown: tuple[str, ...] = ()
     """Sentences: what the plan does not know."""
@@ -250,6 +311,11 @@ class RequestView:
     sections: tuple[Section, ...] = ()
     reported_steps: tuple[StepView, ...] = ()
     """The steps in webhooks and MCP answers, which have none for a single action."""
+
+    @property
+    def alarm(self) -> str:
+        """The dangers that ``net_change`` does not show."""
+        return self.outages if self.net_change.has_all_dangers else self.dangers
 
     @property
     def shows_manifests(self) -> bool:

@@ -16,8 +16,9 @@ from countersign.operations.reverse.outlook import undo_outlook
 from countersign.schema.notices import MERGE_UNSEEN, Notice
 from countersign.view import approvals
 from countersign.view.affected import affected_warnings
+from countersign.view.changes.net import net_change
 from countersign.view.checks import check_reports
-from countersign.view.dangers import dangers
+from countersign.view.dangers import dangers, outages
 from countersign.view.effect import consequences
 from countersign.view.headline import is_only_planned
 from countersign.view.helped import no_help, undo_offer
@@ -70,10 +71,12 @@ def view_of(
         risk_reasons=tuple(map(language.translate, plan.risk_reasons)),
         effect=language.sentences((worst, others)),
         dangers=worst,
+        outages=outages(plan, language),
         consequences=others,
+        net_change=net_change(plan, language, old_values or {}),
         steps=steps,
         reported_steps=() if request.is_single_action else steps,
-        warnings=(*bad_news, *warnings),
+        warnings=(*bad_news, *map(language.word, _data_loss(plan, language)), *warnings),
         plan_warnings=warnings,
         unknown=tuple(map(language.word, _unknown(plan, language))),
         impact=tuple(_impact(radius, language)),
@@ -106,10 +109,14 @@ def _unhealthy(request: ApprovalRequest, plan: Plan, language: Language) -> Iter
         ).of(count=others)
 
 
-def _warnings(plan: Plan, radius: MeasuredRadius, language: Language) -> Iterator[Phrase]:
-    """The warnings that follow from the fields of a plan."""
+def _data_loss(plan: Plan, language: Language) -> Iterator[Phrase]:
+    """The warning for programs and results. Approvers read the same in the net change."""
     if deleted := [language.translate(name) for each in plan.steps for name in each.deletes]:
         yield Phrase("Deletes {names}. The data can be lost.").of(names=language.listed(deleted))
+
+
+def _warnings(plan: Plan, radius: MeasuredRadius, language: Language) -> Iterator[Phrase]:
+    """The warnings that follow from the fields of a plan."""
     yield from affected_warnings(plan, language)
     others = [step for step in plan.steps if not step.operation.empties_node]
     only_drains = all(step.target.kind == "Node" and step.affects == () for step in others)

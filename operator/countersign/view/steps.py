@@ -9,7 +9,7 @@ from typing import TypeAlias
 from countersign.api.approval_request import ApprovalRequest
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
-from countersign.view.changes import step_view
+from countersign.view.changes.rows import step_view
 from countersign.view.model import StepView
 from countersign.view.progress import step_status
 from countersign.view.rollback import step_rollbacks
@@ -33,6 +33,8 @@ def step_views(
     for step in steps:
         values = known.get(step.planned.target.uid or "", {})
         view = step_view(step.planned, language, values)
+        if len(steps) == 1 and step.planned.is_deletion and view.target in step.planned.deletes:
+            view = replace(view, summary=view.target)  # The title and the net change have the rest.
         yield replace(
             view,
             state=None if view.target in described else view.state,

@@ -10,9 +10,10 @@ from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import dangers_of_step, severity
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.parsing.render import action_text, on_one_line
+from countersign.view.changes.net import object_lines
 
 MOST_NAMES = 2
-_BOTH, _NAMED = 2, 3
+_BOTH, _NAMED, _LONGEST_FIELDS = 2, 3, 45
 
 
 def title(request: ApprovalRequest, language: Language = ENGLISH) -> str:
@@ -29,7 +30,31 @@ def title(request: ApprovalRequest, language: Language = ENGLISH) -> str:
 
 def step_title(step: PlanStep, language: Language) -> str:
     """What one step does: ``Restart web``."""
-    return language.word(step.operation.title(step.planned).of(name=step.target.name))
+    own = _own_title(step)
+    # A title that only counts fields is less useful than their names.
+    return language.word(("count" in own.values and _by_fields([step], language)) or own)
+
+
+def _own_title(step: PlanStep) -> Phrase:
+    return step.operation.title(step.planned).of(name=step.target.name)
+
+
+def _by_fields(steps: Sequence[PlanStep], language: Language) -> Phrase | None:
+    """Name the most dangerous fields and count the others, if the steps only edit one object."""
+    if len({step.target.key for step in steps}) > 1:
+        return None
+    lines = object_lines(steps, language, {})
+    fields = list(dict.fromkeys(line.field for line in lines))
+    if not all(fields):
+        return None
+    text, named = Phrase("Change {key} of {name}"), fields[:1]
+    if lines[0].is_removal:
+        text = Phrase("Remove {key} from {name}")
+    elif len(", ".join(fields)) <= _LONGEST_FIELDS:
+        named = fields
+    text = text.of(key=joined(named, language), name=steps[0].target.name)
+    more = Phrase("{title}, and {count} more change", "{title}, and {count} more changes")
+    return text if named == fields else more.of(title=text, count=len(fields) - 1)
 
 
 def titled_steps(plan: Plan) -> Sequence[PlanStep]:
@@ -64,13 +89,16 @@ def _plan_title(plan: Plan, language: Language) -> str:
     if _are_alike(plan, steps):
         names = _first_names([step.target.name for step in steps], language)
         return language.word(first.operation.title(first.planned).of(name=names))
-    text, count = step_title(first, language), len(steps) - len(titled)
+    count = len(steps) - len(titled)
+    text = language.word(_own_title(first)) if count else step_title(first, language)
     if len(titled) > 1:
         second = _lowered(step_title(titled[1], language))
         return language.word(Phrase("{first}, then {second}").of(first=text, second=second))
     more = Phrase("{title}, and {count} more")
     if plan.is_ordered:
-        more = Phrase("{title} ({steps} steps)").of(steps=len(plan.steps))
+        if count and (by_fields := _by_fields(steps, language)):
+            return language.word(by_fields)
+        more = Phrase("{title}, and {count} more step", "{title}, and {count} more steps")
     return language.word(more.of(title=text, count=count)) if count else text
 
 

@@ -61,9 +61,10 @@ def test_a_request_for_approval_reads_as_a_message() -> None:
     sent = message.model_copy(update={"url": "https://ui.example/r"})
     assert plain_text(sent).split("\n") == [
         f"{view.title} (shop/restart-web)",
-        f"{view.effect} {view.undo}",
+        "Deployment shop/web",
+        "⚠️ replicas 3 → 0 — This leaves no pods.",
+        f"{view.consequences} {view.undo}",
         "Requested by agent: “It sends spam.”",
-        f"⚠️ {view.marks[0]}",
         f"⚠️ {HPA}",
         f"❓ {view.unknown[0]}",
         "Timeout: A step fails if it is not complete within 5m.",
@@ -87,7 +88,8 @@ def test_every_chat_shows_the_view_in_the_language_of_the_team(chat: str) -> Non
     message = asking(risky(NO_PODS, ROOT), expires_after="2h")
     for language in (Language(), Language(Locale.ZH_TW, "Asia/Taipei")):
         view, text = view_of(message.approval_request, language), CHATS[chat](message, language)
-        parts = (view.title, view.effect, view.undo, *view.warnings, *view.marks, *view.unknown)
+        net = [line.with_mark for line in view.net_change.objects[0].lines]
+        parts = (view.title, view.consequences, view.undo, *view.warnings, *net, *view.unknown)
         assert [each for each in (*parts, *view.missing) if each not in text] == []
         assert "-   1000\n+   0" in text
     assert "核准期限：2026-03-01 22:00 CST" in text
@@ -118,7 +120,7 @@ def test_an_approval_without_the_usual_review_shows_the_plan(mode: ApprovalMode)
     update = {"approval": of.status.approval.model_copy(update={"mode": mode})}
     text = plain_text(about(planned(), with_status(of, of.status.model_copy(update=update))))
     assert HPA in text
-    assert view_of(of).marks[0] in text
+    assert view_of(of).net_change.objects[0].lines[0].with_mark in text
     assert "+   0" in text
 
 
@@ -128,10 +130,11 @@ def test_warnings_and_marks_get_space_before_a_long_diff(chat: str) -> None:
     warnings = tuple(f"Warning {at}: {'x' * 300}" for at in range(8))
     message = asking(risky(*many, ROOT, warnings=warnings), description="d" * 4000)
     text, view = CHATS[chat](message), view_of(message.approval_request)
-    assert [each for each in (*warnings, *view.marks) if each not in text] == []
-    [omitted] = re.findall(r"… (\d+) more lines are not shown", text)
+    worst = view.net_change.objects[0].lines[0].with_mark
+    assert [each for each in (*warnings, worst) if each not in text] == []
+    *_, omitted = re.findall(r"… (\d+) more lines are not shown", text)
     shown = re.findall(r"^(?:[-+]   |  \S+:$|Deployment shop/web$)", text, re.MULTILINE)
-    assert len(shown) + int(omitted) == 1 + 3 * 301
+    assert len(shown) + int(omitted) == 2 + 3 * 301  # The net change also names the object.
 
 
 @for_each("chat", CHATS)

@@ -63,8 +63,8 @@ async def test_state_warnings_marks_and_impact_come_before_the_buttons() -> None
     view, page = view_of(pending(status=ALARMING)), await page_of(status=ALARMING)
     [step] = view.steps
     assert (len(view.warnings), len(view.unknown)) == (2, 1)
-    shown = [view.dangers, view.consequences, view.reason, *view.warnings, *view.unknown]
-    shown += [step.state, step.rows[0].mark]
+    shown = [step.rows[0].mark, view.consequences, view.reason, *view.warnings, *view.unknown]
+    shown += [step.state]
     before_buttons = page.partition('id="decide"')[0]
     positions = [text_of(before_buttons).index(each or "missing") for each in shown]
     assert positions == sorted(positions)

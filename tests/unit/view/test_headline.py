@@ -54,7 +54,7 @@ PRIVILEGED = {"containers": [{"name": "main", "securityContext": {"privileged": 
 )
 def test_the_most_dangerous_change_comes_first(pod, alarm):
     request = with_steps(creation("proxy", pod=pod), pods=0)
-    assert first_line(request) == (alarm, "Starts new pods. Countersign cannot undo it.")
+    assert first_line(request) == ("", "Starts new pods. Countersign cannot undo it.")
     assert view_of(request).effect == f"{alarm} Starts new pods.".strip()
 
 
@@ -137,7 +137,9 @@ UNSHOWN = "Runs a command in db that is not shown here: read it."
     ],
 )
 def test_commands_and_lost_traffic_are_dangers(planned, alarm):
-    assert first_line(with_steps(planned))[0] == alarm
+    view = view_of(with_steps(planned))
+    assert view.dangers == alarm
+    assert view.net_change.objects[0].lines[0].is_dangerous or not alarm
 
 
 def test_a_job_is_not_shown_as_undoable():

@@ -50,7 +50,7 @@ def memory(after):
             [scale("web", 5, 5) | {"changes": []}, scale("db", 1, 5)],
             "Scale db from 1 to 5 replicas",
         ),
-        ([set_env(variables("A", "B"))], "Change 2 variables of web"),
+        ([set_env(variables("A", "B"))], "Change env A and env B of web"),
         ([set_env(variables("A"))], "Set A of web"),
         ([set_env(variables("A", after=None))], "Remove A from web"),
         ([patch({"field": "data[a.conf]", "after": "{name}"})], "Change a.conf of web"),
@@ -96,7 +96,7 @@ def lost(count):
         ([RESTART], lost(0), "At least 1 workload loses all its ready pods. Replaces 3 pods."),
         ([RESTART], lost(32), "At least 32 workloads lose all their ready pods. Replaces 3 pods."),
         ([RESTART], lost(1), "Deployment shop/0 loses all its ready pods. Replaces 3 pods."),
-        ([patch({"field": "spec.a", "before": "1"})], {}, "Removes 1 field. Affects 3 pods."),
+        ([patch({"field": "spec.a", "before": "1"})], {}, "Affects 3 pods."),
         ([EXEC], {"pods": 0}, "Runs a command whose effect is unknown."),
     ],
 )

@@ -78,19 +78,24 @@ def labels(request):
 @for_each(
     ("steps", "pods", "title", "effect"),
     [
-        (REPAIR, 3, "Change mode of app (3 steps)", "Removes 3 pods. Adds 3 pods."),
-        ((RESTART, setting(), RESTART), 3, "Change mode of app (3 steps)", "Replaces 3 pods."),
+        (REPAIR, 3, "Change mode of app, and 2 more steps", "Removes 3 pods. Adds 3 pods."),
+        (
+            (RESTART, setting(), RESTART),
+            3,
+            "Change mode of app, and 2 more steps",
+            "Replaces 3 pods.",
+        ),
         (
             (setting(), EXEC, RESTART),
             3,
-            "Change mode of app (3 steps)",
+            "Change mode of app, and 2 more steps",
             "Step 2: Run true in redis-0. Runs a command whose effect is unknown. Replaces 3 pods.",
         ),
         ((setting(), RESTART), 3, "Change mode of app, then restart web", "Replaces 3 pods."),
         (
             (scale(3, 2), scale(2, 0), setting()),
             5,
-            "Change mode of app (3 steps)",
+            "Change mode of app, and 2 more steps",
             "Removes 3 pods. Affects 5 existing pods in total.",
         ),
         (

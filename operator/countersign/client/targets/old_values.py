@@ -16,7 +16,7 @@ from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.objects.differences import differences, field_path
 from countersign.operations.objects.secrets import HIDDEN
-from countersign.view.changes import DELETED_CONTENT
+from countersign.view.changes.rows import DELETED_CONTENT
 from countersign.view.request import OldValues
 
 _NOT_CONTENT = ("apiVersion", "kind", "metadata", "status")

@@ -18,6 +18,7 @@ from countersign.operations.model.first_format import is_shortened
 from countersign.policy.assessment import Assessment
 from countersign.schema.resources import permission_to_approve
 from countersign.text.untrusted import escape, one_line
+from countersign.view.model import NetChange, RequestView
 
 CLOSED = Phrase("Requests of this risk cannot be decided in chat in this namespace.")
 NEEDS_COMMENT = Phrase("A policy requires a comment.")
@@ -64,9 +65,18 @@ def whole_plan(message: Notification, bot: Bot, notes: Iterable[str] = ()) -> Ch
 
     None if that is impossible. ``notes`` follow the other lines.
     """
-    language, view = bot.language, message.view_in(bot.language)
+    view, notes = message.view_in(bot.language), tuple(notes)
     if not view.steps or _has_shortened_changes(message.approval_request):
         return None
+    # The diff has all that the net change has, so a long plan can do without the latter.
+    shorter = replace(view, net_change=NetChange())
+    return _if_it_fits(message, view, bot, notes) or _if_it_fits(message, shorter, bot, notes)
+
+
+def _if_it_fits(
+    message: Notification, view: RequestView, bot: Bot, notes: Iterable[str]
+) -> ChatMessage | None:
+    language = bot.language
     steps = (": ".join(filter(None, (step.label, step.summary))) for step in view.steps)
     lines = (
         *content.effect(view, language),

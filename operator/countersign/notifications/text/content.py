@@ -106,8 +106,16 @@ def omitted(count: int, language: Language) -> str:
 
 
 def effect(view: RequestView, language: Language) -> Iterator[ChatLine]:
-    if view.effect or view.undo:
-        yield ChatLine(language.sentences((view.effect, view.undo)))
+    """Yield the net change, and what follows from it."""
+    for changed in view.net_change.objects:
+        yield ChatLine(changed.target)
+        for line in changed.lines:
+            if line.is_dangerous:
+                yield ChatLine(f"⚠️ {line.with_mark}", Priority.CAUTION)
+            else:
+                yield ChatLine(f"• {line.text}", Priority.STEP)
+    follows = language.sentences((view.alarm, view.consequences, view.undo))
+    yield from map(ChatLine, filter(None, (view.net_change.more, follows)))
 
 
 def requester_line(message: Notification, language: Language, *, whole: bool = False) -> ChatLine:
@@ -119,13 +127,15 @@ def requester_line(message: Notification, language: Language, *, whole: bool = F
 
 
 def cautions(view: RequestView) -> Iterator[ChatLine]:
-    """Yield the marks and warnings of the plan, and what it does not know."""
+    """Yield the marks and warnings that the net change lacks, and what the plan does not know."""
     kinds = set()
-    for mark in marks_of(view):
+    is_listed = view.net_change.has_all_dangers
+    for mark in () if is_listed else marks_of(view):
         priority = Priority.REPEATED_MARK if mark.message in kinds else Priority.CAUTION
         yield ChatLine(f"⚠️ {clip(mark.field, _REASON_LIMIT)}: {mark.message}", priority)
         kinds.add(mark.message)
-    yield from (ChatLine(f"⚠️ {text}", Priority.WARNING) for text in view.warnings)
+    warnings = view.plan_warnings if is_listed else view.warnings
+    yield from (ChatLine(f"⚠️ {text}", Priority.WARNING) for text in warnings)
     yield from (ChatLine(f"❓ {text}", Priority.CAUTION) for text in view.unknown)
 
 

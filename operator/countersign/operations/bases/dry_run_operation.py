@@ -266,11 +266,6 @@ class DryRunOperation(Operation):
             return Phrase("Remove {key} from {name}").of(key=phrases.last_key(changes[0]))
         return Phrase("Change {key} of {name}").of(key=phrases.last_key(changes[0]))
 
-    def effect(self, steps: Sequence[PlannedChange], pods: int) -> tuple[Phrase, ...]:
-        removed = sum(change.after is None for each in steps for change in each.changes)
-        removes = Phrase("Removes {count} field.", "Removes {count} fields.")
-        return (*phrases.unless_zero(removes, removed), *super().effect(steps, pods))
-
 
 async def _read(api: Api, path: ObjectPath, *, may_be_absent: bool) -> JsonObject | None:
     try:

@@ -28,6 +28,8 @@ from tests.support.objects.builders import (
 SHOWN = """\
 shop/scale-web  Pending
 Scale web from 3 to 5 replicas
+  Deployment shop/web
+    replicas 3 → 5
 Adds 2 pods. Countersign cannot undo it.
 Waiting for approval (0 of 1).
 
@@ -67,7 +69,7 @@ def test_a_request_is_shown_with_everything_that_an_approver_needs() -> None:
     ]
     lines = list(details(pending(spec={"signatures": entries}), NOW))
     assert plain(lines) == SHOWN
-    assert {("- 3", "red"), ("+ 5", "green")} < {span for each in lines for span in each.spans}
+    assert {("- 3", "dim"), ("+ 5", "")} < {span for each in lines for span in each.spans}
 
 
 def test_requesters_see_who_can_approve_their_request() -> None:

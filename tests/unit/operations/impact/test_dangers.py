@@ -109,7 +109,7 @@ async def test_the_reason_names_the_most_dangerous_of_several_steps():
     harness = await planned(*others, limit("64Mi"))
     assert summary(harness) == (Risk.HIGH, CUT, "Cuts the memory limit of web by more than half.")
     view = view_of(harness.request)
-    assert view.title == "Set limits.memory of web to 64Mi (3 steps)"
+    assert view.title == "Change memory limit, replicas and env A of web"
     assert view.steps[2].rows[0].mark == "The request cuts this limit by more than half."
 
 

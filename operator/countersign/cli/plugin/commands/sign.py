@@ -5,7 +5,6 @@ from __future__ import annotations
 import sys
 from dataclasses import dataclass
 from datetime import UTC, datetime
-from itertools import chain
 from typing import TYPE_CHECKING, Annotated
 
 import typer
@@ -220,17 +219,12 @@ async def _confirm(
     comment: str | None,
 ) -> None:
     """Show the request and ask. Raises ``ClientError`` if the answer is not yes."""
-    from countersign.cli.plugin.output.details import notice, signatures, summary
+    from countersign.cli.plugin.output.details import confirmation
     from countersign.client.targets import old_values
 
     old = await old_values.read(client, request)
     # Use the same stream as the question, because standard output may be redirected.
-    shown = (
-        summary(request, datetime.now(UTC), old_values=old),
-        notice(changed),
-        signatures(request),
-    )
-    Screen(sys.stderr).print_lines(chain(*shown))
+    Screen(sys.stderr).print_lines(confirmation(request, datetime.now(UTC), old, changed))
     if not screen.is_terminal:
         raise ClientError(
             "Cannot ask for confirmation without a terminal. Review the plan, then add -y, and "

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest
@@ -22,7 +23,7 @@ from countersign.cli.plugin.output.lines import (
     risk,
     sentences,
 )
-from countersign.cli.plugin.output.plans import plan_body, plan_lines
+from countersign.cli.plugin.output.plans import net_lines, plan_body, plan_lines
 from countersign.client.api import command_name, connection_options
 from countersign.client.playbooks import Links, links_of
 from countersign.client.targets.holds import can_end_hold
@@ -34,7 +35,7 @@ from countersign.schema.resources import SIGNATURES_MISSING
 from countersign.view.approvals import approvals, missing
 from countersign.view.headline import headline, is_only_planned
 from countersign.view.helped import offers_undo
-from countersign.view.model import ApprovalView, RequestView
+from countersign.view.model import ApprovalView, NetChange, RequestView
 from countersign.view.origin import Origin
 from countersign.view.request import OldValues, view_of
 
@@ -80,6 +81,8 @@ def details(
 def brief(request: ApprovalRequest) -> Iterator[Line]:
     """What requesters do not know yet: the plan, the result, and who has to approve."""
     view = view_of(request)
+    if sum(len(step.rows) for step in view.steps) == 1:  # The plan below is just as short.
+        view = replace(view, net_change=NetChange())
     yield from _top(request, view)
     if view.risk is not None:
         yield from _risk(request, view, "  Risk")
@@ -88,16 +91,34 @@ def brief(request: ApprovalRequest) -> Iterator[Line]:
     yield from _next_commands(request, objection=None, is_requester=True)
 
 
+def confirmation(
+    request: ApprovalRequest, now: datetime, old_values: OldValues, known: str | None
+) -> Iterator[Line]:
+    """What precedes the question. The net change is last, so that no plan scrolls it away."""
+    view = view_of(request, old_values=old_values)
+    yield from _facts(request, view, now, None)
+    yield from signatures(request)
+    yield line()
+    yield from _top(request, view)
+    yield from notice(known)
+
+
 def _top(request: ApprovalRequest, view: RequestView) -> Iterator[Line]:
-    """The title, the headline, and what keeps a request that has not started from starting."""
+    """The title, the net change, the headline, and what keeps a request from starting."""
     first = headline(request, view)
     yield line((request.key, "bold"), "  ", phase(request))
-    if view.effect:
+    if view.steps:
         yield line((view.title, "bold"), hang=2)
-    if first.alarm or first.text:
+    if is_only_planned(request):
+        yield from net_lines(view.net_change)
+    if first.alarm or first.text or first.caution:
         alarm = (first.alarm and f"{first.alarm} ", "bold red")
-        yield sentences(alarm, first.text, (f" {first.caution}", "yellow"))
-    if is_only_planned(request) and not (view.missing and _only_lacks_approvals(request)):
+        yield sentences(alarm, first.text and f"{first.text} ", (first.caution, "yellow"))
+    if not is_only_planned(request):
+        if view.net_change.objects:
+            yield line("Planned changes:")
+        yield from net_lines(view.net_change)
+    elif not (view.missing and _only_lacks_approvals(request)):
         yield sentences(message_of(request))
 
 
@@ -123,10 +144,16 @@ def summary(
     origins: Sequence[Origin] = (),
 ) -> Iterator[Line]:
     """What is requested and planned: what approvers read before they decide."""
-    spec, status = request.spec, request.status
     view = view_of(request, old_values=old_values, origins=origins)
     yield from _top(request, view)
     yield line()
+    yield from _facts(request, view, now, links)
+
+
+def _facts(
+    request: ApprovalRequest, view: RequestView, now: datetime, links: Links | None
+) -> Iterator[Line]:
+    spec, status = request.spec, request.status
     yield from _action(request, view)
     if view.reason:
         yield from field("Reason", view.reason)

@@ -8,9 +8,20 @@ from datetime import datetime
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cli.plugin.output.lines import TONES, Line, field, indented, line
 from countersign.client.times import age
-from countersign.view.model import ImpactRow, RequestView, StepView
+from countersign.view.model import ImpactRow, NetChange, RequestView, StepView
 
-_COLOURS = {"before": "red", "after": "green", "gap": "dim", "same": ""}
+_COLOURS = {"before": "dim", "after": "", "gap": "dim", "same": ""}
+
+
+def net_lines(net: NetChange) -> Iterator[Line]:
+    """The net change. Dangerous lines begin with ``!``, for terminals without colors."""
+    for changed in net.objects:
+        yield indented("  ", changed.target)
+        for change in changed.lines:
+            start, style = ("  ! ", "bold red") if change.is_dangerous else ("    ", "")
+            yield line((start, style), (change.with_mark, style), hang=6)
+    if net.more:
+        yield indented("  ", net.more)
 
 
 def plan_lines(request: ApprovalRequest, view: RequestView, now: datetime) -> Iterator[Line]:
@@ -52,7 +63,7 @@ def _step(step: StepView, message: str) -> Iterator[Line]:
         if error.removesuffix(".") not in message:
             yield indented("    ", (error, "red"))
     for text in step.manifest.split("\n") if step.manifest else ():
-        yield line("    ", (f"+ {text}", "green"), hang=6)
+        yield line("    ", f"+ {text}", hang=6)
     for row in step.rows:
         if not step.manifest:
             yield line("    ", row.field, hang=6)
@@ -61,7 +72,7 @@ def _step(step: StepView, message: str) -> Iterator[Line]:
             )
         if row.mark:
             mark = f"{row.field}: {row.mark}" if step.manifest else row.mark
-            yield indented("    ! ", (mark, "bold yellow"))
+            yield indented("    ! ", (mark, "red"))
     if not step.rows:
         yield line("    ", ("nothing to change", "dim"))
     yield from (indented("    ", text) for text in (step.rollback, *step.waits) if text)

@@ -11,6 +11,7 @@ from typing import Literal
 
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.dry_run_operation import name_fields
 from countersign.operations.impact.dangerous_changes import dangers_of_step
 from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.plan import PlanStep
@@ -46,7 +47,7 @@ def step_view(step: PlanStep, language: Language, old_values: Mapping[str, str])
     rows = []
     for change in changes:
         label = change.field.removeprefix(f"{path}.")
-        plain = _without_quotes(step, change)
+        plain = without_quotes(step, change)
         known = plain.model_copy(update={"before": old_values.get(change.field, plain.before)})
         row = _row(known, label, language, in_words=operation.in_words(change))
         note = notes.get(change.field)
@@ -55,13 +56,27 @@ def step_view(step: PlanStep, language: Language, old_values: Mapping[str, str])
         rows.append(_deleted_row(content, language))
     return StepView(
         target=step.described,
-        summary=language.translate(step.summary),
+        summary=_summary(step, language),
         path=path,
         rows=tuple(rows),
         new_object=_new_object(step),
         compares=step.target.uid is not None and operation.is_predictable,
         state=step.state and language.translate(step.state),
     )
+
+
+def _summary(step: PlanStep, language: Language) -> str:
+    """Return the stored summary with a count instead of the paths, which the rows have."""
+    summary = language.translate(step.summary)
+    if not (step.operation.is_free_form and step.changes):
+        return summary
+    count = Phrase("{count} field", "{count} fields").of(count=len(step.in_full))
+    paths = name_fields(step.in_full)
+    for text in (paths, language.translate(paths)):
+        start, listed, end = summary.rpartition(text)
+        if listed:
+            return f"{start}{language.word(count)}{end}"
+    return summary
 
 
 def _new_object(step: PlanStep) -> str:
@@ -72,18 +87,18 @@ def _new_object(step: PlanStep) -> str:
     return "" if hides else step.operation.manifest
 
 
-def _without_quotes(step: PlanStep, change: Change) -> Change:
+def without_quotes(step: PlanStep, change: Change) -> Change:
     """Remove the quotes that distinguish a string from other JSON values, if it is clearly text."""
     if not step.operation.is_free_form:  # Others do not quote their values.
         return change
     before, after = unquoted(change.before), unquoted(change.after)
     is_file = is_data(step.target.kind, "".join(keys_of(change.field)[:1]))
-    if is_file or _has_several_lines(before, after):
+    if is_file or has_several_lines(before, after):
         return change.model_copy(update={"before": before, "after": after})
     return change
 
 
-def _has_several_lines(before: str | None, after: str | None) -> bool:
+def has_several_lines(before: str | None, after: str | None) -> bool:
     return "\n" in f"{before or ''}{after or ''}".strip("\n")
 
 
@@ -98,12 +113,12 @@ def _path(fields: list[str]) -> str:
 
 def _row(change: Change, label: str, language: Language, *, in_words: bool) -> Row:
     before, after = change.before, change.after
-    if _has_several_lines(before, after):
-        lines = tuple(_compare(_unless_hidden(before, language) or "", after or ""))
+    if has_several_lines(before, after):
+        lines = tuple(compare_lines(unless_hidden(before, language) or "", after or ""))
         return Row(change.field, label, None, None, None, lines, after or "")
     if in_words:
         before, after = (each and language.translate(each) for each in (before, after))
-    before, after = (_unless_hidden(each, language) for each in (before, after))
+    before, after = (unless_hidden(each, language) for each in (before, after))
     old, new = _pieces(before, after, compare=not in_words)
     return Row(change.field, label, old, new)
 
@@ -122,7 +137,7 @@ def _deleted_row(content: str, language: Language) -> Row:
     return Row(label, label, None, None, lines=tuple(lines))
 
 
-def _unless_hidden(value: str | None, language: Language) -> str | None:
+def unless_hidden(value: str | None, language: Language) -> str | None:
     """Translate the placeholder that the plan format has for a value that it leaves out."""
     is_hidden = value is not None and re.fullmatch(rf"{re.escape(HIDDEN)}( version \d+)?", value)
     return language.word(Phrase("(hidden)")) if is_hidden else value
@@ -146,7 +161,7 @@ def _pieces(
     )
 
 
-def _compare(before: str, after: str) -> Iterator[DiffLine]:
+def compare_lines(before: str, after: str) -> Iterator[DiffLine]:
     old, new = before.splitlines(), after.splitlines()
     if old == new:  # Only the line endings differ, which would be an empty diff.
         old, new = ([repr(each) for each in text.split("\n")] for text in (before, after))

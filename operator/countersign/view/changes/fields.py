@@ -1,0 +1,178 @@
+"""Names, ranks and words the change of one field: ``memory limit 512Mi → 64Mi``."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from itertools import groupby, pairwise
+from os.path import commonprefix
+
+from countersign.i18n.language import Language
+from countersign.i18n.phrase import Phrase
+from countersign.operations.impact.dangerous_changes import DangerousChange
+from countersign.operations.objects.quantities import amount
+from countersign.operations.objects.secrets import HIDDEN
+from countersign.text.untrusted import clip, escape
+from countersign.view.changes.rows import compare_lines, has_several_lines, unless_hidden
+from countersign.view.model import NetLine, Rank
+
+LONGEST_COMMAND = 200
+UNSHOWN_COMMAND = Phrase("a command that is not shown here: read it")
+REMOVED = Phrase("{field} removed")
+_WIDTH, _CONTEXT = 80, 20
+CONTAINER = re.compile(r"spec\.[\w.]*?(\w*[cC]ontainer)s\[([^\]]*)\](?=\.)")
+_NAMES = (
+    (r"resources\.(limit|request)s[.\[](.*?)\]?", r"\2 \1"),
+    (r"env\[(.*)\](?:\.value)?", r"env \1"),
+    (r"env\[(.*)\]\.valueFrom\.(.*)", r"env \1 \2"),
+    (r"metadata\.(label|annotation)s[.\[](.*?)\]?", r"\1 \2"),
+    (r"template\.metadata\.(label|annotation)s[.\[](.*?)\]?", r"pod \1 \2"),
+    (r"(?:data|binaryData|stringData)[.\[](.*?)\]?", r"\1"),
+    (r"(?:securityContext|strategy\.rollingUpdate)\.(.*)", r"\1"),
+)
+_SPEC = re.compile(r"^(?:spec\.(?:jobTemplate\.spec\.)?(?:template\.spec\.)?|\.)")
+_METADATA = re.compile(r"(?:spec\.[\w.]*)?metadata\.(?:labels|annotations)")
+_SETTING = re.compile(r"^(?:data|binaryData|stringData)\b|\.env\[|\.image$")
+_CAPACITY = re.compile(r"[rR]eplicas$|\.resources\.")
+_CONNECTION = re.compile(r"(?i)host|url|addr|endpoint|dsn|(?<![a-z])port|auth|tls|ssl|://")
+
+
+@dataclass
+class FieldHistory:
+    """The value of a field before the first step and after each step; None if it is not set.
+
+    ``dangers`` has the worst danger of each value, by its index.
+    """
+
+    path: str
+    values: list[str | None]
+    dangers: dict[int, DangerousChange] = field(default_factory=dict)
+    is_command: bool = False
+
+    @property
+    def is_dangerous(self) -> bool:
+        return bool(self.dangers) or self.is_command
+
+    @property
+    def shown(self) -> list[str | None]:
+        """The first, the last and the dangerous values, or all if it ends where it began."""
+        if self.values[0] == self.values[-1] or self.is_command:
+            return self.values
+        return [self.values[index] for index in sorted({0, *self.dangers, len(self.values) - 1})]
+
+
+def field_name(path: str, *, with_container: bool = False) -> str:
+    """Return what users of kubectl call a field. It is an identifier, so it is not translated."""
+    container = CONTAINER.match(path)
+    name = _SPEC.sub("", path[container.end() :] if container else path)
+    for pattern, short in _NAMES:
+        if match := re.fullmatch(pattern, name):
+            name = match.expand(short)
+            break
+    if len(name) > _WIDTH:
+        name = f"{name[:_CONTEXT]}…{name[-2 * _CONTEXT :]}"
+    return f"{name} ({container[2]})" if container and with_container else name
+
+
+def field_lines(history: FieldHistory, name: str, language: Language) -> Iterator[NetLine]:
+    """Yield one line for a field, or one for each changed line of a text."""
+    values = history.shown
+    texts = [value for value in values if value is not None and not value.startswith(HIDDEN)]
+    is_text = texts == values and any(has_several_lines(text, None) for text in texts)
+    if is_text and not history.is_dangerous:
+        for before, after in pairwise(texts):
+            yield from _changed_lines(name, before, after, language)
+        return
+    text = _worded(name, values, language, is_command=history.is_command)
+    worst = max(history.dangers.values(), key=lambda danger: danger.severity, default=None)
+    yield NetLine(
+        text,
+        Rank.DANGER if history.is_dangerous else _rank(history.path, name, values),
+        mark=language.word(worst.rule.note) if worst else "",
+        severity=worst.severity if worst else 0,
+        field=name,
+        is_removal=values[0] is not None and values[-1] is None,
+    )
+
+
+def _rank(path: str, name: str, values: Sequence[str | None]) -> Rank:
+    before, after = values[0], values[-1]
+    if _METADATA.match(path):
+        return Rank.METADATA if before is None or "annotations" in path else Rank.CHANGE
+    if after is None:
+        return Rank.REMOVAL
+    if _SETTING.search(path):
+        if _CONNECTION.search(f"{name} {after[:_WIDTH]}"):
+            return Rank.CHANGE if before is None else Rank.BEHAVIOR
+        return Rank.ADDITION if before is None else Rank.CHANGE
+    old, new = amount(before or ""), amount(after)
+    grows_a_little = _CAPACITY.search(path) and old and new and old < new <= 2 * old
+    return Rank.ADDITION if grows_a_little else Rank.BEHAVIOR
+
+
+def _changed_lines(name: str, before: str, after: str, language: Language) -> Iterator[NetLine]:
+    diff = compare_lines(before, after)
+    for _, group in groupby(diff, key=lambda line: line.kind in ("before", "after")):
+        block = list(group)
+        old, new = ([d.text for d in block if d.kind == side] for side in ("before", "after"))
+        if len(old) != len(new):
+            for text in old:
+                yield _text_line(
+                    name, f"- {short_value(text.strip(), language)}", [text], gone=True
+                )
+            for text in new:
+                yield _text_line(name, f"+ {short_value(text.strip(), language)}", [text])
+            continue
+        for pair in zip(old, new, strict=True):
+            bare = [text.strip() for text in pair]
+            shown = _differing(list(map(repr, pair)) if bare[0] == bare[1] else bare)
+            yield _text_line(name, " → ".join(short_value(text, language) for text in shown), pair)
+
+
+def _text_line(name: str, shown: str, texts: Sequence[str], *, gone: bool = False) -> NetLine:
+    rank = Rank.BEHAVIOR if _CONNECTION.search(shown) else Rank.CHANGE
+    if all(re.match(r"\s*(#|//|$)", text) for text in texts):
+        rank = Rank.METADATA
+    elif gone:
+        rank = Rank.REMOVAL
+    return NetLine(f"{name}: {shown}", rank, field=name)
+
+
+def _worded(
+    name: str, values: Sequence[str | None], language: Language, *, is_command: bool
+) -> str:
+    shown = [short_value(value, language, is_command=is_command) for value in _differing(values)]
+    match values:
+        case [None, None]:  # The plan has a danger for it, but no values.
+            return name
+        case [None, _]:
+            return language.word(Phrase("{field} set to {value}").of(field=name, value=shown[1]))
+        case [str(before), None]:
+            text = REMOVED if before.startswith(HIDDEN) else Phrase("{field} removed (was {value})")
+            return language.word(text.of(field=name, value=shown[0]))
+        case _:
+            return f"{name} {' → '.join(shown)}"
+
+
+def _differing(values: Sequence[str | None]) -> Sequence[str | None]:
+    """Leave out the common beginning and end of long values, so that the difference is shown."""
+    texts = [value for value in values if value is not None and "\n" not in value.strip()]
+    if len(texts) < len(values) or max(map(len, texts)) <= _WIDTH:
+        return values
+    for _ in ("beginning", "end"):
+        cut = len(commonprefix(texts)) - _CONTEXT  # noqa: RUF071 - these are not paths
+        texts = [(f"…{text[cut:]}" if cut > 1 else text)[::-1] for text in texts]
+    return texts
+
+
+def short_value(value: str | None, language: Language, *, is_command: bool = False) -> str:
+    """Fit a value into a line. A command is never cut, because its beginning can look harmless."""
+    if value is None:
+        return language.word(Phrase("(not set)"))
+    if has_several_lines(value, None):
+        return language.word(Phrase("({count} lines)").of(count=len(value.splitlines())))
+    if is_command:
+        return language.word(UNSHOWN_COMMAND) if len(value) > LONGEST_COMMAND else escape(value)
+    text = escape((unless_hidden(value, language) or "")[: _WIDTH + 1])
+    return clip(text if text and text == text.strip() else f'"{text}"', _WIDTH)

@@ -1,0 +1,225 @@
+"""The net change of a plan: a few short lines for each object, the most dangerous first.
+
+Unlike ``evidence.net_change``, it keeps what a later step replaces or deletes, because approvers
+also approve the states between the steps.
+"""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from math import ceil
+
+from countersign.i18n.language import Language
+from countersign.i18n.phrase import Phrase
+from countersign.operations.impact.dangerous_changes import dangers_of_step
+from countersign.operations.impact.dangers import RULES
+from countersign.operations.model.change import Change, keys_of
+from countersign.operations.model.first_format import NEW_OBJECT
+from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.objects.differences import EMPTIED, LAST_APPLIED
+from countersign.operations.objects.secrets import contains_secret
+from countersign.text.untrusted import clip, one_line
+from countersign.view.changes.fields import (
+    CONTAINER,
+    LONGEST_COMMAND,
+    REMOVED,
+    UNSHOWN_COMMAND,
+    FieldHistory,
+    field_lines,
+    field_name,
+    short_value,
+)
+from countersign.view.changes.rows import without_quotes
+from countersign.view.model import NetChange, NetLine, NetObject, Rank
+
+COMMAND = re.compile(r"(.*[cC]ontainers\[[^\]]*\])\.(command|args)")
+TASKS = ("Pod", "Job", "CronJob")
+"""New objects of these kinds exist for their command."""
+_ROWS, _COLUMNS = 18, 44
+"""What fits below the title on a phone. That also fits into a terminal of 24 lines."""
+_MOST_VALUES = 3
+_WORST = len(RULES) + 1
+_PROBE = re.compile(rf"{CONTAINER.pattern}\.\w+Probe(?=\.)")
+_PARTS = ((CONTAINER, (".image",)), (_PROBE, (".port", ".command")))
+"""Parts that are added or removed as a whole, with the fields of which they must have one."""
+_BOOKKEEPING = (NEW_OBJECT, "metadata.generation", f"metadata.annotations[{LAST_APPLIED}]")
+
+
+def net_change(
+    plan: Plan, language: Language, old_values: Mapping[str, Mapping[str, str]]
+) -> NetChange:
+    """Return the most dangerous lines that fit on one screen, and count the others."""
+    by_target: dict[object, list[PlanStep]] = {}
+    for step in plan.steps:
+        if step.changes:
+            by_target.setdefault(step.target.key, []).append(step)
+    lines = [
+        (steps[0].described, line)
+        for steps in by_target.values()
+        for line in object_lines(steps, language, old_values.get(steps[0].target.uid or "", {}))
+    ]
+    lines.sort(key=lambda pair: pair[1].order)
+    shown: dict[str, list[NetLine]] = {}
+    room = _ROWS
+    for target, line in lines:
+        is_repeated = any(line.mark == other.mark for other in shown.get(target, ()))
+        mark = "" if is_repeated else line.mark
+        room -= (target not in shown) + sum(ceil(len(t) / _COLUMNS) for t in (line.text, mark))
+        if room < 0 and shown:
+            break
+        shown.setdefault(target, []).append(replace(line, mark=mark))
+    rest = [line for _, line in lines[sum(map(len, shown.values())) :]]
+    more = Phrase("… and {count} more change in the plan", "… and {count} more changes in the plan")
+    return NetChange(
+        objects=tuple(NetObject(target, tuple(kept)) for target, kept in shown.items()),
+        omitted=len(rest),
+        more=language.word(more.of(count=len(rest))) if rest else "",
+        has_all_dangers=not any(line.is_dangerous for line in rest),
+    )
+
+
+def object_lines(
+    steps: Sequence[PlanStep], language: Language, old_values: Mapping[str, str]
+) -> list[NetLine]:
+    """Return all lines for the steps that change one object, the most dangerous first."""
+    lines = [line for step in steps for line in _actions(step, language)]
+    fields = _histories(steps, old_values)
+    containers = {match[0] for history in fields if (match := CONTAINER.match(history.path))}
+    several = len(containers) > 1
+    if any(map(_creates, steps)):
+        text = _with_values(Phrase("created"), fields, language)
+        lines.append(NetLine(text, Rank.CHANGE))
+        fields = [history for history in fields if history.is_dangerous]
+    else:
+        for pattern, required in _PARTS:
+            parts = _whole_parts(fields, pattern, required)
+            lines += (_part_line(*part, language, several=several) for part in parts.items())
+            covered = {history.path for members in parts.values() for history in members}
+            fields = [h for h in fields if h.is_dangerous or h.path not in covered]
+    for history in fields:
+        lines += field_lines(history, field_name(history.path, with_container=several), language)
+    return sorted(lines or [NetLine(_title(steps[0], language))], key=lambda line: line.order)
+
+
+def _creates(step: PlanStep) -> bool:
+    return step.target.uid is None and step.operation.writes_fields
+
+
+def _title(step: PlanStep, language: Language) -> str:
+    return language.word(step.operation.title(step.planned).of(name=step.target.name))
+
+
+def _actions(step: PlanStep, language: Language) -> Iterator[NetLine]:
+    """Yield what a step does other than setting fields."""
+    operation, word = step.operation, language.word
+    lost = word(Phrase("The data can be lost."))
+    if others := [language.translate(name) for name in step.deletes if name != step.described]:
+        text = word(Phrase("deletes {names}").of(names=language.listed(others)))
+        yield NetLine(text, Rank.DANGER, lost, _WORST)
+    if stuck := step.replaces_stuck_pods:
+        text = word(Phrase("deletes {names} if stuck").of(names=language.listed(stuck)))
+        yield NetLine(text, Rank.REMOVAL)
+    in_words = list(filter(operation.in_words, step.in_full))
+    if operation.removes_pod:
+        yield NetLine(_title(step, language), Rank.REMOVAL)
+    elif step.is_deletion:
+        mark = lost if step.described in step.deletes else ""
+        yield NetLine(word(Phrase("deleted")), Rank.DANGER, mark, _WORST + bool(mark))
+    elif operation.argv:
+        command = one_line(shlex.join(operation.argv))
+        hides = len(command) > LONGEST_COMMAND or contains_secret(list(operation.argv))
+        runs = Phrase("runs {command}").of(command=UNSHOWN_COMMAND if hides else command)
+        yield NetLine(word(runs), Rank.DANGER)
+    elif operation.empties_node and in_words:
+        pods = clip(language.translate(in_words[0].before or ""), LONGEST_COMMAND)
+        yield NetLine(word(Phrase("drained: {pods}").of(pods=pods)), Rank.DANGER)
+    elif step.changes_template and not operation.leaves_a_change:
+        yield NetLine(word(Phrase("restarted")), Rank.ADDITION)
+    elif in_words or not operation.writes_fields:
+        rank = Rank.BEHAVIOR if operation.is_predictable else Rank.DANGER
+        yield NetLine(_title(step, language), rank)
+
+
+def _field_changes(step: PlanStep) -> Iterator[Change]:
+    """Yield the changes that no line of ``_actions`` and no other change stands for."""
+    operation = step.operation
+    if step.is_deletion or not operation.is_predictable or not operation.leaves_a_change:
+        return
+    for change in step.in_full:
+        if not operation.writes_fields:
+            if change.before != change.after:
+                yield change
+        elif not (operation.in_words(change) or change.field in _BOOKKEEPING):
+            is_emptied = change.before == EMPTIED and change.after in ("{}", "[]")
+            if not is_emptied:
+                yield without_quotes(step, change)
+
+
+def _histories(steps: Sequence[PlanStep], old_values: Mapping[str, str]) -> list[FieldHistory]:
+    fields: dict[tuple[str, ...], FieldHistory] = {}
+    for step in steps:
+        for change in _field_changes(step):
+            first = FieldHistory(change.field, [old_values.get(change.field, change.before)])
+            history = fields.setdefault(keys_of(change.field), first)
+            history.values.append(change.after)
+            if change.after and COMMAND.fullmatch(change.field):
+                history.is_command |= not _creates(step) or step.target.kind in TASKS
+        for danger in dangers_of_step(step):
+            unlisted = FieldHistory(danger.field, [None, None])
+            history = fields.setdefault(keys_of(danger.field), unlisted)
+            history.dangers.setdefault(len(history.values) - 1, danger)
+    return list(fields.values())
+
+
+def _whole_parts(
+    fields: Sequence[FieldHistory], pattern: re.Pattern[str], required: tuple[str, ...]
+) -> dict[str, list[FieldHistory]]:
+    """Return the fields of each part that is added or removed, by the path of the part."""
+    parts: dict[str, list[FieldHistory]] = {}
+    for history in fields:
+        if match := pattern.match(history.path):
+            parts.setdefault(match[0], []).append(history)
+    return {
+        path: members
+        for path, members in parts.items()
+        if any(history.path.endswith(required) for history in members)
+        if all(h.values[0] is None for h in members) != all(h.values[-1] is None for h in members)
+    }
+
+
+def _part_line(
+    path: str, fields: Sequence[FieldHistory], language: Language, *, several: bool
+) -> NetLine:
+    container = CONTAINER.match(f"{path}.")
+    name = field_name(path, with_container=several)
+    if container and container[0] == path:
+        name = f"{container[1]} {container[2]}"
+    if all(history.values[-1] is None for history in fields):
+        text = language.word(REMOVED.of(field=name))
+        return NetLine(text, Rank.REMOVAL, field=name, is_removal=True)
+    inner = [
+        replace(history, path=history.path.removeprefix(path))
+        for history in fields
+        if not history.path.endswith(("Threshold", "Seconds", ".scheme"))
+    ]
+    text = _with_values(Phrase("{field} added").of(field=name), inner, language)
+    return NetLine(text, Rank.BEHAVIOR, field=name)
+
+
+def _with_values(what: Phrase, fields: Sequence[FieldHistory], language: Language) -> str:
+    """Describe something new by its images, or else by its first values."""
+    images = [history for history in fields if history.path.endswith(".image")]
+    telling = [
+        history
+        for history in images or fields
+        if not (history.is_dangerous or history.path.startswith(("metadata", "kind", "apiVersion")))
+    ]
+    values = [
+        f"{field_name(history.path)} {short_value(history.values[-1], language)}"
+        for history in telling[:_MOST_VALUES]
+    ]
+    text = language.listed([*values, "…"] if len(telling) > len(values) else values)
+    return language.word(Phrase("{title}: {text}").of(title=what, text=text) if text else what)

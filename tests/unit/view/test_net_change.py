@@ -1,0 +1,112 @@
+"""The net change has one short line for each field, the most dangerous first."""
+
+from countersign.cli.plugin.output.details import confirmation, details
+from countersign.mcp import answers
+from countersign.notifications.message import message_of
+from countersign.operations.objects.differences import differences
+from countersign.operations.objects.secrets import HIDDEN
+from countersign.view.request import view_of
+from tests.support.for_each import for_each
+from tests.support.harnesses.terminals import plain
+from tests.support.objects.messages import slack_text
+from tests.support.objects.plans import step, with_steps
+from tests.unit.view.test_headline import PRIVILEGED, creation, executing
+from tests.unit.view.test_steps import NOW, RESTART, scale, sequence, workload_step
+
+PROBE = {"httpGet": {"path": "/up", "port": 80}, "periodSeconds": 10}
+SIDECAR = {"name": "log", "image": "log:1", "imagePullPolicy": "Always"}
+
+
+def patch(before, after, kind="Deployment", name="web"):
+    changes = [change.to_json() for change in differences(before, after, kind, "7")]
+    return workload_step("Patch", name=name, kind=kind, with_={"patch": "{}"}, changes=changes)
+
+
+def pod(*others, **fields):
+    main = {"name": "main", "image": "web:1", **fields}
+    return {"spec": {"template": {"spec": {"containers": [main, *others]}}}}
+
+
+def env(**values):
+    return pod(env=[{"name": name, "value": value} for name, value in values.items()])
+
+
+def lines(request, **options):
+    net = view_of(request, **options).net_change
+    return [line.text for changed in net.objects for line in changed.lines]
+
+
+CUT = patch(*(pod(resources={"limits": {"memory": size}}) for size in ("512Mi", "64Mi")))
+
+
+@for_each(
+    ("planned", "expected"),
+    [
+        (CUT, ["memory limit 512Mi → 64Mi"]),
+        (patch(env(A="a"), env()), ["env A removed (was a)"]),
+        (patch(env(), env(PASSWORD="hunter2-hunter2")), ["env PASSWORD set to (hidden)"]),
+        (patch(pod(livenessProbe=PROBE), pod()), ["livenessProbe removed"]),
+        (patch(pod(SIDECAR), pod()), ["container log removed"]),
+        (patch(pod(), pod(SIDECAR)), ["container log added: image log:1"]),
+        (
+            patch(env(A="x" * 500 + "a"), env(A="x" * 500 + "b")),
+            [f"env A …{'x' * 20}a → …{'x' * 20}b"],
+        ),
+        (creation("p", pod=PRIVILEGED), ["privileged set to true", "created"]),
+        (executing("rm", "-r", "/"), ["runs rm -r /"]),
+        (
+            executing("mysql", "--password=hunter2-hunter2"),
+            ["runs a command that is not shown here: read it"],
+        ),
+        (
+            RESTART | {"replacesStuckPods": ["web-0"]},
+            ["deletes web-0 if stuck", "restarted"],
+        ),
+    ],
+)
+def test_a_change_is_one_short_line(planned, expected):
+    assert lines(with_steps(planned)) == expected
+
+
+def test_only_a_dangerous_value_between_steps_is_shown():
+    assert lines(sequence(scale(3, 4), scale(4, 5))) == ["replicas 3 → 5"]
+    assert lines(sequence(scale(3, 0), scale(0, 3))) == ["replicas 3 → 0 → 3"]
+
+
+def test_the_title_names_the_fields_of_all_steps():
+    request = sequence(scale(2, 3), patch(env(DB_HOST="a"), env(DB_HOST="b")), CUT)
+    assert view_of(request).title == "Change memory limit, env DB_HOST and replicas of web"
+
+
+def test_a_file_shows_its_changed_lines_only_with_the_old_text():
+    old = "\n".join(f"option{number} on" for number in range(99))
+    new = old.replace("option70 on", "option70 off")
+    planned = patch({"data": {"conf": old}}, {"data": {"conf": new}}, "ConfigMap")
+    request, known = with_steps(planned), {planned["target"]["uid"]: {"data.conf": old}}
+    assert lines(request, old_values=known) == ["conf: option70 on → option70 off"]
+    assert lines(request) == ["conf (hidden) → (99 lines)"]
+
+
+def test_every_interface_leads_with_the_danger_and_counts_the_rest():
+    harmless = patch(env(), env(**{f"V{number}": "a" for number in range(40)}), name="cart")
+    request, cut = sequence(harmless, CUT), "memory limit 512Mi → 64Mi"
+    assert view_of(request).net_change.omitted == 41 - len(lines(request)) > 0
+    assert cut in plain(details(request, NOW)).splitlines()[3]
+    assert cut in "".join(plain(confirmation(request, NOW, {}, None)).splitlines()[-22:])
+    assert cut in answers.details(request, None).plan.net_change[0]
+    assert cut in slack_text(message_of(request, "signature-wanted-1", "patch", NOW))
+    assert cut not in slack_text(message_of(request, "signature-wanted-1", HIDDEN, NOW))
+
+
+def test_the_headline_names_the_dangers_only_if_the_list_cannot():
+    assert view_of(with_steps(CUT)).alarm == ""
+    view = view_of(with_steps(*(creation(f"p{n}", pod=PRIVILEGED) for n in range(20))))
+    assert view.alarm == view.dangers != ""
+
+
+def test_the_loss_of_a_claim_is_stated_once():
+    kind = "PersistentVolumeClaim"
+    planned = step("DeleteResource", "db", kind=kind, deletes=[f"{kind} shop/db"])
+    text = plain(details(with_steps(planned, pods=0), NOW))
+    assert text.count("data") == 1
+    assert "Restarts no pods" not in text
