@@ -2376,6 +2376,50 @@ spec:
                     type: string
                     description: These groups and users in one line, for kubectl get.
                     maxLength: 256
+              blocks:
+                type: array
+                description: 'The emergency stops and freeze windows that keep a pending request from
+                  starting, longest first. For information only: decisions are based on the policies.'
+                maxItems: 16
+                items:
+                  type: object
+                  description: An emergency stop or a freeze window that keeps a request from starting.
+                  properties:
+                    reason:
+                      type: string
+                      description: Machine-readable reason, such as Suspended or FreezeWindow.
+                      maxLength: 63
+                    policy:
+                      type: string
+                      description: Name of the policy.
+                      maxLength: 253
+                    message:
+                      type: string
+                      description: The suspendMessage of the policy.
+                      maxLength: 512
+                    window:
+                      type: string
+                      description: Name of the freeze window.
+                      maxLength: 63
+                    timeZone:
+                      type: string
+                      description: IANA time zone of the freeze window.
+                      maxLength: 64
+                    until:
+                      type: string
+                      description: When it ends. Absent if it lasts until the policy is changed.
+                      format: date-time
+                    overrideGroups:
+                      type: array
+                      description: Groups whose members override it with any valid approval. No other
+                        approval does, not even a break-glass approval.
+                      maxItems: 16
+                      items:
+                        type: string
+                        maxLength: 256
+                  required:
+                  - reason
+                  - policy
               policies:
                 type: array
                 description: The policies that applied when the request was decided.

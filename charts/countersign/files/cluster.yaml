@@ -3499,6 +3499,53 @@ spec:
                   type: object
                 maxItems: 16
                 type: array
+              blocks:
+                description: 'The emergency stops and freeze windows that keep a pending
+                  request from starting, longest first. For information only: decisions
+                  are based on the policies.'
+                items:
+                  description: An emergency stop or a freeze window that keeps a request
+                    from starting.
+                  properties:
+                    message:
+                      description: The suspendMessage of the policy.
+                      maxLength: 512
+                      type: string
+                    overrideGroups:
+                      description: Groups whose members override it with any valid
+                        approval. No other approval does, not even a break-glass approval.
+                      items:
+                        maxLength: 256
+                        type: string
+                      maxItems: 16
+                      type: array
+                    policy:
+                      description: Name of the policy.
+                      maxLength: 253
+                      type: string
+                    reason:
+                      description: Machine-readable reason, such as Suspended or FreezeWindow.
+                      maxLength: 63
+                      type: string
+                    timeZone:
+                      description: IANA time zone of the freeze window.
+                      maxLength: 64
+                      type: string
+                    until:
+                      description: When it ends. Absent if it lasts until the policy
+                        is changed.
+                      format: date-time
+                      type: string
+                    window:
+                      description: Name of the freeze window.
+                      maxLength: 63
+                      type: string
+                  required:
+                  - reason
+                  - policy
+                  type: object
+                maxItems: 16
+                type: array
               completedOn:
                 description: Day (UTC) on which the request and its follow-up tasks
                   were complete. `kubectl get approvals --field-selector status.completedOn=`

@@ -10,7 +10,7 @@ from typing import Any
 from pydantic import ConfigDict, Field
 
 from countersign.api.approval_request_spec import ApprovalRequestSpec, Verify
-from countersign.api.approval_request_status import ApprovalRequestStatus
+from countersign.api.approval_request_status import ApprovalRequestStatus, Block
 from countersign.api.conditions import DRY_RUN, ConditionType
 from countersign.api.metadata import Metadata
 from countersign.api.phase import MOVING, OPEN, Phase
@@ -62,6 +62,12 @@ class ApprovalRequest(Model):
     def key(self) -> str:
         """``namespace/name``."""
         return f"{self.metadata.namespace}/{self.metadata.name}"
+
+    @property
+    def blocks(self) -> tuple[Block, ...]:
+        """The recorded blocks while the plan waits. An older operator does not clear them."""
+        is_waiting = self.phase is Phase.PENDING and self.current_plan is not None
+        return self.status.blocks if is_waiting else ()
 
     @property
     def current_plan(self) -> Plan | None:

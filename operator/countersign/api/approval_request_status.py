@@ -28,8 +28,9 @@ from countersign.api.workloads import WorkloadRecord
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import MAX_NAMES, MAX_STEPS, Plan
 from countersign.operations.model.risk import Risk
-from countersign.schema.models import Model, Time, rule, schema
+from countersign.schema.models import LeanModel, Model, Time, rule, schema
 
+MAX_BLOCKS = 16
 COMPLETED_ON = "status.completedOn"
 """The field selector ``status.completedOn=`` selects the requests that are not complete."""
 _COMPLETE = rule(
@@ -47,6 +48,34 @@ def _phase_rules() -> list[dict[str, str]]:
     )
     text = "A decision is final: this phase cannot follow the old one."
     return [rule(f"self == oldSelf || {allowed}", text)]
+
+
+class Block(LeanModel):
+    """An emergency stop or a freeze window that keeps a request from starting."""
+
+    reason: str = Field(
+        description="Machine-readable reason, such as Suspended or FreezeWindow.", max_length=63
+    )
+    policy: str = Field(description="Name of the policy.", max_length=253)
+    message: str | None = Field(
+        default=None, description="The suspendMessage of the policy.", max_length=512
+    )
+    window: str | None = Field(
+        default=None, description="Name of the freeze window.", max_length=63
+    )
+    time_zone: str | None = Field(
+        default=None, description="IANA time zone of the freeze window.", max_length=64
+    )
+    until: Time | None = Field(
+        default=None, description="When it ends. Absent if it lasts until the policy is changed."
+    )
+    override_groups: tuple[str, ...] = Field(
+        default=(),
+        description="Groups whose members override it with any valid approval. No other approval "
+        "does, not even a break-glass approval.",
+        max_length=16,
+        json_schema_extra={"items": {"type": "string", "maxLength": 256}},
+    )
 
 
 class ApprovalRequestStatus(Model):
@@ -102,6 +131,12 @@ class ApprovalRequestStatus(Model):
     approvers: Approvers | None = Field(
         default=None,
         description="Who can give the missing approvals, as far as the operator can determine.",
+    )
+    blocks: tuple[Block, ...] = Field(
+        default=(),
+        description="The emergency stops and freeze windows that keep a pending request from "
+        "starting, longest first. For information only: decisions are based on the policies.",
+        max_length=MAX_BLOCKS,
     )
     policies: tuple[PolicyReference, ...] = Field(
         default=(),

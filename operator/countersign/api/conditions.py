@@ -94,6 +94,8 @@ OBSERVING = "Observing"
 """Reason of the condition ``Verified`` between the last step and the end of the request."""
 SUSPENDED = "Suspended"
 """Reason of Approved, or of Executed for a request that has begun, while a policy suspends it."""
+FREEZE_WINDOW = "FreezeWindow"
+"""Reason of Approved while a request with all its approvals waits for the end of a freeze."""
 DRY_RUN = "DryRun"
 NO_CHANGE = "NoChange"
 _PHASE_BY_REASON = {

@@ -55,7 +55,10 @@ class StatusDraft:
         self.fields["timeline"] = happened(self.fields["timeline"], *args, now=self.now, **kwargs)
 
     def done(self, message: str) -> ApprovalRequestStatus:
-        """Return the status. Its phase and ``completed_on`` follow from the other fields."""
+        """Return the status. Its phase and ``completed_on`` follow from the other fields.
+
+        Blocks are cleared unless the plan is still waiting.
+        """
         phase = phase_of(self.conditions)
         if phase.terminal and condition(self.conditions, ConditionType.FINISHED) is None:
             self.set(ConditionType.FINISHED, "True", str(phase), message)
@@ -67,7 +70,8 @@ class StatusDraft:
         }
         status = self.request.status.model_copy(update=update)
         day = (status.completed_on or self.now.date()) if _is_complete(status) else None
-        return status.model_copy(update={"completed_on": day})
+        blocks = status.blocks and self.request.with_status(status).blocks
+        return status.model_copy(update={"completed_on": day, "blocks": blocks})
 
 
 def _is_complete(status: ApprovalRequestStatus) -> bool:

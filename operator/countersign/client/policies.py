@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 from http import HTTPStatus
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.conditions import ConditionType
 from countersign.client.api import Client, gather, read_or_none
 from countersign.client.permitted import PermittedReader
 from countersign.cluster.interface import ObjectPath
@@ -20,7 +21,12 @@ from countersign.policy.approval_policy import (
     parse_policies,
 )
 from countersign.policy.assessment import Assessment, PolicyContext, assess
-from countersign.policy.explain import Explanation, explain, recorded_policies
+from countersign.policy.explain import (
+    Explanation,
+    explain,
+    recorded_obstructions,
+    recorded_policies,
+)
 from countersign.policy.facts import PastApproval, facts_of, history_selectors, past_approval
 from countersign.policy.match import NamespaceLabels
 from countersign.policy.requirement import TrustScore, Undone
@@ -48,7 +54,7 @@ async def explain_request(
     context = PolicyContext(policies, namespaces, past, trust, undone)
     explanation = explain(request, context, now)
     if reader.unseen and explanation.rights is not None:
-        explanation = explanation.model_copy(update=_as_recorded(request))
+        explanation = explanation.model_copy(update=_as_recorded(request, explanation))
     return RequestExplanation(explanation, tuple(reader.unseen))
 
 
@@ -60,10 +66,14 @@ async def assessment_of(client: Client, request: ApprovalRequest, plan: Plan) ->
     return assess(request, plan, context, client.now())
 
 
-def _as_recorded(request: ApprovalRequest) -> dict[str, object]:
+def _as_recorded(request: ApprovalRequest, partial: Explanation) -> dict[str, object]:
     """What the operator, which has seen everything, reports in the request's status."""
-    status = request.status
+    status, recorded = request.status, recorded_obstructions(request)
+    others = (blocker for blocker in partial.obstructions if not (recorded and blocker.block))
+    approved = status.condition(ConditionType.APPROVED)
     return {
+        "next_step": approved.reason if approved and recorded else partial.next_step,
+        "obstructions": (*recorded, *others),
         "message": status.message,
         "policies": recorded_policies(request),
         "signed": status.signed,
@@ -92,7 +102,7 @@ async def _policies(reader: PermittedReader) -> tuple[ParsedPolicy, ...]:
     found = await reader.get(ObjectPath(API_VERSION, POLICY_PLURAL, None))
     if not found:
         reader.unseen.append(
-            "You may not read ApprovalPolicies, so comments, freeze windows and limits that they "
+            "You may not read ApprovalPolicies, so future freeze windows and limits that they "
             "require are missing here."
         )
     return parse_policies(listed(found, "items"))

@@ -8,6 +8,7 @@ from datetime import datetime
 from functools import cached_property, reduce
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.approval_request_status import MAX_BLOCKS, Block
 from countersign.api.signature import Signature
 from countersign.api.status import Approval, ApprovalMode, MissingSignatures, PolicyReference
 from countersign.operations.model.plan import VALUE_LIMIT, Plan
@@ -169,6 +170,28 @@ class Assessment:
             message = f"waits until {format_seconds(moment)} (spec.notBefore)"
             found.insert(0, Delay(reason="NotBefore", message=message, until=moment))
         return tuple(found)
+
+    @property
+    def freezes(self) -> list[Delay]:
+        """The delays of freeze windows, longest first."""
+        freezes = (delay for delay in self.delays if delay.block)
+        return sorted(freezes, key=lambda delay: delay.until, reverse=True)
+
+    @property
+    def blocks(self) -> tuple[Block, ...]:
+        """The emergency stops and freeze windows, for the request's status.
+
+        Cooldowns and rate limits are left out. They change with the approvals of other requests,
+        which would then cause a write to every waiting request.
+        """
+        blockers = (*self.blockers, *self.freezes)
+        return tuple(blocker.block for blocker in blockers if blocker.block)[:MAX_BLOCKS]
+
+    @property
+    def blocks_change_at(self) -> datetime | None:
+        """When a freeze window next begins or ends."""
+        starts = (policy.require.next_start(self.now) for policy in self.policies)
+        return earliest((*starts, *(freeze.until for freeze in self.freezes)))
 
     @cached_property
     def objections(self) -> tuple[Objection, ...]:

@@ -145,9 +145,7 @@ def _wait_for_approvers(found: Assessment, expires: datetime | None) -> Wait:
     times = [each.until for each in found.objections if each.until is not None]
     retry_at = max(times) if len(times) == len(found.objections) else None
     message = f"{found.quorum.message} {found.ineffective_break_glass}".strip()
-    if warning := _expiry_warning(found, expires):
-        last = max(found.delays, key=lambda each: each.until)
-        message = f"{message} Once approved, it {last.message}.{warning}"
+    message += delay_notice(found, expires)
     if retry_at is not None and retry_at <= found.now and found.context.trust is None:
         return Wait(SIGNATURES_MISSING, message, expires, found, needs_trust=True)
     repeated = isinstance(next(iter(found.objections), None), Repetition)
@@ -155,6 +153,16 @@ def _wait_for_approvers(found: Assessment, expires: datetime | None) -> Wait:
         why = " ".join(each.message for each in found.objections)
         message = f"{message} Not approved automatically: {why}"
     return Wait(SIGNATURES_MISSING, message, earliest((retry_at, expires)), found)
+
+
+def delay_notice(assessment: Assessment, expires: datetime | None) -> str:
+    """Sentences to append if a freeze or the expiry would follow the approval; otherwise empty."""
+    warning = _expiry_warning(assessment, expires)
+    delays = assessment.delays if warning else assessment.freezes
+    if not delays:
+        return ""
+    last = max(delays, key=lambda delay: delay.until)
+    return f" Once approved, it {last.message}.{warning}"
 
 
 def _expiry_warning(found: Assessment, expires: datetime | None) -> str:

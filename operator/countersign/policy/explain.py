@@ -33,6 +33,8 @@ from countersign.policy.decision import (
     Wait,
 )
 from countersign.policy.requirement import Blocker
+from countersign.policy.requirements.freeze_windows import freeze_delay
+from countersign.policy.requirements.restrictions import stop_blocker
 from countersign.schema.models import Model, Time
 
 
@@ -131,6 +133,14 @@ def recorded_policies(request: ApprovalRequest) -> tuple[AppliedPolicy, ...]:
     """The policies in the status of a request."""
     return tuple(
         AppliedPolicy(name=each.name, digest=each.digest) for each in request.status.policies
+    )
+
+
+def recorded_obstructions(request: ApprovalRequest) -> tuple[Blocker, ...]:
+    """The emergency stops and freeze windows in the status of a request."""
+    return tuple(
+        freeze_delay(block, block.until) if block.window and block.until else stop_blocker(block)
+        for block in request.blocks
     )
 
 

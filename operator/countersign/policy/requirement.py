@@ -21,8 +21,10 @@ from typing import Any
 
 from pydantic import ConfigDict, Field
 from pydantic.config import JsonDict
+from pydantic.json_schema import SkipJsonSchema
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.approval_request_status import Block
 from countersign.api.signature import Signature
 from countersign.api.status import MissingSignatures
 from countersign.operations.model.plan import Plan
@@ -47,6 +49,8 @@ class Blocker(Model):
     reason: str = Field(description="Reason of the condition Approved.")
     message: str
     until: Time | None = Field(default=None, description="When the wait ends, if known.")
+    block: SkipJsonSchema[Block | None] = Field(default=None, exclude=True)
+    """Its entry in ``status.blocks``, if it has one."""
 
 
 class Delay(Blocker):

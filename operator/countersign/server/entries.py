@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.conditions import ConditionType
+from countersign.api.conditions import SUSPENDED, ConditionType
 from countersign.client.playbooks import links_of
 from countersign.server import words
 from countersign.server.words import count, page_text
@@ -40,28 +40,26 @@ class Entry:
     dangers: str = ""
 
 
-def entry(
-    request: ApprovalRequest, frozen: datetime | None = None, *, has_incident: bool = False
-) -> Entry:
+def entry(request: ApprovalRequest, *, has_incident: bool = False) -> Entry:
     """A request that waits for the user.
 
-    ``frozen`` is until when a freeze window holds it up, and ``has_incident`` whether the incident
-    that it names exists.
+    ``has_incident`` is whether the incident that it names exists.
     """
     view = view_of(request, words.current())
-    tags = tuple(_tags(request, view, frozen, datetime.now(UTC)))
+    tags = tuple(_tags(request, view, datetime.now(UTC)))
     if has_incident and (incident := links_of(request).incident_name):
         tags = (Tag(incident, "busy"), *tags)
     created = request.metadata.creation_timestamp
     return Entry(request, created, tags, view.consequences, view.dangers)
 
 
-def _tags(
-    request: ApprovalRequest, view: RequestView, frozen: datetime | None, now: datetime
-) -> Iterator[Tag]:
+def _tags(request: ApprovalRequest, view: RequestView, now: datetime) -> Iterator[Tag]:
     if warnings := len(view.warnings) + len(view.marks):
         yield Tag(count(warnings, "{count} warning", "{count} warnings"), "warn alert")
-    if frozen is not None:
+    if any(block.reason == SUSPENDED for block in request.blocks):
+        yield Tag(page_text("Suspended"), "bad")
+    frozen = max((block.until for block in request.blocks if block.until), default=now)
+    if frozen > now:
         yield Tag(page_text("frozen for {time}", time=words.duration(now, frozen)), "")
     if (ends := request.status.expires_at) is not None and ends - now < _SOON:
         yield Tag(page_text("{time} left", time=words.duration(now, ends)), "")

@@ -24,10 +24,7 @@ async def inbox(user: User, number: int = 1) -> str:
         user,
         menu,
         here="sign",
-        rows=[
-            entry(each, menu.frozen.get(each.key), has_incident=each.key in menu.with_incident)
-            for each in shown
-        ],
+        rows=[entry(each, has_incident=each.key in menu.with_incident) for each in shown],
         number=number,
         has_more=len(menu.to_sign) > number * _PER_PAGE,
         may_sign=everywhere,

@@ -10,6 +10,7 @@ from datetime import UTC, datetime
 from jinja2 import Environment, PackageLoader, StrictUndefined
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.conditions import SUSPENDED
 from countersign.api.phase import Phase
 from countersign.client.api import Client, Person, gather, read_or_none
 from countersign.client.approvers import METADATA_ONLY, objection, tier_of
@@ -23,7 +24,6 @@ from countersign.operations.model.risk import Risk
 from countersign.policy.approval_policy import ParsedPolicy
 from countersign.schema.resources import API_VERSION, GROUP, INCIDENT_PLURAL, PLURAL
 from countersign.server import words
-from countersign.server.freezes import frozen
 from countersign.text.untrusted import visible
 from countersign.view.approvals import actor
 from countersign.view.title import title
@@ -87,14 +87,13 @@ class User:
 class Menu:
     """What every page shows: the requests that wait for the user, and policies that stop all.
 
-    ``frozen`` is until when freeze windows hold up some of these requests, by their keys.
+    ``stops`` has the message of each such policy, by its name.
     ``namespaces`` are the only ones whose requests the user may list; None if they may list all.
     ``with_incident`` has the keys of the requests whose incident is known to exist.
     """
 
     to_sign: Sequence[ApprovalRequest] = ()
-    stops: Sequence[ParsedPolicy] = ()
-    frozen: Mapping[str, datetime] = field(default_factory=dict)
+    stops: Mapping[str, str | None] = field(default_factory=dict)
     namespaces: Sequence[str] | None = None
     with_incident: Collection[str] = ()
 
@@ -102,28 +101,36 @@ class Menu:
 async def menu(user: User) -> Menu:
     """Read what every page shows, the most urgent request first. Raises ``ApiError``."""
     reader = PermittedReader(user.client)
-    (waiting, namespaces), policies = await gather(_to_sign(user), reader.policies())
-    stops = tuple(each for each in policies if each.require.suspend)
-    held_up, with_incident = await gather(
-        frozen(reader, waiting, policies, datetime.now(UTC)), _with_incident(reader, waiting)
-    )
-    waiting.sort(key=lambda each: _urgency(each, has_incident=each.key in with_incident))
-    return Menu(waiting, stops, held_up, namespaces, with_incident)
+    (pending, namespaces), policies = await gather(_pending(user), reader.policies())
+    wanted = [request for request in pending if objection(request, user.person) is None]
+    allowed = await user.client.may_sign(set(map(tier_of, wanted)))
+    waiting = [request for request in wanted if tier_of(request) in allowed]
+    with_incident = await _with_incident(reader, waiting)
+    waiting.sort(key=lambda request: _urgency(request, has_incident=request.key in with_incident))
+    return Menu(waiting, _stops(pending, policies), namespaces, with_incident)
 
 
-async def _to_sign(user: User) -> tuple[list[ApprovalRequest], Sequence[str] | None]:
-    """The requests that the user can approve, and the namespaces as in ``Menu``."""
-    found: list[ApprovalRequest] = []
+async def _pending(user: User) -> tuple[list[ApprovalRequest], Sequence[str] | None]:
+    """The pending requests that the user may list, and the namespaces as in ``Menu``."""
+    pending: list[ApprovalRequest] = []
 
     def collect(item: JsonObject) -> bool:
         request = read_or_none(item)  # Once: with hundreds of requests, this takes the most time.
-        if request is not None and objection(request, user.person) is None:
-            found.append(request)
+        if request is not None:
+            pending.append(request)
         return False
 
-    namespaces = (await listed(user, collect, phases=(str(Phase.PENDING),))).namespaces
-    allowed = await user.client.may_sign({tier_of(each) for each in found})
-    return [each for each in found if tier_of(each) in allowed], namespaces
+    return pending, (await listed(user, collect, phases=(str(Phase.PENDING),))).namespaces
+
+
+def _stops(
+    pending: Sequence[ApprovalRequest], policies: Sequence[ParsedPolicy]
+) -> dict[str, str | None]:
+    """The stops that requests report, and those of readable policies, which may block none yet."""
+    blocks = (block for request in pending for block in request.blocks)
+    return {block.policy: block.message for block in blocks if block.reason == SUSPENDED} | {
+        policy.name: policy.require.suspend_message for policy in policies if policy.require.suspend
+    }
 
 
 async def _with_incident(reader: PermittedReader, requests: Sequence[ApprovalRequest]) -> set[str]:

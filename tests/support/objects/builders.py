@@ -355,6 +355,14 @@ def absolute(hours_from: float, hours_to: float, **more: Any) -> JsonObject:
 # --- Requests as the API server has them, for what is shown and sent -------------------------------
 
 NOW = datetime(2026, 11, 27, 12, 0, 0, tzinfo=UTC)
+STOP_BLOCK: JsonObject = {"reason": "Suspended", "policy": "stop", "message": "Failover."}
+FREEZE_BLOCK: JsonObject = {
+    "reason": "FreezeWindow",
+    "policy": "freeze",
+    "window": "sale",
+    "until": "2026-11-28T00:00:00Z",
+    "overrideGroups": ["leads"],
+}
 DIGEST = "sha256:" + "a" * 64
 OTHER = "sha256:" + "b" * 64
 

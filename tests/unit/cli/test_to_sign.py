@@ -10,7 +10,7 @@ from countersign.cli.plugin.app import invoke
 from countersign.cli.plugin.exits import Exit
 from tests.support.fakes.api_over_http import GROUP, StoringApi
 from tests.support.for_each import for_each
-from tests.support.objects.builders import item, scaled_back
+from tests.support.objects.builders import FREEZE_BLOCK, item, scaled_back
 
 REQUESTS = f"{GROUP}/namespaces/shop/approvalrequests"
 
@@ -179,3 +179,14 @@ def test_undo_shows_the_plan_of_the_new_request(
     assert refused.endswith(
         "error: shop/back could not be planned: Deployment shop/web was not found.\n"
     )
+
+
+@for_each("options", [(), ("--to-sign",)])
+def test_lists_report_a_freeze_while_approvals_are_missing(
+    options: tuple[str, ...], api: StoringApi, capsys: pytest.CaptureFixture[str]
+) -> None:
+    frozen = item(status={"blocks": [FREEZE_BLOCK]})
+    frozen["status"]["conditions"][-1]["message"] = "Once approved, it waits."
+    api.put("approvalrequests", frozen)
+    invoke(["list", *options])
+    assert "Once approved, it waits." in capsys.readouterr().out

@@ -13,7 +13,7 @@ from countersign.lifecycle.approval.policy_cache import PolicyCache
 from countersign.policy.assessment import assess
 from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
-from tests.support.objects.builders import NOW, item, pending
+from tests.support.objects.builders import FREEZE_BLOCK, NOW, STOP_BLOCK, item, pending
 from tests.support.virtual_time import FakeClock
 
 FORBIDDEN = ApiError("forbidden", code=403, reason="Forbidden")
@@ -164,3 +164,12 @@ async def test_no_comment_is_required_if_a_policy_may_not_apply() -> None:
 
 async def test_the_built_in_policy_requires_no_comment() -> None:
     assert not await comment_required(Server().client, _under("default"), NOW)
+
+
+async def test_users_who_may_not_read_policies_see_the_recorded_blocks() -> None:
+    result, _ = await explained(
+        FORBIDDEN, of=pending(status={"blocks": [STOP_BLOCK, FREEZE_BLOCK]})
+    )
+    stop, freeze = result.explanation.obstructions
+    assert (stop.reason, stop.until) == ("Suspended", None)
+    assert (freeze.reason, freeze.until) == ("FreezeWindow", NOW.replace(day=28, hour=0))

@@ -27,7 +27,13 @@ from countersign.server.rules import rules
 from tests.support.fakes.api_over_http import GROUP, StoringApi, served
 from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
-from tests.support.objects.builders import item, plan_step, policy_body, signed_by
+from tests.support.objects.builders import (
+    FREEZE_BLOCK,
+    STOP_BLOCK,
+    item,
+    policy_body,
+    signed_by,
+)
 
 ALERT = {"labels": {"alertname": "HighMemory", "app": "web"}}
 
@@ -286,27 +292,19 @@ async def test_every_page_reports_that_everything_is_stopped(site: Site) -> None
         assert "<b>Suspended</b>: &lt;i&gt;Wait&lt;/i&gt; for Ann." in await page
 
 
-async def test_a_request_that_is_frozen_reports_for_how_long(site: Site) -> None:
-    now = datetime.now(UTC)
-    times = {"from": format_time(now), "to": format_time(now + timedelta(hours=50))}
-    window = {"name": "sale", "absolute": times}
-    plan = item()["status"]["plan"] | {"steps": [plan_step("web"), plan_step("cart")]}
-    site.put("one", phase="Pending", status={"plan": plan})
-    labels = {"name": "shop", "labels": {"team": "shop"}}
-    site.api.objects["/api/v1/namespaces"] = {"items": [{"metadata": labels}]}
-    of_shop, of_pay = (
-        {"namespaceSelector": {"matchLabels": {"team": team}}} for team in ("shop", "pay")
-    )
+@for_each(("hours", "is_frozen"), [(50, True), (-50, False)])
+async def test_a_request_that_is_frozen_reports_for_how_long(
+    site: Site, hours: int, is_frozen: bool
+) -> None:
+    until = format_time(datetime.now(UTC) + timedelta(hours=hours))
+    site.put("one", phase="Pending", status={"blocks": [FREEZE_BLOCK | {"until": until}]})
+    assert ("frozen for 2 d" in await inbox(site.alice)) == is_frozen
 
-    async def is_frozen(match: dict[str, Any]) -> bool:
-        site.put_policy(policy_body("freeze", match, freezeWindows=[window]))
-        return "frozen for 2 d" in await inbox(site.alice)
 
-    assert await is_frozen(of_shop)
-    assert not await is_frozen(of_pay)
-    assert await is_frozen({"targetNames": ["cart"]})  # All of it waits for one object.
-    assert not await is_frozen({"operations": ["RestartRollout"]})
-    # Whether it is frozen is not known if the user may not read namespaces.
-    site.api.targets_exist, site.api.refuses = False, (*site.api.refuses, "/api/v1/namespaces")
-    assert not await is_frozen(of_shop)
-    assert await is_frozen({"targetNames": ["cart"]})
+async def test_the_inbox_reports_a_stop_without_access_to_policies(site: Site) -> None:
+    site.api.refuses = (*site.api.refuses, f"{GROUP}/approvalpolicies")
+    for name in ("one", "two"):
+        site.put(name, phase="Pending", status={"blocks": [STOP_BLOCK]})
+    page = await inbox(site.alice)
+    assert page.count("<b>Suspended</b>: Failover.") == 1
+    assert page.count('class="tag bad">Suspended') == 2

@@ -185,7 +185,10 @@ class ApprovalStage:
         retry_at = now + _APPROVERS_RETRY if unknown else None
         automatic = wait.assessment is not None and wait.assessment.may_be_automatic
         is_relayed = any(entry.chat_link for entry in request.spec.signatures)
-        again = earliest((wait.until, retry_at, now + _LINK_CHECK if is_relayed else None))
+        window_at = wait.assessment.blocks_change_at if wait.assessment is not None else None
+        again = earliest(
+            (wait.until, window_at, retry_at, now + _LINK_CHECK if is_relayed else None)
+        )
         return Transition(status, requeue_at=again, automatic=automatic)
 
     def _reject(

@@ -18,6 +18,7 @@ from countersign.operations.model.plan import Plan
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.target import Target
 from countersign.policy.assessment import Assessment, PolicyContext, assess
+from countersign.policy.decide import delay_notice
 from countersign.policy.decision import Approve, Cancel, Deny, Expire, FinishDryRun, Wait
 from countersign.policy.facts import earlier_approvals
 from countersign.policy.requirements.limits import flapping, reversing
@@ -89,7 +90,8 @@ def planned(
     summary = f"{plan.summary}. {warning}" if warning else plan.summary
     reason = "Planned" if plan.changes_anything else NO_CHANGE
     draft.set(ConditionType.PLANNED, "True", reason, plan.summary)
-    draft.set(ConditionType.APPROVED, "False", SIGNATURES_MISSING, quorum.message)
+    waits = quorum.message + delay_notice(found, found.expires_at)
+    draft.set(ConditionType.APPROVED, "False", SIGNATURES_MISSING, waits)
     if plan.revision == 1:
         draft.fields["timeline"] = happened(
             draft.fields["timeline"],
@@ -111,12 +113,13 @@ def planned(
         "required_signatures": quorum.required,
         "signed": quorum.signed,
         "missing_signatures": found.missing,
+        "blocks": found.blocks,
         "policies": found.references,
         "expires_at": found.expires_at,
         "next_attempt_at": None,
     }
     advice = "" if plan.changes_anything else _NO_CHANGE_NOW
-    return draft.done(f"{summary.removesuffix('.')}.{advice} {quorum.message}")
+    return draft.done(f"{summary.removesuffix('.')}.{advice} {waits}")
 
 
 def deciding(planned: ApprovalRequest, plan: Plan, now: datetime) -> ApprovalRequestStatus:
@@ -223,6 +226,7 @@ def _assessed_fields(assessment: Assessment) -> dict[str, Any]:
         "signed": assessment.quorum.signed,
         "required_signatures": assessment.quorum.required,
         "missing_signatures": assessment.missing,
+        "blocks": assessment.blocks,
         "policies": assessment.references,
         "approvers": None,
         "expires_at": assessment.expires_at,

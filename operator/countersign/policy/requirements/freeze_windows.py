@@ -7,6 +7,8 @@ from datetime import datetime
 
 from pydantic import Field
 
+from countersign.api.approval_request_status import Block
+from countersign.api.conditions import FREEZE_WINDOW
 from countersign.policy.requirement import GROUP_NAME, MAX_GROUPS, Delay, Requirement, Review
 from countersign.policy.requirements.time_windows import TimeWindow, in_zone
 from countersign.schema.models import format_seconds, schema
@@ -39,14 +41,27 @@ class FreezeWindows(Requirement):
             until = window.active_until(review.now)
             if until is None or not groups.isdisjoint(window.override_groups):
                 continue
-            lifts = " or ".join(window.override_groups)
-            instead = f"; an approval from {lifts} overrides it" if lifts else ""
-            message = (
-                f"waits until {format_seconds(until)}{in_zone(until, window.time_zone)} (freeze "
-                f"window {window.name} of policy {review.policy}{instead})"
+            block = Block(
+                reason=FREEZE_WINDOW,
+                policy=review.policy,
+                window=window.name,
+                time_zone=window.time_zone,
+                until=until,
+                override_groups=window.override_groups,
             )
-            yield Delay(reason="FreezeWindow", message=message, until=until)
+            yield freeze_delay(block, until)
 
     def next_start(self, now: datetime) -> datetime | None:
         begins = (window.next_start(now) for window in self.freeze_windows)
         return min((each for each in begins if each is not None), default=None)
+
+
+def freeze_delay(block: Block, until: datetime) -> Delay:
+    """Describe the block of a freeze window that ends at ``until``."""
+    lifts = " or ".join(block.override_groups)
+    instead = f"; an approval from {lifts} overrides it" if lifts else ""
+    message = (
+        f"waits until {format_seconds(until)}{in_zone(until, block.time_zone or 'UTC')} (freeze "
+        f"window {block.window} of policy {block.policy}{instead})"
+    )
+    return Delay(reason=block.reason, message=message, until=until, block=block)

@@ -7,6 +7,7 @@ from datetime import datetime
 
 from pydantic import Field
 
+from countersign.api.approval_request_status import Block
 from countersign.api.conditions import SUSPENDED
 from countersign.api.duration import Duration
 from countersign.policy.requirement import Blocker, Denial, Requirement, Review
@@ -76,6 +77,13 @@ class KillSwitch(Requirement):
 
     def blockers(self, review: Review) -> Iterator[Blocker]:
         if self.suspend:
-            why = f": {self.suspend_message}" if self.suspend_message else "."
-            message = f"Suspended by policy {review.policy}{why}"
-            yield Blocker(reason=SUSPENDED, message=message)
+            yield stop_blocker(
+                Block(reason=SUSPENDED, policy=review.policy, message=self.suspend_message)
+            )
+
+
+def stop_blocker(block: Block) -> Blocker:
+    """Describe a block that lasts until its policy is changed."""
+    why = f": {block.message}" if block.message else "."
+    message = f"Suspended by policy {block.policy}{why}"
+    return Blocker(reason=block.reason, message=message, block=block)

@@ -142,6 +142,8 @@ def _about(item: JsonObject) -> Iterator[Line]:
     yield summary(text)
     if approved.get("reason") != SIGNATURES_MISSING or not is_counted:
         yield indented("  ", message)
+    elif status.get("blocks"):  # The message of the status can repeat the summary.
+        yield indented("  ", approved["message"])
 
 
 def _condition(item: JsonObject, kind: str) -> JsonObject:

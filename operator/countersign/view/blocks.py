@@ -1,0 +1,44 @@
+"""What keeps a pending request from starting, according to its status."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.approval_request_status import Block
+from countersign.i18n.language import ENGLISH, Language
+from countersign.i18n.phrase import Phrase
+from countersign.text.untrusted import one_line
+
+
+def block_sentences(request: ApprovalRequest, language: Language = ENGLISH) -> tuple[str, ...]:
+    """One text for each block, and one about what an approval does; empty if nothing blocks it."""
+    if not request.blocks:
+        return ()
+    causes = (map(language.word, _cause(block, language)) for block in request.blocks)
+    return (*map(language.sentences, causes), language.word(_outlook(request)))
+
+
+def _cause(block: Block, language: Language) -> Iterator[Phrase]:
+    if block.window and block.until:
+        frozen = Phrase("It cannot run until {time} (freeze window {window} of policy {policy}).")
+        yield frozen.of(time=language.time(block.until), window=block.window, policy=block.policy)
+    elif block.message:
+        stopped = Phrase("It cannot run while policy {policy} suspends it: {message}")
+        yield stopped.of(policy=block.policy, message=one_line(block.message))
+    else:
+        yield Phrase("It cannot run while policy {policy} suspends it.").of(policy=block.policy)
+    if groups := block.override_groups:
+        yield Phrase(
+            "An approval from group {groups} overrides this freeze.",
+            "An approval from any of the groups {groups} overrides this freeze.",
+        ).of(count=len(groups), groups=language.listed(groups))
+
+
+def _outlook(request: ApprovalRequest) -> Phrase:
+    expires = request.status.expires_at
+    if expires and any(block.until and block.until >= expires for block in request.blocks):
+        return Phrase("The request expires before the freeze ends.")
+    if not request.status.missing_signatures:
+        return Phrase("It needs no more approvals, and runs once nothing blocks it.")
+    return Phrase("An approval given now counts, and takes effect once nothing blocks the request.")

@@ -1,0 +1,81 @@
+"""The status reports the emergency stops and freeze windows that block a request."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from countersign.api.phase import Phase
+from countersign.policy.approval_policy import ParsedPolicy
+from tests.support.for_each import for_each
+from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.objects.builders import absolute, policy, signature, signed, under
+from tests.support.virtual_time import START
+
+STOP = policy("stop", suspend=True, suspendMessage="Failover.")
+FREEZE = policy("freeze", freezeWindows=[absolute(-1, 2, overrideGroups=["leads"])])
+
+
+async def planned(*policies: ParsedPolicy) -> ReconcilerHarness:
+    harness = ReconcilerHarness()
+    harness.policies.circumstances = under(*policies)
+    await harness.reconcile()
+    return harness
+
+
+def reasons(harness: ReconcilerHarness) -> list[str]:
+    return [block.reason for block in harness.request.status.blocks]
+
+
+async def test_blocks_are_written_with_the_plan() -> None:
+    stop, freeze = (await planned(FREEZE, STOP)).request.status.blocks
+    assert stop.to_json() == {"reason": "Suspended", "policy": "stop", "message": "Failover."}
+    assert (freeze.policy, freeze.window) == ("freeze", "release")
+    assert (freeze.until, freeze.override_groups) == (START + timedelta(hours=2), ("leads",))
+
+
+async def test_the_message_mentions_a_freeze_without_another_write() -> None:
+    harness = await planned(FREEZE)
+    first = harness.request
+    assert "freeze window release of policy freeze" in harness.message
+    await harness.reconcile()
+    assert harness.request == first
+
+
+@for_each("others", [(), (STOP,)])
+async def test_blocks_follow_the_start_and_end_of_a_window(
+    others: tuple[ParsedPolicy, ...],
+) -> None:
+    harness = await planned(policy(freezeWindows=[absolute(0.05, 0.1)]), *others)
+    await harness.reconcile()
+    for minutes, is_frozen in ((3, True), (6, False)):
+        step = await harness.reconcile()
+        assert step.requeue_at == START + timedelta(minutes=minutes)
+        await harness.until(step.requeue_at)
+        await harness.reconcile()
+        assert ("FreezeWindow" in reasons(harness)) == is_frozen
+
+
+async def test_blocks_follow_the_policies() -> None:
+    harness = await planned()
+    for policies, expected in (((STOP,), ["Suspended"]), ((), [])):
+        harness.policies.circumstances = under(*policies)
+        await harness.reconcile()
+        assert reasons(harness) == expected
+
+
+async def test_an_approval_overrides_a_freeze_but_not_a_stop() -> None:
+    harness = await planned(FREEZE, STOP)
+    harness.request = signed(harness.request, signature("alice", groups=["leads"]))
+    await harness.reconcile()
+    assert reasons(harness) == ["Suspended"]
+
+
+@for_each(("decision", "phase"), [("Approve", Phase.APPROVED), ("Deny", Phase.DENIED)])
+async def test_a_decision_ignores_the_recorded_blocks_and_clears_them(
+    decision: str, phase: Phase
+) -> None:
+    harness = await planned(STOP)
+    harness.policies.circumstances = under()
+    harness.request = signed(harness.request, signature("alice", decision), signature("bob"))
+    await harness.reconcile()
+    assert (harness.phase, reasons(harness)) == (phase, [])
