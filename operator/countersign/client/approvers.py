@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
 from dataclasses import dataclass, replace
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import MOVING, Phase
 from countersign.api.signature import Signature
-from countersign.client.api import Client, Person, Tier, gather, read_or_none
+from countersign.client.api import Client, Person, Tier, gather
 from countersign.client.proposals import denied_like
 from countersign.cluster.connection import Call
-from countersign.cluster.interface import JsonObject, ObjectPath
+from countersign.cluster.interface import ObjectPath
 from countersign.cluster.kinds import built_in
 from countersign.errors import ApiError, StaleError
 from countersign.operations.model.plan import PlanStep
@@ -93,17 +93,6 @@ async def missing_role(client: Client, tier: Tier) -> str:
         f"approve {known} risk, but not {tier.risk}" if known else f"not approve {tier.risk} risk"
     )
     return f"you may {rejection}; that requires the role {APPROVER_ROLE}{tier.risk}"
-
-
-async def to_sign(client: Client, items: Sequence[JsonObject], person: Person) -> list[JsonObject]:
-    """Return the requests that lack a signature that the user can give."""
-    wanted = [
-        (each, tier_of(request))
-        for each in items
-        if (request := read_or_none(each)) is not None and objection(request, person) is None
-    ]
-    allowed = await client.may_sign({tier for _, tier in wanted})
-    return [each for each, tier in wanted if tier in allowed]
 
 
 def objection(request: ApprovalRequest, person: Person) -> str | None:

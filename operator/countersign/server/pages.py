@@ -13,16 +13,12 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import SUSPENDED
 from countersign.api.phase import Phase
 from countersign.client.api import Client, Person, gather, read_or_none
-from countersign.client.approvers import METADATA_ONLY, objection, tier_of
+from countersign.client.inbox import inbox_of
 from countersign.client.namespaces import PermissionCache, Permitted, read_permitted
 from countersign.client.permitted import PermittedReader
-from countersign.client.playbooks import incident_of
-from countersign.cluster.interface import JsonObject, ObjectPath
-from countersign.cluster.objects import part
-from countersign.errors import ApiError, is_transient
-from countersign.operations.model.risk import Risk
+from countersign.cluster.interface import JsonObject
 from countersign.policy.approval_policy import ParsedPolicy
-from countersign.schema.resources import API_VERSION, GROUP, INCIDENT_PLURAL, PLURAL
+from countersign.schema.resources import GROUP, PLURAL
 from countersign.server import words
 from countersign.text.untrusted import visible
 from countersign.view.approvals import actor
@@ -102,12 +98,8 @@ async def menu(user: User) -> Menu:
     """Read what every page shows, the most urgent request first. Raises ``ApiError``."""
     reader = PermittedReader(user.client)
     (pending, namespaces), policies = await gather(_pending(user), reader.policies())
-    wanted = [request for request in pending if objection(request, user.person) is None]
-    allowed = await user.client.may_sign(set(map(tier_of, wanted)))
-    waiting = [request for request in wanted if tier_of(request) in allowed]
-    with_incident = await _with_incident(reader, waiting)
-    waiting.sort(key=lambda request: _urgency(request, has_incident=request.key in with_incident))
-    return Menu(waiting, _stops(pending, policies), namespaces, with_incident)
+    inbox = await inbox_of(user.client, pending, user.person)
+    return Menu(inbox.requests, _stops(pending, policies), namespaces, inbox.with_incident)
 
 
 async def _pending(user: User) -> tuple[list[ApprovalRequest], Sequence[str] | None]:
@@ -131,39 +123,6 @@ def _stops(
     return {block.policy: block.message for block in blocks if block.reason == SUSPENDED} | {
         policy.name: policy.require.suspend_message for policy in policies if policy.require.suspend
     }
-
-
-async def _with_incident(reader: PermittedReader, requests: Sequence[ApprovalRequest]) -> set[str]:
-    """The keys of the requests whose incident the user can read. A requester can name any."""
-    named = {each.key: incident for each in requests if (incident := incident_of(each))}
-    incidents = sorted(set(named.values()))
-    paths = (ObjectPath(API_VERSION, INCIDENT_PLURAL, *each) for each in incidents)
-
-    async def exists(path: ObjectPath) -> bool:
-        try:
-            incident = await reader.get(path, accept=METADATA_ONLY)
-        except ApiError as error:
-            if is_transient(error):
-                raise
-            return False  # An invalid name must not break the pages of all approvers.
-        return part(incident, "metadata").get("name") == path.name
-
-    exist = dict(zip(incidents, await gather(*map(exists, paths)), strict=True))
-    return {key for key, incident in named.items() if exist[incident]}
-
-
-def _urgency(
-    request: ApprovalRequest, *, has_incident: bool
-) -> tuple[bool, bool, int, datetime, datetime]:
-    """Critical requests come first, then incidents, higher risks, early expiry, and the oldest."""
-    risk = request.status.risk_level or Risk.CRITICAL
-    return (
-        risk is not Risk.CRITICAL,
-        not has_incident,
-        -risk.rank,
-        request.status.expires_at or datetime.max.replace(tzinfo=UTC),
-        request.metadata.creation_timestamp,
-    )
 
 
 async def listed(

@@ -75,7 +75,7 @@ def test_kubectl_countersign_proposes_approves_waits_and_undoes(people: People) 
     listed = people.kubectl("alice", "list", "--to-sign")
     assert listed.status == Exit.DONE
     assert re.search(
-        rf"^{name} +Pending +\w+ +0/1 +agent.*\n  Scale Deployment {place}/web from 1 to 5 ",
+        rf"^{name} +Pending +\w+ +0/1 +agent.*\n  Scale web from 1 to 5 ",
         listed.out,
         re.MULTILINE,
     )

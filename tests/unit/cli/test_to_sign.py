@@ -6,8 +6,10 @@ from typing import Any
 
 import pytest
 
+from countersign.api.approval_request import ApprovalRequest
 from countersign.cli.plugin.app import invoke
 from countersign.cli.plugin.exits import Exit
+from countersign.view.request import view_of
 from tests.support.fakes.api_over_http import GROUP, StoringApi
 from tests.support.for_each import for_each
 from tests.support.objects.builders import FREEZE_BLOCK, item, scaled_back
@@ -190,3 +192,22 @@ def test_lists_report_a_freeze_while_approvals_are_missing(
     api.put("approvalrequests", frozen)
     invoke(["list", *options])
     assert "Once approved, it waits." in capsys.readouterr().out
+
+
+def test_to_sign_has_the_order_titles_and_dangers_of_the_inbox(
+    api: StoringApi, capsys: pytest.CaptureFixture[str]
+) -> None:
+    for hour, risk in enumerate(("medium", "critical", "low")):
+        metadata = {"uid": risk, "creationTimestamp": f"2026-11-27T0{hour}:00:00Z"}
+        request = item(name=risk, metadata=metadata, status={"riskLevel": risk})
+        if risk == "critical":
+            affected = {"name": "Deployment shop/web", "pods": 3, "allReplicas": True}
+            request["status"]["plan"]["blastRadius"] = {"affected": [affected], "allReplicas": True}
+            view = view_of(ApprovalRequest.model_validate(request))
+        api.put("approvalrequests", request)
+    invoke(["list", "--to-sign"])
+    _, first, title, dangers, *others = capsys.readouterr().out.splitlines()
+    assert [row.split()[0] for row in (first, *others[::2])] == ["critical", "medium", "low"]
+    assert (title, dangers) == (f"  {view.title}", f"  {view.dangers}")
+    invoke(["list", "--to-sign", "-o", "name"])
+    assert capsys.readouterr().out.split() == ["shop/low", "shop/critical", "shop/medium"]

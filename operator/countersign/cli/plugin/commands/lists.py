@@ -70,7 +70,7 @@ async def list_(
 
     \b
       kubectl countersign list -A             # all open requests
-      kubectl countersign list --to-sign -A   # waiting for your approval
+      kubectl countersign list --to-sign -A   # waiting for your approval, most urgent first
 
     Without a cluster-wide role, -A lists the namespaces that you can read. So does --to-sign if you
     cannot read the namespace of your kubeconfig.
@@ -141,12 +141,16 @@ class _Selection:
         )
 
     async def to_show(self, items: list[JsonObject]) -> list[JsonObject]:
-        """The matching requests; with --to-sign, only those that the user can approve."""
+        """The matching requests; with --to-sign, those of the user's inbox, in its order."""
         if self.me is None or not self.choice.to_sign:
             return items
-        from countersign.client.approvers import to_sign
+        from countersign.client.api import read_or_none
+        from countersign.client.inbox import inbox_of
 
-        return await to_sign(self.client, items, self.me)
+        parsed = [(request, item) for item in items if (request := read_or_none(item))]
+        by_key = {request.key: item for request, item in parsed}
+        inbox = await inbox_of(self.client, (request for request, _ in parsed), self.me)
+        return [by_key[request.key] for request in inbox.requests]
 
 
 async def _show(
@@ -157,7 +161,7 @@ async def _show(
 
     matching = oldest_first(each.items for each in lists.values())
     selected = await selection.to_show(matching)
-    view.show(selected[::-1])
+    view.show(selected if view.is_inbox else oldest_first([selected])[::-1])
     view.hint(*_hints(selection.choice, namespace, matching, selected))
     if namespace not in lists:  # Also for programs, whose users would expect all namespaces.
         names = ", ".join(sorted(filter(None, lists)))
@@ -245,6 +249,7 @@ class _View:
         self, choice: ListFilters, scope: NamespaceScope, output: OutputOptions, *, watch: bool
     ) -> None:
         self._screen, self._output, self._watch = Screen(), output, watch
+        self.is_inbox = choice.to_sign and not output.for_programs
         wide = output.output == "wide"
         columns = [each for each in COLUMNS if each != "APPROVERS" or not choice.to_sign]
         self._table = Table(
@@ -254,6 +259,7 @@ class _View:
                 *(WIDE_COLUMNS if wide else []),
             ],
             None if wide else self._screen.width,
+            is_inbox=self.is_inbox,
         )
 
     def show(self, items: Sequence[JsonObject]) -> None:

@@ -101,9 +101,14 @@ def _width(lines: Iterable[Line]) -> int:
 class Table:
     """A table of requests. More rows can be added, which have the same columns."""
 
-    def __init__(self, columns: Sequence[str] = COLUMNS, width: int | None = None) -> None:
-        """``width`` is the width of the terminal, if columns may be left out to fit it."""
-        self._columns, self._width = columns, width
+    def __init__(
+        self, columns: Sequence[str] = COLUMNS, width: int | None = None, *, is_inbox: bool = False
+    ) -> None:
+        """``width`` is the width of the terminal, if columns may be left out to fit it.
+
+        An inbox shows the title and the dangers of a request instead of its summary.
+        """
+        self._columns, self._width, self._is_inbox = columns, width, is_inbox
         self._first_rows: list[Row] = []
 
     def add(self, items: Sequence[JsonObject], now: datetime) -> list[Line]:
@@ -117,12 +122,12 @@ class Table:
         heading, *lines = headed_columns(self._columns, [*self._first_rows, *rows])
         table = [] if self._first_rows else [heading]
         for row, item in zip(lines[-len(rows) :], items, strict=True):
-            table += [row, *_about(item)]
+            table += [row, *_about(item, is_inbox=self._is_inbox)]
         self._first_rows = self._first_rows or rows
         return [*table, *note]
 
 
-def _about(item: JsonObject) -> Iterator[Line]:
+def _about(item: JsonObject, *, is_inbox: bool) -> Iterator[Line]:
     """What a request does, and what it waits for, unless that is only signatures."""
     status, approved = part(item, "status"), _condition(item, "Approved")
     is_counted = approved.get("observedGeneration") == item["metadata"].get("generation")
@@ -139,11 +144,23 @@ def _about(item: JsonObject) -> Iterator[Line]:
         text, message = described(request), message_of(request)
     else:
         text = _with_undo(text, item["spec"].get("undoes"))
-    yield summary(text)
+    yield from (is_inbox and _inbox_lines(item)) or [summary(text)]
     if approved.get("reason") != SIGNATURES_MISSING or not is_counted:
         yield indented("  ", message)
     elif status.get("blocks"):  # The message of the status can repeat the summary.
         yield indented("  ", approved["message"])
+
+
+def _inbox_lines(item: JsonObject) -> list[Line]:
+    """The title and the dangers, as in the web UI; empty if the request cannot be read."""
+    from countersign.client.api import read_or_none
+    from countersign.view.request import view_of
+
+    if (request := read_or_none(item)) is None:
+        return []
+    view = view_of(request)
+    dangers = [indented("  ", (view.dangers, "bold red"))] if view.dangers else []
+    return [summary(view.title), *dangers]
 
 
 def _condition(item: JsonObject, kind: str) -> JsonObject:

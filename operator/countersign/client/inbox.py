@@ -1,0 +1,70 @@
+"""The requests that wait for a user's approval, for the web UI and ``list --to-sign``."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass
+from datetime import UTC, datetime
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.client.api import Client, Person, gather
+from countersign.client.approvers import METADATA_ONLY, objection, tier_of
+from countersign.client.permitted import PermittedReader
+from countersign.client.playbooks import incident_of
+from countersign.cluster.interface import ObjectPath
+from countersign.cluster.objects import part
+from countersign.errors import ApiError, is_transient
+from countersign.operations.model.risk import Risk
+from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL
+
+
+@dataclass(frozen=True)
+class Inbox:
+    """Requests, most urgent first, and the keys of those whose incident is known to exist."""
+
+    requests: Sequence[ApprovalRequest]
+    with_incident: Collection[str]
+
+
+async def inbox_of(client: Client, requests: Iterable[ApprovalRequest], person: Person) -> Inbox:
+    """Select the requests that lack an approval that the user can give. Raises ``ApiError``."""
+    wanted = [request for request in requests if objection(request, person) is None]
+    allowed = await client.may_sign(set(map(tier_of, wanted)))
+    waiting = [request for request in wanted if tier_of(request) in allowed]
+    with_incident = await _with_incident(PermittedReader(client), waiting)
+    waiting.sort(key=lambda request: _urgency(request, has_incident=request.key in with_incident))
+    return Inbox(waiting, with_incident)
+
+
+async def _with_incident(reader: PermittedReader, requests: Sequence[ApprovalRequest]) -> set[str]:
+    """The keys of the requests whose incident the user can read. A requester can name any."""
+    named = {request.key: incident for request in requests if (incident := incident_of(request))}
+    incidents = sorted(set(named.values()))
+    paths = (ObjectPath(API_VERSION, INCIDENT_PLURAL, *incident) for incident in incidents)
+
+    async def exists(path: ObjectPath) -> bool:
+        try:
+            incident = await reader.get(path, accept=METADATA_ONLY)
+        except ApiError as error:
+            if is_transient(error):
+                raise
+            return False  # An invalid name must not break the pages of all approvers.
+        return part(incident, "metadata").get("name") == path.name
+
+    exist = dict(zip(incidents, await gather(*map(exists, paths)), strict=True))
+    return {key for key, incident in named.items() if exist[incident]}
+
+
+def _urgency(
+    request: ApprovalRequest, *, has_incident: bool
+) -> tuple[bool, bool, int, datetime, datetime, str]:
+    """Critical requests come first, then incidents, higher risks, early expiry, and the oldest."""
+    risk = request.status.risk_level or Risk.CRITICAL
+    return (
+        risk is not Risk.CRITICAL,
+        not has_incident,
+        -risk.rank,
+        request.status.expires_at or datetime.max.replace(tzinfo=UTC),
+        request.metadata.creation_timestamp,
+        request.key,
+    )
