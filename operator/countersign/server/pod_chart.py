@@ -1,0 +1,148 @@
+"""Charts of the ready pods during a request, from its status.
+
+Coordinates are percentages of the plot, from its top left corner.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from itertools import pairwise
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.conditions import ConditionType
+from countersign.api.progress import StepProgress
+from countersign.api.workloads import MAX_READY_CHANGES, ReadyChange, WorkloadRecord
+
+_SHOWN = 3
+_LABEL_WIDTH = 14
+"""Steps that start closer together than this share a label."""
+
+
+@dataclass(frozen=True)
+class TimeAxis:
+    """The period that all charts of a request cover."""
+
+    start: datetime
+    end: datetime
+
+    def x(self, moment: datetime) -> float:
+        share = (moment - self.start) / max(self.end - self.start, timedelta(seconds=1))
+        return round(100 * min(max(share, 0), 1), 1)
+
+
+@dataclass(frozen=True)
+class Mark:
+    """The start of a step or of the rollback."""
+
+    at: datetime
+    x: float
+    label: str = ""
+
+
+@dataclass(frozen=True)
+class PodChart:
+    """The ready pods of a workload, on a scale from 0 to ``top``.
+
+    ``line`` and ``gaps`` are SVG paths. In the gaps, changes may be missing from the record.
+    """
+
+    name: str
+    top: int
+    first: int
+    lowest: int
+    last: int
+    line: str
+    gaps: str
+
+
+@dataclass(frozen=True)
+class PodCharts:
+    """The workloads that lost the largest share of their pods, and the number of the others."""
+
+    shown: Sequence[PodChart] = ()
+    others: int = 0
+    axis: TimeAxis | None = None
+    steps: Sequence[Mark] = ()
+    rollback: Mark | None = None
+
+
+def pod_charts(request: ApprovalRequest, now: datetime) -> PodCharts:
+    """Draw the workloads that were observed, until the request ended or until ``now``.
+
+    Later changes are left out: they come from single checks, so their times are not known.
+    """
+    progress, records = request.progress, request.status.workloads
+    if progress is None or not progress.steps:
+        return PodCharts()
+    finished = request.status.condition(ConditionType.FINISHED)
+    baselines = (record.baseline.at for record in records if record.baseline)
+    start = min((progress.steps[0].started_at, *baselines))
+    axis = TimeAxis(start, finished.last_transition_time if finished else now)
+    charts = [
+        _chart(record, points, _gap_starts(record, records), axis)
+        for record in records
+        if (points := [point for point in _points(record) if _is_within(point, axis)])
+        if progress.observed_since or len(points) > 1
+    ]
+    charts.sort(key=lambda chart: (chart.lowest / max(chart.first, 1), chart.last / chart.top))
+    began = progress.rollback[0].started_at if progress.rollback else None
+    rollback = Mark(began, axis.x(began)) if began else None
+    steps = tuple(_step_marks(progress.steps, axis))
+    return PodCharts(charts[:_SHOWN], len(charts[_SHOWN:]), axis, steps, rollback)
+
+
+def _is_within(point: ReadyChange, axis: TimeAxis) -> bool:
+    """Compare whole seconds, because the time of a condition can lack the fraction."""
+    return point.at.replace(microsecond=0) <= axis.end
+
+
+def _points(record: WorkloadRecord) -> tuple[ReadyChange, ...]:
+    if (baseline := record.baseline) is None:
+        return record.ready_changes
+    return (ReadyChange(at=baseline.at, ready=baseline.ready), *record.ready_changes)
+
+
+def _gap_starts(record: WorkloadRecord, records: Sequence[WorkloadRecord]) -> set[datetime]:
+    """The times of the points after which changes may have been dropped.
+
+    The status does not record that. When it is full, the longest records lose their middle.
+    """
+    lengths, length = [len(other.ready_changes) for other in records], len(record.ready_changes)
+    if sum(lengths) < MAX_READY_CHANGES or length < max(lengths) - 1:
+        return set()
+    middle = (record.baseline, *record.ready_changes)[max(length - 1, 0) // 2 : length // 2 + 1]
+    return {point.at for point in middle if point}
+
+
+def _chart(
+    record: WorkloadRecord,
+    points: Sequence[ReadyChange],
+    gap_starts: Collection[datetime],
+    axis: TimeAxis,
+) -> PodChart:
+    counts = [point.ready for point in points]
+    top = max(1, record.desired, *counts)
+    line: list[str] = []
+    gaps: list[str] = []
+    for point, following in pairwise((*points, ReadyChange(at=axis.end, ready=counts[-1]))):
+        y, next_y = (round(100 - 100 * end.ready / top, 1) for end in (point, following))
+        x, next_x = axis.x(point.at), axis.x(following.at)
+        (gaps if point.at in gap_starts else line).append(f"M{x:g} {y:g}H{next_x:g}")
+        if next_y != y:
+            line.append(f"M{next_x:g} {y:g}V{next_y:g}")
+    paths = "".join(line), "".join(gaps)
+    return PodChart(record.name, top, counts[0], min(counts), counts[-1], *paths)
+
+
+def _step_marks(steps: Sequence[StepProgress], axis: TimeAxis) -> Iterator[Mark]:
+    groups: list[list[StepProgress]] = []
+    for step in steps:
+        if not groups or axis.x(step.started_at) - axis.x(groups[-1][0].started_at) >= _LABEL_WIDTH:
+            groups.append([])
+        groups[-1].append(step)
+    for first, *others in groups:
+        label = "-".join(str(step.step + 1) for step in (first, *others[-1:]))
+        yield Mark(first.started_at, axis.x(first.started_at), label)
+        yield from (Mark(step.started_at, axis.x(step.started_at)) for step in others)

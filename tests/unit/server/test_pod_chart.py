@@ -1,0 +1,96 @@
+"""The charts of ready pods show what was recorded, and nothing more."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import Any
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.workloads import WorkloadRecord
+from countersign.cluster.interface import JsonObject
+from countersign.evidence.history import bounded
+from countersign.schema.models import format_time
+from countersign.server.pod_chart import PodCharts, pod_charts
+from tests.support.objects.builders import NOW, item
+
+
+def at(seconds: int) -> str:
+    return format_time(NOW + timedelta(seconds=seconds))
+
+
+def workload(changes: dict[int, int], name: str = "web") -> JsonObject:
+    """A workload that had 4 ready pods. ``changes`` has the later numbers, by second."""
+    return {
+        "name": f"Deployment shop/{name}",
+        "ready": [4, *changes.values()][-1],
+        "desired": 4,
+        "baseline": {"at": at(0), "ready": 4, "desired": 4},
+        "readyChanges": [{"at": at(second), "ready": ready} for second, ready in changes.items()],
+    }
+
+
+def started(*seconds: int) -> list[JsonObject]:
+    return [
+        {"step": index, "state": "Succeeded", "startedAt": at(second), "changed": True}
+        for index, second in enumerate(seconds)
+    ]
+
+
+def observed(*workloads: JsonObject, phase: str = "Failed", **progress: Any) -> JsonObject:
+    """If the phase is final, the request took 100 seconds."""
+    progress = {"writer": "a", "steps": started(0), "observedSince": at(5)} | progress
+    request = item(phase=phase, status={"workloads": list(workloads), "progress": progress})
+    finished = {
+        "type": "Finished",
+        "status": "True",
+        "reason": phase,
+        "lastTransitionTime": at(100),
+    }
+    request["status"]["conditions"] = [] if phase == "Executing" else [finished]
+    return request
+
+
+def charts_of(request: JsonObject) -> PodCharts:
+    return pod_charts(ApprovalRequest.model_validate(request), NOW + timedelta(seconds=200))
+
+
+def test_the_line_follows_the_record_until_the_request_ends() -> None:
+    record = workload({20: 1, 80: 4, 150: 0})
+    [chart] = charts_of(observed(record)).shown
+    assert (chart.line, chart.gaps) == ("M0 0H20M20 0V75M20 75H80M80 75V0M80 0H100", "")
+    assert (chart.first, chart.lowest, chart.last) == (4, 1, 4)
+    [running] = charts_of(observed(record, phase="Executing")).shown
+    assert running.line.endswith("M75 100H100")
+
+
+def test_steps_and_the_rollback_are_marked_and_close_steps_share_a_label() -> None:
+    charts = charts_of(observed(workload({}), steps=started(0, 1, 40), rollback=started(60, 70)))
+    assert [(mark.x, mark.label) for mark in charts.steps] == [(0, "1-2"), (1, ""), (40, "3")]
+    assert charts.rollback is not None
+    assert charts.rollback.x == 60
+
+
+def test_the_workloads_that_lost_most_are_shown_and_the_others_counted() -> None:
+    charts = charts_of(observed(*(workload({9: ready}, f"w{ready}") for ready in (5, 2, 3, 0, 1))))
+    assert ([chart.lowest for chart in charts.shown], charts.others) == ([0, 1, 2], 2)
+
+
+def test_dropped_changes_leave_a_gap() -> None:
+    flapping = workload({second: second % 3 for second in range(1, 21)})
+    record = WorkloadRecord.model_validate(flapping)
+    later = WorkloadRecord.model_validate(
+        workload({second: second % 3 for second in range(21, 41)})
+    )
+    changes = record.ready_changes + later.ready_changes
+    [kept] = bounded([record.model_copy(update={"ready_changes": changes})])
+    [chart] = charts_of(observed(kept.to_json())).shown
+    assert "M10 75H31" in chart.gaps
+    assert "H31" not in chart.line
+
+
+def test_nothing_is_drawn_for_a_time_that_was_not_observed() -> None:
+    assert not charts_of(item()).shown
+    assert not charts_of(observed(workload({}), observedSince=None)).shown
+    assert not charts_of(observed(workload({}) | {"baseline": None})).shown
+    [created] = charts_of(observed(workload({50: 4}) | {"baseline": None})).shown
+    assert created.line == "M50 0H100"
