@@ -22,6 +22,7 @@ from countersign.policy.explain import Explanation
 from countersign.schema.models import LeanModel, Time
 from countersign.stores.records import KnowledgeEntry
 from countersign.text.untrusted import clip, visible
+from countersign.view.blocks import block_sentences, message_repeats_blocks
 from countersign.view.helped import offers_undo
 from countersign.view.model import RequestView, StepView
 from countersign.view.origin import Origin
@@ -259,13 +260,16 @@ def in_git(request: ApprovalRequest, origins: tuple[Origin, ...]) -> tuple[InGit
 def _summary(request: ApprovalRequest) -> dict[str, Any]:
     status = request.status
     understood = " ".join(filter(None, (status.operation, status.target)))
+    message = message_of(request)
+    if message == status.message and message_repeats_blocks(request):
+        message = " ".join(block_sentences(request))
     return {
         "name": request.key,
         "phase": request.phase,
         "finished": request.phase.terminal,
         "outcome": "" if request.outcome == request.phase else request.outcome,
         "action": status.plan.summary if status.plan is not None else understood,
-        "message": with_tools(request, message_of(request)),
+        "message": with_tools(request, message),
         "requested_by": request.spec.requested_by or "",
         "created_at": request.metadata.creation_timestamp,
     }

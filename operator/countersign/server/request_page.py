@@ -24,7 +24,9 @@ from countersign.policy.requirement import rounded
 from countersign.server import pages, words
 from countersign.server.entries import ending, outcome
 from countersign.server.pages import Menu, User
+from countersign.server.pod_chart import pod_charts
 from countersign.server.rollout import rollout
+from countersign.view.blocks import block_sentences
 from countersign.view.headline import headline, is_only_planned
 from countersign.view.helped import offers_undo
 from countersign.view.model import RequestView
@@ -80,6 +82,8 @@ async def request(
         headline=headline(found, view, words.current(), commands=False),
         is_only_planned=is_only_planned(found),
         view=view,
+        blocks=block_sentences(found, words.current()),
+        charts=pod_charts(found, now),
         read_first=_length(view) if _needs_reading(view) else 0,
         action=action_text(found),
         manifest="" if view.shows_manifests else manifest_text(found),

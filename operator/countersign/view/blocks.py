@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import Block
+from countersign.api.conditions import ConditionType
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.text.untrusted import one_line
@@ -42,3 +43,9 @@ def _outlook(request: ApprovalRequest) -> Phrase:
     if not request.status.missing_signatures:
         return Phrase("It needs no more approvals, and runs once nothing blocks it.")
     return Phrase("An approval given now counts, and takes effect once nothing blocks the request.")
+
+
+def message_repeats_blocks(request: ApprovalRequest) -> bool:
+    """Whether the message of the status is about a block, so that the sentences replace it."""
+    approved = request.status.condition(ConditionType.APPROVED)
+    return approved is not None and any(block.reason == approved.reason for block in request.blocks)

@@ -10,7 +10,9 @@ from countersign.api.workloads import WorkloadRecord
 from countersign.cluster.interface import JsonObject
 from countersign.evidence.history import bounded
 from countersign.schema.models import format_time
+from countersign.server import request_page
 from countersign.server.pod_chart import PodCharts, pod_charts
+from tests.support.harnesses.pages import user_who_sees
 from tests.support.objects.builders import NOW, item
 
 
@@ -94,3 +96,11 @@ def test_nothing_is_drawn_for_a_time_that_was_not_observed() -> None:
     assert not charts_of(observed(workload({}) | {"baseline": None})).shown
     [created] = charts_of(observed(workload({50: 4}) | {"baseline": None})).shown
     assert created.line == "M50 0H100"
+
+
+async def test_the_page_has_the_chart_and_its_facts_as_text() -> None:
+    request = observed(workload({20: 1, 80: 4}), rollback=started(50))
+    page = await request_page.request(user_who_sees(request), "scale-web")
+    assert '<path d="M0 0H20' in page
+    assert "First 4, lowest recorded 1, last 4" in page
+    assert "The rollback started after 50 s." in page

@@ -20,6 +20,7 @@ from countersign.parsing.render import on_one_line
 from countersign.schema.resources import SIGNATURES_MISSING
 from countersign.text.untrusted import clip, one_line
 from countersign.view.approvals import actor, counted_approvals
+from countersign.view.blocks import block_sentences, message_repeats_blocks
 from countersign.view.helped import undo_offer
 from countersign.view.model import ImpactRow, RequestView
 from countersign.view.steps import step_line
@@ -78,6 +79,7 @@ def plan_lines(message: Notification, view: RequestView, language: Language) -> 
         worded = (language.word(phrase.of(text=text)) for text in texts if text)
         return (ChatLine(text, Priority.CONTEXT) for text in worded)
 
+    yield from _blocks(message, language)
     yield from effect(view, language)
     yield requester_line(message, language)
     yield from _steps(view, language)
@@ -92,6 +94,13 @@ def plan_lines(message: Notification, view: RequestView, language: Language) -> 
     if view.missing:
         yield ChatLine(f"👤 {language.sentences(_approvals(message, view, language))}")
     yield from expiry(message, language)
+
+
+def _blocks(message: Notification, language: Language) -> Iterator[ChatLine]:
+    """Yield what blocks the request, except for the stop that the heading already reports."""
+    request = message.approval_request
+    start = 1 if message_repeats_blocks(request) else 0
+    yield from (ChatLine(f"⛔ {text}") for text in block_sentences(request, language)[start:])
 
 
 def expiry(message: Notification, language: Language) -> Iterator[ChatLine]:

@@ -33,6 +33,7 @@ from countersign.i18n.language import ENGLISH
 from countersign.parsing.render import action_text, manifest_text
 from countersign.schema.resources import SIGNATURES_MISSING
 from countersign.view.approvals import approvals, missing
+from countersign.view.blocks import block_sentences, message_repeats_blocks
 from countersign.view.headline import headline, is_only_planned
 from countersign.view.helped import offers_undo
 from countersign.view.model import ApprovalView, NetChange, RequestView
@@ -109,6 +110,7 @@ def _top(request: ApprovalRequest, view: RequestView) -> Iterator[Line]:
     yield line((request.key, "bold"), "  ", phase(request))
     if view.steps:
         yield line((view.title, "bold"), hang=2)
+    yield from (sentences((text, "yellow")) for text in block_sentences(request))
     if is_only_planned(request):
         yield from net_lines(view.net_change)
     if first.alarm or first.text or first.caution:
@@ -118,14 +120,21 @@ def _top(request: ApprovalRequest, view: RequestView) -> Iterator[Line]:
         if view.net_change.objects:
             yield line("Planned changes:")
         yield from net_lines(view.net_change)
-    elif not (view.missing and _only_lacks_approvals(request)):
+    elif is_unseen(request) or not (
+        message_repeats_blocks(request) or _only_lacks_approvals(request)
+    ):
         yield sentences(message_of(request))
 
 
 def _only_lacks_approvals(request: ApprovalRequest) -> bool:
     """Whether the message only repeats the first plan and the approvals that are missing."""
     plan, approved = request.current_plan, request.status.condition(ConditionType.APPROVED)
-    if plan is None or approved is None or plan.revision > 1 or is_unseen(request):
+    if (
+        plan is None
+        or approved is None
+        or plan.revision > 1
+        or not request.status.missing_signatures
+    ):
         return False
     is_ordinary = plan.changes_anything and not request.spec.signatures
     return is_ordinary and approved.reason == SIGNATURES_MISSING

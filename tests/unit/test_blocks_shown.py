@@ -1,0 +1,48 @@
+"""Every interface shows once what blocks a request."""
+
+from __future__ import annotations
+
+import pytest
+
+from countersign.cli.plugin.output.details import brief
+from countersign.i18n.language import ENGLISH
+from countersign.notifications.bots.cards import card_of, present
+from countersign.notifications.bots.telegram import TelegramBot
+from countersign.notifications.config import NotificationConfig
+from countersign.policy.approval_policy import ParsedPolicy
+from countersign.server import request_page
+from tests.support.for_each import for_each
+from tests.support.harnesses.pages import user_who_sees
+from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.objects.builders import START, absolute, policy, under
+
+BOT = {"service": "telegram", "chat": -1, "token": {"env": "T"}}
+CONFIG = NotificationConfig.model_validate(
+    {"bots": {"sre": BOT}, "routes": [{"channels": ["sre"]}]}
+)
+
+
+@for_each(
+    ("blocking", "fact"),
+    [
+        (policy(suspend=True, suspendMessage="Failover."), "Failover."),
+        (policy(freezeWindows=[absolute(-1, 2)]), "freeze window release"),
+    ],
+)
+async def test_a_block_is_shown_once(
+    blocking: ParsedPolicy, fact: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("T", "1:a")
+    harness = ReconcilerHarness()
+    harness.policies.circumstances = under(blocking)
+    await harness.reconcile()
+    await harness.reconcile()
+    request = harness.request
+    message = present(request, CONFIG, "", START)
+    assert message is not None
+    for shown in (
+        await request_page.request(user_who_sees(request.to_json()), request.metadata.name),
+        " ".join(line.plain for line in brief(request)),
+        str(card_of(message, TelegramBot(CONFIG.bots["sre"], ENGLISH)).text),
+    ):
+        assert (shown.count(fact), shown.count("An approval given now counts")) == (1, 1)
