@@ -33,7 +33,7 @@ EXPECTED = {
     "undo": ("Undo pool: ", "", "Replaces 3 pods"),
     "pool": ("Set POOL_SIZE of mailer", "", "Done; 3 of 3"),
     "no-help": ("Scale search from 3 to 4 replicas", "It did not help", ""),
-    "rolled-back": ("of web, and 3 more changes", "Step 2 of 3 failed", ""),
+    "rolled-back": ("of web, and 3 more changes", "", "web has recovered."),
     "typo": ("chekout", "", "Nothing was changed."),
 }
 """Parts of the title, of the red line, and of the line after it."""
@@ -44,6 +44,7 @@ DANGERS = {
     "image": "→ exarnple/web:2",
 }
 """Parts of the first line of the net change."""
+LAST_ON_SCREEN = {"typo": "blockquote", "restart": "blockquote", "rolled-back": ".note"}
 NGINX = "server {{\n  listen 80;\n  client_max_body_size {};\n  location / {{ proxy_pass http://web; }}\n}}\n"
 
 
@@ -152,8 +153,8 @@ def test_the_first_screen_shows_the_title_and_the_net_change(
                 expect(page.locator(selector)).to_contain_text(expected)
         if name in DANGERS:
             expect(page.locator(".net .danger").first).to_contain_text(DANGERS[name])
-        assert is_on_first_screen(page, "blockquote" if name == "typo" else ".net li"), name
-        assert "kubectl countersign" not in page.locator("main").inner_text()
+        assert is_on_first_screen(page, LAST_ON_SCREEN.get(name, ".net li")), name
+        assert "kubectl countersign undo" not in page.locator("main").inner_text()
         is_pending = shop.request(name)["status"]["phase"] == "Pending"
         if is_pending:
             expect(page.locator(".first a, #ask-approve").first).to_be_in_viewport(ratio=1)

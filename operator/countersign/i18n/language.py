@@ -32,9 +32,12 @@ from countersign.i18n.catalogue import (
 )
 from countersign.i18n.phrase import Phrase
 from countersign.schema.models import format_seconds
+from countersign.schema.notices import Notice
 
 MOST_PARTS = 3
 """The most parts of one entry."""
+_CAPITALIZED = re.compile(r"[A-Z][a-z]*\b")
+"""A clause of one message can start a sentence of another."""
 _DEEPEST = 5
 """No text of the operator has more texts within each other, but a user could write one."""
 
@@ -87,6 +90,14 @@ class Language:
             for name, value in phrase.values.items()
         }
         return self._phrases.get(phrase.template, phrase.template).format(**values)
+
+    def notice(self, notice: Notice) -> Notice:
+        """Translate the text of a warning or of a piece of advice."""
+        return notice.model_copy(update={"text": self.translate(notice.text)})
+
+    def labeled(self, label: str, text: str) -> str:
+        """Join two translated texts with a colon. If ``text`` is empty, return the label."""
+        return self.word(Phrase("{title}: {text}").of(title=label, text=text)) if text else label
 
     def sentences(self, texts: Iterable[str]) -> str:
         """Join translated sentences. Chinese has no spaces between them."""
@@ -159,6 +170,8 @@ class Language:
                 parts = PLACEHOLDER.split(entry.translation)
                 parts[1::2] = (values[name] for name in parts[1::2])
                 return "".join(parts)
+        if self._locale is not Locale.EN and _CAPITALIZED.match(text):
+            return self._entry(text[0].lower() + text[1:], depth, shape)
         return None
 
     def _values(self, match: re.Match[str], depth: int) -> dict[str, str] | None:

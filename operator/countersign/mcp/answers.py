@@ -14,16 +14,19 @@ from countersign.api.playbook import Playbook, PlaybookState
 from countersign.api.step_states import StepState
 from countersign.client.proposals import Proposal
 from countersign.client.waiting import message_of
+from countersign.i18n.language import ENGLISH
 from countersign.operations.model.change import Change
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.parsing.render import render
 from countersign.policy.explain import Explanation
 from countersign.schema.models import LeanModel, Time
+from countersign.schema.notices import UNDO
 from countersign.stores.records import KnowledgeEntry
 from countersign.text.untrusted import clip, visible
 from countersign.view.blocks import block_sentences, message_repeats_blocks
-from countersign.view.helped import offers_undo
+from countersign.view.headline import failure_note
+from countersign.view.helped import offers_undo, undo_offer
 from countersign.view.model import RequestView, StepView
 from countersign.view.origin import Origin
 from countersign.view.request import view_of
@@ -225,10 +228,13 @@ def progress(request: ApprovalRequest, page: str | None) -> RequestAnswer:
     return answer.model_copy(update={"plan": plan, "reason": reason})
 
 
-def with_tools(request: ApprovalRequest, text: str) -> str:
-    """A text for users, with the tool that undoes the request instead of the plugin's command."""
-    command = f"kubectl countersign undo {request.metadata.name} -n {request.metadata.namespace}"
-    return text.replace(command, f"undo_request with name {request.key}")
+def failure_message(request: ApprovalRequest) -> str:
+    """Join the parts of a failure, with the tool for an undo. Empty if it has no parts."""
+    if (note := failure_note(request)) is None:
+        return ""
+    undo = f"To undo it: undo_request with name {request.key}"
+    advice = (undo if notice.reason == UNDO else notice.written for notice in note.advice)
+    return "\n".join((note.alarm or note.text, *map(": ".join, note.details), *advice))
 
 
 def _helped(request: ApprovalRequest) -> HelpedAnswer | None:
@@ -269,7 +275,7 @@ def _summary(request: ApprovalRequest) -> dict[str, Any]:
         "finished": request.phase.terminal,
         "outcome": "" if request.outcome == request.phase else request.outcome,
         "action": status.plan.summary if status.plan is not None else understood,
-        "message": with_tools(request, message),
+        "message": failure_message(request) or message,
         "requested_by": request.spec.requested_by or "",
         "created_at": request.metadata.creation_timestamp,
     }
@@ -281,6 +287,7 @@ def _plan(request: ApprovalRequest, plan: Plan, view: RequestView, *, brief: boo
     if brief and steps:
         changes, per_step = [], max(per_step, _MAX_CHANGES // len(steps))
     warnings = view.plan_warnings if brief else view.warnings
+    for_plugin = undo_offer(request, ENGLISH)  # The field helped names the tool instead.
     objects = view.net_change.objects
     net = [f"{changed.target}: {line.with_mark}" for changed in objects for line in changed.lines]
     return PlanAnswer(
@@ -292,17 +299,17 @@ def _plan(request: ApprovalRequest, plan: Plan, view: RequestView, *, brief: boo
         changes=tuple(map(_short, changes[:_MAX_CHANGES])),
         more_changes=len(changes) - _MAX_CHANGES if len(changes) > _MAX_CHANGES else None,
         affected=tuple(each.described for each in view.impact),
-        warnings=tuple(with_tools(request, warning) for warning in warnings),
+        warnings=tuple(warning for warning in warnings if warning != for_plugin),
         marks=view.marks,
         unknown=view.unknown,
         risk_reasons=view.risk_reasons,
-        steps=tuple(_step(request, step, plan.steps[step.number - 1], per_step) for step in steps),
+        steps=tuple(_step(step, plan.steps[step.number - 1], per_step) for step in steps),
         checks=view.checks,
         sections={each.title: each.lines for each in view.sections},
     )
 
 
-def _step(request: ApprovalRequest, step: StepView, planned: PlanStep, limit: int) -> StepAnswer:
+def _step(step: StepView, planned: PlanStep, limit: int) -> StepAnswer:
     status, changes = step.status, planned.in_full
     return StepAnswer(
         number=step.number,
@@ -313,7 +320,7 @@ def _step(request: ApprovalRequest, step: StepView, planned: PlanStep, limit: in
         has_rollback=step.has_rollback,
         state=status.state if status else None,
         status=status.label if status else "",
-        errors=tuple(with_tools(request, error) for error in status.errors) if status else (),
+        errors=status.errors if status else (),
     )
 
 

@@ -351,7 +351,7 @@ class RequestTools(Tools):
             request, now = await client.request(name), datetime.now(UTC)
             trust = (await playbooks.read_links(client, request)).trust(request, now)
             found = await policies.explain_request(client, request, now, trust)
-        message = answers.with_tools(request, found.explanation.message)
+        message = answers.failure_message(request) or found.explanation.message
         return Explained(**dict(found.explanation) | {"message": message}, unseen=found.unseen)
 
     async def list_requests(

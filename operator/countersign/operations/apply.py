@@ -237,6 +237,10 @@ class Apply(DryRunOperation):
             return OPERATIONS["DeleteResource"](target=self.target)
         return super().undo(live, after)
 
+    @property
+    def takes_ownership(self) -> bool:
+        return bool(self.parameters.force_conflicts)
+
     def summary(self, live: JsonObject | None, changes: tuple[Change, ...]) -> str:
         where = self.one.described
         if live is None:
@@ -245,8 +249,7 @@ class Apply(DryRunOperation):
             if self._is_client_side:  # It can have more fields, which no one has applied.
                 return f"Applying the manifest does not change {where}"
             return f"{where} already matches its manifest"
-        forced = self.parameters.force_conflicts
-        taking = ", taking ownership of fields from other managers" if forced else ""
+        taking = ", taking ownership of fields from other managers" if self.takes_ownership else ""
         return f"Apply {where}: {name_fields(changes)}{taking}"
 
 

@@ -56,7 +56,6 @@ _templates.filters |= {
     "translated": words.translate,
     "breakable": words.breakable,
     "beginning": words.beginning,
-    "without_release": words.without_release,
 }
 
 

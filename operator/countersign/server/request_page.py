@@ -79,7 +79,7 @@ async def request(
         walk=_walk(menu, found),
         request=found,
         outcome=ending(found),
-        headline=headline(found, view, words.current(), commands=False),
+        headline=headline(found, view, words.current()),
         is_only_planned=is_only_planned(found),
         view=view,
         blocks=block_sentences(found, words.current()),

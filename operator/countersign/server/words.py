@@ -19,7 +19,6 @@ from markupsafe import Markup, escape
 from countersign.i18n.catalogue import read_texts
 from countersign.i18n.language import Language, Locale
 from countersign.schema.models import format_seconds
-from countersign.text.commands import RELEASE, without_commands
 from countersign.text.untrusted import visible
 
 _LANGUAGES = {each: Language(each) for each in Locale}
@@ -87,18 +86,13 @@ def translate(text: str) -> str:
 
 def with_times(text: str | None) -> Markup:
     """A text of the operator, whose times the browser shows in its own time zone."""
-    return mark_times(translate(without_commands(text or "")))
+    return mark_times(translate(text or ""))
 
 
 def mark_times(text: str) -> Markup:
     """Escape a translated text, and mark its times for the browser."""
     said = str(escape(visible(text)))
     return Markup(_TIME.sub(r'<time datetime="\g<0>">\g<0></time>', said))  # noqa: S704 - is escaped
-
-
-def without_release(text: str) -> str:
-    """A translated warning without the command at its end, for which the page has a button."""
-    return re.sub(rf"(: |：){RELEASE}\S+$", lambda end: "." if end[1] == ": " else "。", text)
 
 
 def beginning(text: str, width: int) -> tuple[str, str]:

@@ -2,46 +2,33 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
-from typing import TypeAlias
+from collections.abc import Iterator
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase
+from countersign.api.status import ResultNote
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
-from countersign.text.commands import without_commands
-from countersign.view.helped import no_help
+from countersign.schema.notices import UNDO
+from countersign.view.helped import no_help, offers_undo
 from countersign.view.model import Headline, RequestView
 
-_Text: TypeAlias = Callable[[str], str]
-"""Prepares a text that the operator has stored for display."""
 
-
-def headline(
-    request: ApprovalRequest,
-    view: RequestView,
-    language: Language = ENGLISH,
-    *,
-    commands: bool = True,
-) -> Headline:
-    """Without ``commands``, it leaves out the sentences that suggest one."""
-
-    def stored(text: str) -> str:
-        return language.translate(text if commands else without_commands(text))
-
-    message = stored(request.status.message or "")
+def headline(request: ApprovalRequest, view: RequestView, language: Language = ENGLISH) -> Headline:
+    """Return the most important statement that is true now. Stored texts are only translated."""
+    message = language.translate(request.status.message or "")
     if is_only_planned(request):
         return _planned(request, view, language)
     if request.phase is Phase.FAILED and request.status.plan is None:
         unchanged = language.word(Phrase("Nothing was changed."))
         return Headline("", language.sentences((unchanged, message)))
     if request.phase.terminal:
-        return _later_news(request, language, stored) or _result(request, language, stored)
+        return _later_news(request, language) or _result(request, language)
     failure = request.progress.failure if request.progress else None
     alarms = [Phrase("{name} is scaled to 0 replicas.").of(name=n) for n in _without_pods(request)]
     if failure is not None and request.is_rolling_back:
-        cause = stored(failure.message.removesuffix(".") + ".")
+        cause = language.translate(failure.message.removesuffix(".") + ".")
         alarms.append(Phrase("Rolling back. Cause: {cause}").of(cause=cause))
     return Headline(language.sentences(map(language.word, alarms)), message)
 
@@ -49,7 +36,8 @@ def headline(
 def _planned(request: ApprovalRequest, view: RequestView, language: Language) -> Headline:
     if request.spec.dry_run and view.effect:
         dry_run = Phrase("A dry run changes nothing. What the plan would do: {effect}")
-        return Headline("", language.word(dry_run.of(effect=view.effect)))
+        effect = language.sentences((view.alarm, view.consequences)) or view.effect
+        return Headline("", language.word(dry_run.of(effect=effect)))
     undo, caution = (view.undo, "") if view.can_undo else ("", view.undo)
     return Headline(view.alarm, language.sentences((view.consequences, undo)), caution)
 
@@ -63,7 +51,7 @@ def is_only_planned(request: ApprovalRequest) -> bool:
     return request.phase is Phase.PENDING or is_dry_run
 
 
-def _later_news(request: ApprovalRequest, language: Language, stored: _Text) -> Headline | None:
+def _later_news(request: ApprovalRequest, language: Language) -> Headline | None:
     """What has happened since the request ended, and has made its message untrue."""
     status = request.status
     if request.undone_by:
@@ -73,28 +61,43 @@ def _later_news(request: ApprovalRequest, language: Language, stored: _Text) -> 
         )
         return Headline("", language.word(undone))
     if reverted := status.condition(ConditionType.REVERTED):
-        return Headline(stored(reverted.message), "")
+        return Headline(language.translate(reverted.message), "")
     if request.why_no_help is not None:
         return Headline(no_help(request, language), "")
     if status.hold is not None and request.has_lost_hold:
-        return Headline(stored(status.hold.message), "")
+        return Headline(language.translate(status.hold.message), "")
     return None
 
 
-def _result(request: ApprovalRequest, language: Language, stored: _Text) -> Headline:
-    status, message = request.status, request.status.message or ""
-    if status.plan is not None and len(status.plan.steps) == 1:  # The step shows its summary.
-        message = message.removeprefix(f"{status.plan.steps[0].summary}: ")
-    result = stored(message)
-    if message != status.message:
-        result = result[:1].upper() + result[1:]
-    if request.phase is Phase.FAILED:
+def failure_note(request: ApprovalRequest, language: Language = ENGLISH) -> Headline | None:
+    """Return the result of an execution that failed or was stopped, if it is stored in parts."""
+    result = request.status.result
+    return _result(request, language) if result and result.note and result.note.happened else None
+
+
+def _result(request: ApprovalRequest, language: Language) -> Headline:
+    """A result of an older release has only its message, which is shown as it was written."""
+    status = request.status
+    note = (status.result and status.result.note) or ResultNote.model_construct(
+        state=status.message or "", needs_attention=request.phase is Phase.FAILED
+    )
+    parts = ((Phrase("What happened"), note.happened), (Phrase("Cause at the time"), note.cause))
+    details = tuple(
+        (language.word(label), language.translate(text)) for label, text in parts if text
+    )
+    advice = tuple(
+        language.notice(notice)
+        for notice in note.advice
+        if notice.reason != UNDO or offers_undo(request)
+    )
+    state = language.translate(note.state)
+    if note.needs_attention:
         left = Phrase("{name} was left with 0 replicas.")
         stopped = (language.word(left.of(name=name)) for name in _without_pods(request))
-        return Headline(language.sentences((*stopped, result)), "")
-    hold = stored(status.hold.message) if status.hold and request.successful else ""
+        return Headline(language.sentences((*stopped, state)), "", "", details, advice)
+    hold = language.translate(status.hold.message) if status.hold and request.successful else ""
     unchecked = language.sentences(map(language.word, _unchecked(request)))
-    return Headline("", language.sentences((hold, result)), unchecked)
+    return Headline("", language.sentences((hold, state)), unchecked, details, advice)
 
 
 def _unchecked(request: ApprovalRequest) -> Iterator[Phrase]:

@@ -13,6 +13,7 @@ from typing import Literal
 from countersign.api.check_progress import CheckReport
 from countersign.api.step_states import StepState
 from countersign.operations.model.risk import Risk
+from countersign.schema.notices import UNDO, Notice
 from countersign.view.manifest import as_yaml
 
 Tone = Literal["good", "bad", "warn", "busy", ""]
@@ -29,6 +30,13 @@ class Headline:
     alarm: str
     text: str
     caution: str = ""
+    details: tuple[tuple[str, str], ...] = ()
+    """After a failure: what happened and why, each with its label."""
+    advice: tuple[Notice, ...] = ()
+
+    @property
+    def advises_undo(self) -> bool:
+        return any(notice.reason == UNDO for notice in self.advice)
 
 
 @dataclass(frozen=True)
@@ -296,7 +304,9 @@ class RequestView:
     steps: tuple[StepView, ...] = ()
     warnings: tuple[str, ...] = ()
     """The warning that the request did not help, the loss of data, and ``plan_warnings``."""
+    notices: tuple[Notice, ...] = ()
     plan_warnings: tuple[str, ...] = ()
+    """The ``notices`` with their commands, for interfaces that have only text."""
     unknown: tuple[str, ...] = ()
     """Sentences: what the plan does not know."""
     impact: tuple[ImpactRow, ...] = ()

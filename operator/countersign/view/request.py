@@ -59,11 +59,12 @@ def view_of(
     steps = tuple(step_views(request, language, old_values))
     radius = plan.blast_radius or MeasuredRadius()
     worst, others = dangers(plan, language), consequences(plan, language)
-    warnings = (
-        *map(language.word, _unhealthy(request, plan, language)),
-        *map(language.word, _warnings(plan, radius, language)),
-        *(language.translate(n.written) for n in plan.all_notices if _applies(n, request)),
+    measured = (*_unhealthy(request, plan, language), *_warnings(plan, radius, language))
+    notices = (
+        *(Notice.model_construct(reason="Impact", text=language.word(text)) for text in measured),
+        *(language.notice(notice) for notice in plan.all_notices if _applies(notice, request)),
     )
+    warnings = tuple(language.labeled(notice.text, notice.command) for notice in notices)
     evidence = no_help(request, language)
     bad_news = filter(None, (evidence, undo_offer(request, language))) if evidence else ()
     return replace(
@@ -77,6 +78,7 @@ def view_of(
         steps=steps,
         reported_steps=() if request.is_single_action else steps,
         warnings=(*bad_news, *map(language.word, _data_loss(plan, language)), *warnings),
+        notices=notices,
         plan_warnings=warnings,
         unknown=tuple(map(language.word, _unknown(plan, language))),
         impact=tuple(_impact(radius, language)),

@@ -11,7 +11,7 @@ from structlog.testing import capture_logs
 from countersign.cluster.interface import Api, ObjectPath
 from countersign.cluster.kinds import Resource
 from countersign.errors import ApiError, RejectedError
-from countersign.evidence import diagnosis
+from countersign.evidence.diagnosis import causes
 from countersign.evidence.diagnosis.causes import REASONS_LIMIT, diagnose
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import ObjectReference, PlanStep
@@ -355,7 +355,7 @@ async def test_an_unreadable_object_has_no_diagnosis(type_: str, kind: str) -> N
 async def test_a_diagnosis_ends_after_ten_seconds(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(diagnosis, "_TIMEOUT", 0.01)
+    monkeypatch.setattr(causes, "_TIMEOUT", 0.01)
     cluster = Readings()
     cluster.hangs = True
     assert await diagnosis_of(cluster) == ""

@@ -46,13 +46,6 @@ def test_a_long_text_is_shortened(length: int, shown: str) -> None:
     assert details(pending(spec={"description": "x" * length}), None).reason.text == shown
 
 
-def test_the_undo_command_becomes_the_tool_in_messages_but_not_in_user_text() -> None:
-    text = "To undo it: kubectl countersign undo scale-web -n shop"
-    answer = details(pending(spec={"description": text}, status={"message": text}), None)
-    assert answer.message == "To undo it: undo_request with name shop/scale-web"
-    assert answer.reason.text == text
-
-
 def test_a_long_value_is_shortened() -> None:
     change = Change(field="data.a", after="b" * 301)
     answer = details(planned(request(), plan(changes=(change,))), None)

@@ -169,3 +169,18 @@ async def test_undo_is_offered_only_to_users_who_can_propose(may_propose: bool) 
     )
     user = user_who_sees(done, forbidden=() if may_propose else ("create",))
     assert ('id="ask-undo"' in await request_page.request(user, "scale-web")) is may_propose
+
+
+async def test_a_comment_with_a_command_is_shown_whole() -> None:
+    message = (
+        "Denied by alice: Wrong fix. It is the image: kubectl rollout undo deploy/web. Thanks."
+    )
+    page = await page_of(phase="Denied", status={"message": message})
+    assert message in text_of(page.partition('class="asked"')[0])
+
+
+async def test_a_warning_keeps_the_command_that_ends_another_hold() -> None:
+    command = "kubectl countersign release shop/fix"
+    notice = {"reason": "HeldElsewhere", "text": "To end the hold", "command": command}
+    page = await page_of(status={"plan": ALARMING["plan"] | {"notices": [notice]}})
+    assert f'To end the hold: <code class="command">{command}</code>' in page

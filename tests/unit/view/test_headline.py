@@ -7,7 +7,6 @@ from countersign.api.tasks import REVERT_CHECK
 from countersign.notifications.message import message_of
 from countersign.operations.objects.differences import differences
 from countersign.operations.objects.secrets import HIDDEN
-from countersign.server.words import without_release
 from countersign.view.headline import headline
 from countersign.view.request import view_of
 from countersign.view.state import state_of
@@ -21,8 +20,8 @@ TIME = "2026-11-27T12:00:00Z"
 DONE = "Done; 5 of 5 replicas are available."
 
 
-def first_line(request, **options):
-    first = headline(request, view_of(request), **options)
+def first_line(request):
+    first = headline(request, view_of(request))
     return first.alarm, f"{first.text} {first.caution}".strip()
 
 
@@ -149,12 +148,12 @@ def test_a_job_is_not_shown_as_undoable():
 
 def test_the_advice_to_end_a_hold_ends_with_it():
     advice = "After the merge, end the hold: kubectl countersign release shop/scale-web"
-    plan = item()["status"]["plan"] | {"warnings": [advice]}
+    text, command = advice.split(": ")
+    notice = {"reason": "MergeUnseen", "text": text, "command": command}
+    plan = item()["status"]["plan"] | {"warnings": [advice], "notices": [notice]}
     for state, warnings in (("Held", (advice,)), ("Ended", ())):
         request = pending(phase="Succeeded", status={"plan": plan, **hold(state)})
         assert view_of(request).warnings == warnings
-    assert without_release(advice) == "After the merge, end the hold."
-    assert without_release(f"{advice} and more") == f"{advice} and more"
 
 
 def test_a_running_repair_names_the_workload_that_it_has_stopped():
@@ -206,7 +205,13 @@ def reverted():
 )
 def test_after_a_success_the_headline_shows_the_latest_state(status, expected, tone):
     message = f"{plan_step()['summary']}: done; 5 of 5 replicas are available."
-    request = pending(phase="Succeeded", status={"message": message, **status})
+    result = {
+        "durationMilliseconds": 1,
+        "message": message,
+        "changed": True,
+        "note": {"state": DONE},
+    }
+    request = pending(phase="Succeeded", status={"message": message, "result": result, **status})
     assert (first_line(request), state_of(request)[1]) == (expected, tone)
 
 
@@ -230,11 +235,10 @@ def test_a_failure_names_a_workload_that_it_leaves_without_pods(ran, rolled_back
     assert first_line(request) == (alarm, "")
 
 
-def test_commands_can_be_left_out():
+def test_a_result_of_an_older_release_is_shown_as_it_was_written():
     message = "It failed. To undo it: kubectl countersign undo it -n shop"
     request = pending(phase="Failed", status={"message": message})
     assert first_line(request) == (message, "")
-    assert first_line(request, commands=False) == ("It failed.", "")
 
 
 def test_a_success_reports_that_its_check_is_pending():

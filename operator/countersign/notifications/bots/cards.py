@@ -60,7 +60,10 @@ def card_of(message: Notification, bot: Bot, limits: ChatLimits | None = None) -
     else:
         if request.status.approved_at is not None and not is_only_planned(request):
             first = headline(request, view, language)
-            outcome = language.sentences((first.alarm, first.text, first.caution))
+            advice = () if first.details else content.note_lines(first, language)
+            outcome = language.sentences(
+                (first.alarm, first.text, first.caution, *(line.text for line in advice))
+            )
             chat = replace(chat, outcome=bot.form.cut(outcome, LINE_SIZE))
         progress = content.result_lines(message, view, language, chat.outcome)
         chat = with_body(chat, (*progress, *_record(message, language)), None, language, bot.form)
@@ -150,6 +153,8 @@ def replies(
             chat = replace(
                 chat, lines=tuple(line.text for line in content.expiry(message, language))
             )
+        elif note := content.note_of(message, language):
+            chat = with_body(chat, content.note_lines(note, language), None, language, bot.form)
         yield Reply(item.reply, Card(chat, mentions=mentions(routes, message)), item.due)
 
 

@@ -21,8 +21,9 @@ from countersign.schema.resources import SIGNATURES_MISSING
 from countersign.text.untrusted import clip, one_line
 from countersign.view.approvals import actor, counted_approvals
 from countersign.view.blocks import block_sentences, message_repeats_blocks
+from countersign.view.headline import failure_note
 from countersign.view.helped import undo_offer
-from countersign.view.model import ImpactRow, RequestView
+from countersign.view.model import Headline, ImpactRow, RequestView
 from countersign.view.steps import step_line
 
 _NAME_LIMIT, _ACTION_LIMIT, _REASON_LIMIT, _LIST_LIMIT = 120, 100, 200, 380
@@ -187,20 +188,34 @@ def result_lines(
     message: Notification, view: RequestView, language: Language, outcome: str
 ) -> Iterator[ChatLine]:
     """Yield how far an execution has come, and what still needs attention after the outcome."""
-    request = message.approval_request
+    request, note = message.approval_request, note_of(message, language)
+    yield from note_lines(note, language)
     if message.withdraws_success:
         yield from map(ChatLine, filter(None, [undo_offer(request, language)]))
     elif request.phase in MOVING and request.progress is not None:
         yield from _steps(view, language)
     elif message.step is NotificationStep.EXECUTED and request.why_no_help is None:
         yield from _steps(view, language)
-        yield from sections(view, language, shown=outcome)
-        is_in_message = "kubectl countersign undo" in (request.status.message or "")
-        if request.phase is Phase.FAILED and not is_in_message:
+        shown = (outcome, *(line.text for line in note_lines(note, language)))
+        yield from sections(view, language, shown=" ".join(shown))
+        if request.phase is Phase.FAILED and not (note and note.advises_undo):
             yield from map(ChatLine, filter(None, [undo_offer(request, language)]))
         for warning in view.warnings if request.rollback_outcome != "rolled back" else ():
             text = language.word(Phrase("Warning in the plan: {text}").of(text=warning))
             yield ChatLine(f"⚠️ {text}", Priority.WARNING)
+
+
+def note_of(message: Notification, language: Language) -> Headline | None:
+    """Return the result in parts, if the message reports an execution that has not succeeded."""
+    is_result = message.step is NotificationStep.EXECUTED
+    return failure_note(message.approval_request, language) if is_result else None
+
+
+def note_lines(note: Headline | None, language: Language) -> Iterator[ChatLine]:
+    """Yield what happened, why, and what to do."""
+    if note is not None:
+        advice = ((notice.text, notice.command) for notice in note.advice)
+        yield from (ChatLine(language.labeled(*part)) for part in (*note.details, *advice))
 
 
 def _steps(view: RequestView, language: Language) -> Iterator[ChatLine]:
@@ -214,8 +229,7 @@ def sections(view: RequestView, language: Language, shown: str = "") -> Iterator
     for section in view.sections:
         if not section.is_record and (lines := [t for t in section.lines if t not in shown]):
             first, *others = lines
-            titled = Phrase("{title}: {text}").of(title=section.title, text=first)
-            yield ChatLine(language.word(titled))
+            yield ChatLine(language.labeled(section.title, first))
             yield from (ChatLine(text, Priority.WARNING) for text in others)
 
 

@@ -96,6 +96,8 @@ def heading(
     # While approvals are missing, the status only repeats the title and what is missing.
     is_plain = content.only_lacks_approvals(message)
     outcome = "" if is_plain else language.translate(message.error or message.message)
+    if note := content.note_of(message, language):
+        outcome = note.alarm or note.text
     return ChatMessage(
         headline=headline(message, language),
         cluster=message.cluster or "",

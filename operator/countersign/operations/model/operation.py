@@ -101,6 +101,11 @@ class Operation(Definition, ABC):
         return ""
 
     @property
+    def takes_ownership(self) -> bool:
+        """Whether it takes fields from their managers instead of failing with a conflict."""
+        return False
+
+    @property
     def argv(self) -> Sequence[str]:
         """The command that it runs in a container; otherwise empty."""
         return ()

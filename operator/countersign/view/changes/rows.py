@@ -11,7 +11,6 @@ from typing import Literal
 
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
-from countersign.operations.bases.dry_run_operation import name_fields
 from countersign.operations.impact.dangerous_changes import dangers_of_step
 from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.plan import PlanStep
@@ -66,17 +65,17 @@ def step_view(step: PlanStep, language: Language, old_values: Mapping[str, str])
 
 
 def _summary(step: PlanStep, language: Language) -> str:
-    """Return the stored summary with a count instead of the paths, which the rows have."""
-    summary = language.translate(step.summary)
-    if not (step.operation.is_free_form and step.changes):
-        return summary
-    count = Phrase("{count} field", "{count} fields").of(count=len(step.in_full))
-    paths = name_fields(step.in_full)
-    for text in (paths, language.translate(paths)):
-        start, listed, end = summary.rpartition(text)
-        if listed:
-            return f"{start}{language.word(count)}{end}"
-    return summary
+    """The stored summary of a patch lists paths that its rows have, so this only counts them."""
+    operation = step.operation
+    if not (operation.is_free_form and step.changes and step.target.uid):
+        return language.translate(step.summary)
+    text = Phrase("Change 1 field of {name}", "Change {count} fields of {name}")
+    text = text.of(count=len(step.in_full), name=step.described)
+    if operation.takes_ownership:
+        text = Phrase("{title}, taking ownership of fields from other managers").of(title=text)
+    if step.undo is None:
+        text = Phrase("{title}; this cannot be undone").of(title=text)
+    return language.word(text)
 
 
 def _new_object(step: PlanStep) -> str:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import sys
 from contextlib import suppress
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Annotated
@@ -140,8 +141,20 @@ async def wait_for(
             trouble, stop = request.trouble.removesuffix("."), waiting.how_to_stop(request)
             state = "being rolled back" if request.is_rolling_back else f"still {request.phase}"
             raise UnsuccessfulError(f"{request.key} is {state}: {trouble}.{stop}")
+        if sys.stderr.isatty() and _print_note(request):  # A log gets the message, in one line.
+            raise UnsuccessfulError(f"{request.key} is {request.outcome}.")
         reason = request.status.message or "no reason was reported."
         is_unplanned = request.phase == "Failed" and request.status.plan is None
         state = "could not be planned" if is_unplanned else f"is {request.phase}"
         raise UnsuccessfulError(f"{request.key} {state}: {reason}")
     return request
+
+
+def _print_note(request: ApprovalRequest) -> bool:
+    """Write the parts of a failure to standard error. Returns False if it has none."""
+    from countersign.cli.plugin.output.headline import headline_lines
+    from countersign.view.headline import failure_note
+
+    if note := failure_note(request):
+        Screen(sys.stderr).print_lines(headline_lines(request, note))
+    return note is not None

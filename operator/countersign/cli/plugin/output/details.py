@@ -14,6 +14,7 @@ from countersign.api.incident import Incident, IncidentPhase
 from countersign.api.phase import MOVING, Phase
 from countersign.api.playbook import Playbook, PlaybookState
 from countersign.api.status import TimelineEvent
+from countersign.cli.plugin.output.headline import headline_lines
 from countersign.cli.plugin.output.lines import (
     Line,
     Span,
@@ -113,9 +114,7 @@ def _top(request: ApprovalRequest, view: RequestView) -> Iterator[Line]:
     yield from (sentences((text, "yellow")) for text in block_sentences(request))
     if is_only_planned(request):
         yield from net_lines(view.net_change)
-    if first.alarm or first.text or first.caution:
-        alarm = (first.alarm and f"{first.alarm} ", "bold red")
-        yield sentences(alarm, first.text and f"{first.text} ", (first.caution, "yellow"))
+    yield from headline_lines(request, first)
     if not is_only_planned(request):
         if view.net_change.objects:
             yield line("Planned changes:")
@@ -363,8 +362,7 @@ def _offers(
         yield offer("To stop it", "cancel")
         if request.can_roll_back:
             yield sentences("To also roll it back, add ", ("--roll-back", "cyan"), ".")
-    is_in_message = "kubectl countersign undo" in (request.status.message or "")
-    if offers_undo(request) and (request.undone_by or not is_in_message):
+    if offers_undo(request) and not headline(request, view_of(request)).advises_undo:
         yield offer("To undo it", "undo")
     if can_end_hold(request):
         yield offer("To end the hold now", "release")

@@ -48,8 +48,10 @@ def plan_body(view: RequestView, message: str) -> Iterator[Line]:
     for section in view.sections:
         for number, text in enumerate(section.own_lines):
             yield from field("" if number else f"  {section.title} ", text)
-    for warning in view.plan_warnings:
-        yield from field("  Warning", (warning, "bold yellow"))
+    for notice in view.notices:
+        yield from field("  Warning", (notice.text + (notice.command and ":"), "yellow"))
+        if notice.command:  # It is not wrapped, so that it can be copied.
+            yield line("    ", (notice.command, "cyan"))
     for unknown in view.unknown:
         yield from field("  Unknown", (unknown, "yellow"))
 

@@ -1,0 +1,25 @@
+"""Lays out the state of a request and, after a failure, what happened, why, and what to do."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.cli.plugin.output.lines import Line, line, sentences
+from countersign.client.api import command_name
+from countersign.schema.notices import UNDO
+from countersign.view.model import Headline
+
+
+def headline_lines(request: ApprovalRequest, headline: Headline) -> Iterator[Line]:
+    """Only the alarm is red. The command for an undo has the user's connection options."""
+    if headline.alarm or headline.text or headline.caution:
+        alarm = (headline.alarm and f"{headline.alarm} ", "bold red")
+        yield sentences(alarm, headline.text and f"{headline.text} ", (headline.caution, "yellow"))
+    for label, text in headline.details:
+        yield line((f"{label}: ", "bold"), text, hang=2)
+    for notice in headline.advice:
+        command = notice.command
+        if notice.reason == UNDO:
+            command = f"kubectl countersign undo {command_name(request)}"
+        yield sentences(notice.text, command and ": ", (command, "cyan"))
