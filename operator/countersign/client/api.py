@@ -225,8 +225,8 @@ class Client:
             if not error.not_found or not_installed(error):
                 raise
             raise NotFoundError(
-                f"There is no {plural.removesuffix('s')} {name} in namespace {namespace}. To list "
-                f"them: kubectl get {plural} -n {namespace}."
+                f"There is no {plural.removesuffix('s')} {name} in namespace {namespace}.",
+                hint=f"To list them: kubectl get {plural} -n {namespace}.",
             ) from error
 
     # --- The user -----------------------------------------------------------------------------

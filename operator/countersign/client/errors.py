@@ -36,7 +36,14 @@ _KNOWLEDGE = (
 
 
 class ClientError(CountersignError):
-    """The command was rejected because of its input, a missing permission or a changed plan."""
+    """The command was rejected because of its input, a missing permission or a changed plan.
+
+    ``hint`` suggests a command. The web UI has buttons instead, and shows only ``problem``.
+    """
+
+    def __init__(self, problem: str, *, hint: str = "") -> None:
+        super().__init__(f"{problem} {hint}" if hint else problem)
+        self.problem = problem
 
 
 class NotFoundError(ClientError):

@@ -53,13 +53,14 @@ def digest_to_sign(request: ApprovalRequest, person: Person, expected: str | Non
     plan = request.current_plan
     if plan is None:
         raise ClientError(
-            f"{request.key} has no plan yet. Wait for it: kubectl countersign wait "
-            f"{command_name(request)} --for planned."
+            f"{request.key} has no plan yet.",
+            hint=f"Wait for it: kubectl countersign wait {command_name(request)} --for planned.",
         )
     if request.is_proposed_by(person.name):
         raise ClientError(
             f"You ({person.name}) proposed {request.key} and cannot approve or deny it. Another "
-            f"user must. {ALONE} To cancel it: kubectl countersign cancel {command_name(request)}."
+            f"user must. {ALONE}",
+            hint=f"To cancel it: kubectl countersign cancel {command_name(request)}.",
         )
     if request.spec.dry_run:
         raise ClientError(f"{request.key} is a dry run and cannot be approved or denied.")
@@ -102,7 +103,8 @@ async def sign(
         if latest.metadata.uid != request.metadata.uid:
             raise ClientError(
                 f"{request.key} was deleted and recreated since it was shown, so nothing was "
-                f"submitted. Review the new one: kubectl countersign show {command_name(request)}."
+                "submitted.",
+                hint=f"Review the new one: kubectl countersign show {command_name(request)}.",
             ) from error
         if latest.phase is not Phase.PENDING:
             raise ClientError(
@@ -223,6 +225,6 @@ def _must_be_pending(request: ApprovalRequest, what: str) -> None:
 
 def _changed(request: ApprovalRequest) -> ClientError:
     return ClientError(
-        f"The plan of {request.key} has changed since it was shown, so nothing was submitted. "
-        f"Review the new one: kubectl countersign show {command_name(request)}."
+        f"The plan of {request.key} has changed since it was shown, so nothing was submitted.",
+        hint=f"Review the new one: kubectl countersign show {command_name(request)}.",
     )

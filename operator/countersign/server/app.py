@@ -173,7 +173,7 @@ class _Routes:
         try:
             target = await incidents.propose(user, *place, form)
         except (ClientError, ApiError) as error:
-            page = incidents.incidents(user, str(_client_error(user, error)))
+            page = incidents.incidents(user, _client_error(user, error).problem)
             return await _answer(user, page, HTTPStatus.CONFLICT)
         raise web.HTTPSeeOther(f"/requests/{target}")
 
@@ -192,7 +192,7 @@ class _Routes:
         try:
             target = await _act(user, name, request.match_info["action"], form)
         except (ClientError, ApiError) as error:
-            page = request_page.request(user, name, str(_client_error(user, error)), form)
+            page = request_page.request(user, name, _client_error(user, error).problem, form)
             return await _answer(user, page, HTTPStatus.CONFLICT)
         raise web.HTTPSeeOther(f"/requests/{target}")
 
@@ -244,7 +244,7 @@ async def _answer(
         status = HTTPStatus.NOT_FOUND if isinstance(problem, NotFoundError) else HTTPStatus.CONFLICT
         if is_transient(error):
             status = HTTPStatus.SERVICE_UNAVAILABLE  # An open page keeps what it shows.
-        text = pages.problem(user, str(problem))
+        text = pages.problem(user, problem.problem)
     return web.Response(text=text, status=status, content_type="text/html")
 
 

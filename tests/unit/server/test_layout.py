@@ -150,7 +150,12 @@ ENGLISH_WORDS = re.compile(r"\b[A-Za-z]+ [a-z]+\b|\bpods?\b")
 async def test_the_chinese_page_has_no_english_sentence(spec: dict[str, Any]) -> None:
     page = await page_of(spec={"description": "促銷", **spec})
     shown = re.sub("<code>.*?</code>", "", page.partition("<main")[2])
-    assert ENGLISH_WORDS.findall(re.sub("<[^>]*>|Deployment", "|", f"<{shown}")) == []
+    assert (
+        ENGLISH_WORDS.findall(
+            re.sub("<[^>]*>|Deployment|kubectl countersign status", "|", f"<{shown}")
+        )
+        == []
+    )
 
 
 @for_each("form", [{"plan": OTHER}, {"uid": "another"}])

@@ -100,20 +100,3 @@ def test_durations_have_one_unit() -> None:
     assert words.duration(START + timedelta(days=3, hours=5), START) == "3 d"
     assert words.duration(START, START + timedelta(minutes=1)) == "1 min"
     assert words.duration(START, START) == "1 s"
-
-
-@for_each(
-    ("text", "said"),
-    [
-        (
-            "It has changed. Look at it: kubectl countersign show web-1.2 -n shop.",
-            "It has changed.",
-        ),
-        ("It goes on (kubectl countersign undo web -n shop takes it back) (x).", "It goes on (x)."),
-        ("Say why: it matters.", "Say why: it matters."),
-        ("There is none. kubectl get approvals -A shows all.", "There is none."),
-    ],
-)
-def test_advice_for_a_terminal_is_left_out(text: str, said: str) -> None:
-    words.choose("en")
-    assert words.with_times(text) == said

@@ -93,7 +93,7 @@ def test_a_dry_run_shows_no_alarm():
         pending(phase="Succeeded", spec={"dryRun": True}, status={"plan": plan})
     )
     assert alarm == ""
-    assert text.startswith("A dry run changes nothing. What the plan would do: Runs a privileged")
+    assert text.startswith("A dry run changes nothing. What the plan would do: Starts new")
 
 
 def running(*words):

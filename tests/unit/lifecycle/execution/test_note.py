@@ -80,4 +80,5 @@ async def test_all_parts_are_translated(seconds):
     request = await failed(IMAGE, seconds=seconds)
     note = failure_note(request, Language(Locale.ZH_TW))
     for text in (note.text, *(text for _, text in note.details)):
-        assert not re.search(r"[a-z]+ [a-z]+ [a-z]+", text), text
+        ours = text.partition("container main")[0]  # The rest quotes Kubernetes.
+        assert not re.search(r"[a-z]+ [a-z]+ [a-z]+", ours), text
