@@ -5474,6 +5474,14 @@ spec:
                           type: string
                           description: The field that the reason is about.
                           maxLength: 1024
+                        fields:
+                          type: array
+                          description: The fields that are still held, because no sync has brought their
+                            values yet.
+                          maxItems: 30
+                          items:
+                            type: string
+                            maxLength: 200
                       required:
                       - step
                       - state

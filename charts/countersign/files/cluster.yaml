@@ -3685,6 +3685,14 @@ spec:
                           description: The field that the reason is about.
                           maxLength: 1024
                           type: string
+                        fields:
+                          description: The fields that are still held, because no
+                            sync has brought their values yet.
+                          items:
+                            maxLength: 200
+                            type: string
+                          maxItems: 30
+                          type: array
                         reason:
                           description: Why the hold is Superseded or Ended, for example
                             FieldSynced or ObjectDeleted. Absent if that is unknown.

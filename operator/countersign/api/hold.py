@@ -7,6 +7,7 @@ from typing import Literal
 
 from pydantic import Field
 
+from countersign.operations.holds.marks import MAX_FIELDS
 from countersign.operations.model.plan import MAX_STEPS, VALUE_LIMIT
 from countersign.schema.models import Model, Time
 
@@ -43,6 +44,12 @@ class HeldObject(Model):
     )
     field: str | None = Field(
         default=None, description="The field that the reason is about.", max_length=VALUE_LIMIT
+    )
+    fields: tuple[str, ...] | None = Field(
+        default=None,
+        description="The fields that are still held, because no sync has brought their values yet.",
+        max_length=MAX_FIELDS,
+        json_schema_extra={"items": {"type": "string", "maxLength": 200}},
     )
 
     @property

@@ -12,6 +12,7 @@ from countersign.evidence.effect import Effect, State
 from countersign.evidence.health import Health, HealthState
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.objects.secrets import HIDDEN
 from countersign.schema.notices import Diagnosis, Notice
 from countersign.text.untrusted import clip
 
@@ -66,7 +67,7 @@ _CLAUSES: dict[State, str] = {
     "gone": "the target was deleted in the meantime",
     "replaced": "the target was deleted and created again",
     "handed-back": "it was changed again after a later step had changed its owner",
-    "not-held": "it is not held, and was overwritten",
+    "not-held": "a field that is not held was overwritten",
 }
 _HEALTH: dict[HealthState, tuple[Answer, str]] = {
     "crash-loop": ("No", "Unhealthy"),
@@ -100,7 +101,7 @@ def progress_of(effect: Effect, stage: Stage) -> Progress | None:
 def with_advice(plan: Plan, failure: Progress) -> Progress:
     """A failure because of another writer, with the next step."""
     advice = "Check the target before you propose the change again"
-    if plan.may_be_overwritten:
+    if plan.may_be_overwritten and plan.warnings:  # A hold replaces them.
         advice = "See the warnings of the plan before you propose the change again"
     parts = Diagnosis(cause=clip(failure.message), advice=(Notice.of("CheckTarget", f"{advice}."),))
     return replace(failure, message=f"{failure.message}. {advice}", diagnosis=parts)
@@ -155,7 +156,8 @@ def _clause(effect: Effect) -> str:
     field = clip(effect.change.field, _NAME_LIMIT)
     is_other = effect.manager not in ("", FIELD_MANAGER)
     by = f" by {clip(effect.manager, _NAME_LIMIT)}" if is_other else ""
-    if effect.state in ("changed", "autoscaled"):
+    is_old_value_unknown = (effect.change.before or "").startswith(HIDDEN)
+    if effect.state in ("changed", "autoscaled") or is_old_value_unknown:
         return f"{field} was changed again{by}"
     return f"{field} was changed back{by}"
 

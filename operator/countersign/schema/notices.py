@@ -12,6 +12,8 @@ from countersign.text.untrusted import MESSAGE_LIMIT, clip_words
 MAX_NOTICES, MAX_ADVICE = 16, 4
 UNDO = "Undo"
 """The reason of the advice to undo a request. Some interfaces have a button or a tool for it."""
+NOT_HELD = "NotHeld"
+"""The reason of the warning that a hold leaves out a field."""
 MERGE_UNSEEN = "MergeUnseen"
 """The reason of the advice to end a request's own hold after the merge."""
 

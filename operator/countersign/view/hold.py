@@ -24,6 +24,15 @@ def hold_section(request: ApprovalRequest, language: Language) -> Section | None
         lines = [language.translate(hold.message)]
         if len(hold.objects) > 1:
             lines += (f"{plan.steps[held.step].described}: {held.state}" for held in hold.objects)
+        lines += (
+            language.word(
+                Phrase("Still held on {name}: {fields}.").of(
+                    name=plan.steps[held.step].described, fields=language.listed(held.fields)
+                )
+            )
+            for held in hold.objects
+            if held.fields
+        )
     elif request.phase.terminal and request.status.approved_at is None and not request.spec.dry_run:
         return None
     else:

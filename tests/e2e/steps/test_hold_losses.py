@@ -24,6 +24,7 @@ from tests.support.eventually import eventually
 from tests.support.objects.workloads import config_map
 
 V1, V2 = "example/web:1", "example/web:2"
+IMAGE = "spec.template.spec.containers.main.image"
 SET_IMAGE = f"kubectl set image deployment/web main={V2}"
 
 
@@ -72,7 +73,7 @@ def test_a_request_does_not_fail_when_a_sync_reverts_a_field_that_is_left_out(te
     team.create(config_map("gate"))
     status = team.when("fix", lambda status: "hold" in status)
     assert (status["phase"], status["hold"]["state"]) == ("Succeeded", "Held"), status["message"]
-    assert "it is not held, and was overwritten" in status["message"]
+    assert "a field that is not held was overwritten" in status["message"]
 
 
 def test_a_new_checksum_does_not_end_a_held_rollback(team):
@@ -97,8 +98,19 @@ def test_a_config_map_with_a_generated_name_is_not_held(team):
     team.propose("alone", **steps(set_color(name), hold="1h"))
     assert "its name is generated" in team.ended("alone")["message"]
     status = held(team, "both", set_color(name), SET_IMAGE)
-    assert status["hold"]["objects"] == [{"step": 1, "state": "Held"}]
+    assert status["hold"]["objects"] == [{"step": 1, "state": "Held", "fields": [IMAGE]}]
     assert not lines(team.get("ConfigMap", name))
+    sync(team, in_git(image=V2))
+    assert outcome(team, "both") == "Persisted"
+    assert "those that were not held" in team.request("both")["status"]["hold"]["message"]
+
+
+def test_the_status_names_the_fields_that_are_left_to_merge(team):
+    sync(team)
+    assert len(held(team, "fix", scale(2), SET_IMAGE)["hold"]["objects"][0]["fields"]) == 2
+    sync(team, in_git(replicas=2))
+    look(team, "fix")
+    team.when("fix", lambda status: status["hold"]["objects"][0]["fields"] == [IMAGE])
 
 
 def test_an_apply_keeps_other_holds_and_warns_of_what_argo_cd_prunes(team):
@@ -177,7 +189,9 @@ def test_a_failed_or_deleted_request_announces_that_its_changes_are_no_longer_he
     sync(team)
     sync(team, config_map())
     team.settled()
-    held(team, "fails", set_color(), FAILING_ROLLOUT, verify={"enabled": True})
+    status = held(team, "fails", set_color(), FAILING_ROLLOUT, verify={"enabled": True})
+    assert status["result"]["note"]["state"].startswith("The hold ends with the request")
+    assert "continues to apply" not in status["message"]
     assert "did not succeed. Unless Git has the change" in announcements(team, "fails")[0]
 
     sync(team, config_map())
@@ -186,7 +200,8 @@ def test_a_failed_or_deleted_request_announces_that_its_changes_are_no_longer_he
     assert "the request was deleted" in announcements(team, "deleted")[0]
 
 
-def test_a_loss_during_the_execution_is_announced(team):
+@pytest.mark.parametrize("phase", ["Succeeded", "Failed"])
+def test_a_loss_during_the_execution_is_announced(team, phase):
     sync(team, config_map())
     gate = "kubectl wait --for=create configmap/gate --timeout=60s"
     team.propose("fix", **steps(set_color(), gate, hold="1h"))
@@ -194,8 +209,13 @@ def test_a_loss_during_the_execution_is_announced(team):
     team.approve("fix")
     team.becomes("ConfigMap", "settings", lines, "to be held")
     team.kubectl("label", "configmap/settings", f"{HELD}-")
+    if phase == "Failed":
+        sync(team, config_map())
     team.create(config_map("gate"))
     assert "a write removed the label" in announcements(team, "fix")[0]
+    status = team.request("fix")["status"]
+    assert status["phase"] == phase
+    assert "See the warnings" not in status["message"]
 
 
 def test_a_change_that_the_rollback_spares_stays_held(team):

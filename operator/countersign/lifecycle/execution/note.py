@@ -65,6 +65,8 @@ def _state_of_changes(
         return restored if progress.rolled_back else result.UNCHANGED, False
     if {*progress.in_effect} <= {*progress.overwritten}:
         return "Another writer has overwritten the change.", True
+    if result.ends_hold(plan, progress):
+        return result.HOLD_ENDS, True
     if is_one_step and not plan.repeatable:
         return "The command has run.", True
     is_whole = is_one_step and progress.has_applied(1)

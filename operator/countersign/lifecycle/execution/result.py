@@ -23,7 +23,7 @@ from countersign.lifecycle.execution.rollback_order import (
 from countersign.lifecycle.execution.status import STOPPED, Ending
 from countersign.operations.model.plan import VALUE_LIMIT, Plan, PlanStep
 from countersign.operations.reverse.outlook import undo_outlook
-from countersign.text.untrusted import clip, clip_before
+from countersign.text.untrusted import clip, clip_before, clip_words
 
 REASONS = {
     "done": "Done",
@@ -38,6 +38,7 @@ COMMAND_FAILED = "CommandFailed"
 NOT_MET = "PreconditionFailed"
 """The reason if a check before the first step has failed."""
 UNCHANGED = "Nothing was changed."
+HOLD_ENDS = "The hold ends with the request, so syncs revert what it has applied."
 NOTHING_LEFT = "Nothing is left to restore"
 _MAYBE_APPLIED = (
     " An earlier attempt may have been applied: check the target, and create a new request if "
@@ -61,8 +62,9 @@ def ending_of(
         verified = (request.verification.enabled and not _unverified(plan, progress)) or None
     else:
         verified = False if progress.failed_verification else None
+    message = outcome_message(request, plan, progress)
     return Ending(
-        outcome_message(request, plan, progress),
+        clip_words(f"{HOLD_ENDS} {message}") if ends_hold(plan, progress) else message,
         attempt,
         reason=failure.reason if failure else REASONS["done"],
         executed=progress.has_applied(len(plan.steps)),
@@ -93,6 +95,15 @@ def outcome_message(request: ApprovalRequest, plan: Plan, progress: ExecutionPro
     )
     causes = (f"Error: {failure.message.rstrip('.')}.", *rollback_errors(plan, progress))
     return clip_before(f"{state} {' '.join(causes)}", _undo_advice(request, plan, progress))
+
+
+def ends_hold(plan: Plan, progress: ExecutionProgress) -> bool:
+    """Whether a failure leaves changes applied that only the request's hold has protected."""
+    if progress.failure is None or progress.kept:
+        return False
+    held = {step.target.uid for step in plan.steps if step.held}
+    applied = {*progress.in_effect} - {*progress.overwritten}
+    return any(plan.steps[index].target.uid in held for index in applied)
 
 
 def success_message(request: ApprovalRequest, plan: Plan, progress: ExecutionProgress) -> str:

@@ -82,12 +82,17 @@ def _warn_at(request: ApprovalRequest, until: datetime) -> datetime:
 
 def _has_marked(request: ApprovalRequest, step: PlanStep) -> bool:
     """Whether the execution has left a hold on a step's target. It may be lost already."""
-    plan = request.status.plan
-    if plan is None or not step.held or request.phase is not Phase.SUCCEEDED:
+    if request.progress is None or not step.held:
         return False
-    changed = (plan.steps[applied.index] for applied in request.changed_steps)
-    own = [other for other in changed if other.target.uid == step.target.uid]
-    return bool(own) and not own[-1].is_deletion
+    own = [
+        other
+        for other in request.steps
+        if other.planned.target.uid == step.target.uid and other.forward and other.forward.changed
+    ]
+    rolled_back = {entry.step for entry in request.progress.rollback}
+    if not own or any(other.index in rolled_back for other in own):
+        return False
+    return not own[-1].planned.is_deletion
 
 
 def _reported(index: int, record: HoldRecord) -> HeldObject:
@@ -96,8 +101,13 @@ def _reported(index: int, record: HoldRecord) -> HeldObject:
         step=index,
         state=cast("HoldState", record.state),
         reason=str(record.cause) if record.cause in set(HoldCause) else None,
-        field=clip(".".join(keys_of(record.path)), _FIELD_LIMIT) or None,
+        field=_field(record.path) or None,
+        fields=tuple(map(_field, record.held_paths[: marks.MAX_FIELDS])) or None,
     )
+
+
+def _field(path: str) -> str:
+    return clip(".".join(keys_of(path)), _FIELD_LIMIT)
 
 
 async def _look(
@@ -116,14 +126,17 @@ async def _look(
     if live is None or live["metadata"]["uid"] != step.target.uid:
         return HoldRecord("Ended", HoldCause.OBJECT_DELETED) if was_held else None
     record, changes = marks.record_on(live, uid), marks.repairs(live)
-    if record == _HELD and (record := _due(request, live, until, executed.now)) != _HELD:
+    if record == _HELD and (due := _due(request, live, until, executed.now)) != _HELD:
+        record = due
         for field, values in marks.ending(live, uid, record).items():
             changes[field] = changes.get(field, {}) | values
     if changes:
         metadata = {**changes, "resourceVersion": live["metadata"]["resourceVersion"]}
         await api.patch(path, {"metadata": metadata}, form=PatchType.MERGE)
     if record is None or record.state not in get_args(HoldState):
-        cause = _why_ended(request) or HoldCause.MARKS_REMOVED
+        cause = _why_ended(request)
+        if cause is None or cause is HoldCause.REQUEST_FAILED:  # A failure would leave a record.
+            cause = HoldCause.MARKS_REMOVED
         return HoldRecord("Ended", cause) if was_held else None
     if record.cause == HoldCause.FIELD_EDITED and await _is_undone(executed):
         return HoldRecord("Ended", HoldCause.UNDONE)

@@ -8,6 +8,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.hold import HeldObject, HoldCause, HoldStatus
 from countersign.api.phase import Phase
 from countersign.schema.models import format_seconds
+from countersign.schema.notices import NOT_HELD
 from countersign.text.untrusted import clip_before
 
 _ENDED = "The hold on {target} has ended"
@@ -19,7 +20,7 @@ _CAUSES: dict[str | None, str] = {
     HoldCause.TOO_LARGE: f"{_ENDED}: its annotations have reached their size limit.",
     HoldCause.OBJECT_DELETED: f"{_ENDED}: the object was deleted, and the change with it.",
     HoldCause.MARKS_REMOVED: f"{_ENDED}: a write removed the label or the annotation of the hold.",
-    HoldCause.REQUEST_FAILED: "Nothing is held, because the request did not succeed.",
+    HoldCause.REQUEST_FAILED: f"{_ENDED}: the request did not succeed.",
     HoldCause.REQUEST_DELETED: "Nothing is held, because the request was deleted.",
     HoldCause.RELEASED: "The hold was ended by {user}.",
     HoldCause.UNDONE: f"{_ENDED}: the change was undone.",
@@ -32,7 +33,6 @@ _WITHOUT_CAUSE = {
     ),
     "Ended": "Nothing is held: the change was undone, or the hold was removed from the object.",
 }
-_PERSISTED = "Git no longer reverts the change, so the hold has ended."
 
 
 def hold_message(request: ApprovalRequest, hold: HoldStatus, problem: str) -> str:
@@ -69,6 +69,17 @@ def _state(request: ApprovalRequest, hold: HoldStatus, *, has_endings: bool) -> 
         subject = "The other changes are" if has_endings else "The change is"
         return f"{subject} held until {until}."
     if hold.objects:
-        return "" if has_endings else _PERSISTED
+        return "" if has_endings else _persisted(request)
     is_failed = request.phase is not Phase.SUCCEEDED
-    return _CAUSES[HoldCause.REQUEST_FAILED] if is_failed else "Nothing is held."
+    return (
+        "Nothing is held, because the request did not succeed." if is_failed else "Nothing is held."
+    )
+
+
+def _persisted(request: ApprovalRequest) -> str:
+    plan = request.status.plan
+    if plan is not None and any(notice.reason == NOT_HELD for notice in plan.all_notices):
+        return (
+            "Git no longer reverts the held fields. It may have reverted those that were not held."
+        )
+    return "Git no longer reverts the change, so the hold has ended."

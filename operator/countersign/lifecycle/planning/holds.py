@@ -28,7 +28,7 @@ from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import FUTURE_UID, ObjectReference
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.parsing.render import on_one_line
-from countersign.schema.notices import MERGE_UNSEEN, Notice
+from countersign.schema.notices import MERGE_UNSEEN, NOT_HELD, Notice
 from countersign.text.untrusted import clip
 
 _COMMAND_LIMIT, _FIELD_LIMIT = 300, 200
@@ -148,7 +148,7 @@ def _gaps(objects: Sequence[ChangedObject]) -> Iterator[Notice]:
         for keys, reason in changed.gaps.items():
             where = field_of(keys, changed.target)
             text = f"The hold cannot keep {where}, so a sync may revert it: {clip(reason, 200)}."
-            yield Notice.of("NotHeld", text, changed.target.described)
+            yield Notice.of(NOT_HELD, text, changed.target.described)
 
 
 def _doubts(request: ApprovalRequest, held: Sequence[ChangedObject]) -> Iterator[Notice]:

@@ -159,7 +159,7 @@ def _describe(name: str, target: ObjectReference, path: str | None) -> Notice:
     return Notice.of(
         "TakesOverHold",
         f"This takes over {field_of(keys_of(path), target)} from the hold of request {name}. When "
-        "this hold ends, that one ends too.",
+        "this hold ends, that one ends too, except after an undo or a rollback.",
         target.described,
     )
 

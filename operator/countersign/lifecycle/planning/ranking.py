@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from countersign.operations.model.plan import MAX_WARNINGS, Plan
-from countersign.schema.notices import MAX_NOTICES, MERGE_UNSEEN, Notice, omission
+from countersign.schema.notices import MAX_NOTICES, MERGE_UNSEEN, NOT_HELD, Notice, omission
 from countersign.text.untrusted import clip_words
 
 _REASONS = (
     *("SideEffect", "RollbackDeletesData"),  # It does more than its changes show.
     *("WillFail", "DoubtfulCheck", "EndsHold", "HeldElsewhere", "ReplicasNotRestored"),
-    *("Autoscaled", "GitOps", "NotHeld", "GitValueUnknown", "Owned"),  # It may not last.
+    *("Autoscaled", "GitOps", NOT_HELD, "GitValueUnknown", "Owned"),  # It may not last.
     *("IncompleteRollback", "TakesOverHold", "NotValidated", "AutoscalerUnknown"),
     *("Helm", MERGE_UNSEEN, "HandedBack", "VerifiedTogether"),
 )

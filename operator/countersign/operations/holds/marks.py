@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import dataclasses
 import re
 from dataclasses import astuple, dataclass
 from datetime import datetime
@@ -19,7 +20,7 @@ CONTROLLERS = (ARGO_CD, "kustomize-controller", "helm-controller")
 """The field managers against which a change can be held."""
 Metadata = dict[str, dict[str, str | None]]
 """The labels and annotations of a merge patch."""
-_MAX_FIELDS, _MAX_BYTES, _MAX_OUTCOMES = 30, 65_536, 16
+MAX_FIELDS, _MAX_BYTES, _MAX_OUTCOMES = 30, 65_536, 16
 _FIELD_COLUMNS, _PARTNER_COLUMNS = 5, 3
 _CORRUPTED = f'"annotations":{{"{HOLD}":"",}}'
 """The policy of 0.3.0 wrote this invalid JSON in place of empty annotations."""
@@ -99,10 +100,10 @@ class Marks:
         """What leaves an object with these marks. Raises ``RejectedError`` if they do not fit."""
         rows = (*map(astuple, self.fields), *map(astuple, self.partners)) if self.fields else ()
         text = "\n".join("\t".join(row) for row in rows)
-        if len(self.fields) > _MAX_FIELDS or len(text.encode()) > _MAX_BYTES:
+        if len(self.fields) > MAX_FIELDS or len(text.encode()) > _MAX_BYTES:
             raise RejectedError(
                 "Unsupported",
-                f"A hold is limited to {_MAX_FIELDS} fields and {_MAX_BYTES // 1024} KiB of values "
+                f"A hold is limited to {MAX_FIELDS} fields and {_MAX_BYTES // 1024} KiB of values "
                 "for each object. Hold a smaller change.",
             )
         label = live["metadata"]["uid"] if text else None
@@ -121,6 +122,7 @@ class HoldRecord:
     state: str
     cause: str = ""
     path: str = ""
+    held_paths: tuple[str, ...] = dataclasses.field(default=(), compare=False)
 
 
 def record_on(live: JsonObject, request: str) -> HoldRecord | None:
@@ -128,8 +130,8 @@ def record_on(live: JsonObject, request: str) -> HoldRecord | None:
 
     The annotation has an entry ``UID=STATE``, which ``UID=CAUSE:PATH`` can follow.
     """
-    if any(field.request == request for field in Marks.on(live).fields):
-        return HoldRecord("Held")
+    if paths := [field.path for field in Marks.on(live).fields if field.request == request]:
+        return HoldRecord("Held", held_paths=tuple(dict.fromkeys(paths)))
     entries = (outcome.partition("=") for outcome in _outcomes(live))
     state, detail, *_ = (*(text for uid, _, text in entries if uid == request), "", "")
     cause, colon, path = detail.partition(":")
