@@ -5287,8 +5287,9 @@ spec:
                         maxLength: 1024
                       needsAttention:
                         type: boolean
-                        description: True if the request has failed, and a change is still applied, a
-                          workload is unhealthy, or either is unknown.
+                        description: True if the request has failed, and a change that did not help is
+                          still applied, a workload has not recovered from the rollback, or either is
+                          unknown.
                         default: false
                       happened:
                         type: string

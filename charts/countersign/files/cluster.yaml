@@ -6695,8 +6695,8 @@ spec:
                       needsAttention:
                         default: false
                         description: True if the request has failed, and a change
-                          is still applied, a workload is unhealthy, or either is
-                          unknown.
+                          that did not help is still applied, a workload has not recovered
+                          from the rollback, or either is unknown.
                         type: boolean
                       state:
                         description: The state that the request has left.

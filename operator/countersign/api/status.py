@@ -184,8 +184,8 @@ class ResultNote(LeanModel):
     state: str = Field(description="The state that the request has left.", max_length=VALUE_LIMIT)
     needs_attention: bool = Field(
         default=False,
-        description="True if the request has failed, and a change is still applied, a workload "
-        "is unhealthy, or either is unknown.",
+        description="True if the request has failed, and a change that did not help is still "
+        "applied, a workload has not recovered from the rollback, or either is unknown.",
     )
     happened: str = Field(
         default="", description="After a failure: what happened.", max_length=VALUE_LIMIT

@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import MOVING, Phase
 from countersign.api.signature import Signature
-from countersign.client.api import Client, Person, Tier, gather
+from countersign.client.api import Client, Person, Tier, gather, read_or_none
 from countersign.client.proposals import denied_like
 from countersign.cluster.connection import Call
-from countersign.cluster.interface import ObjectPath
+from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.kinds import built_in
 from countersign.errors import ApiError, StaleError
 from countersign.operations.model.plan import PlanStep
@@ -93,6 +93,22 @@ async def missing_role(client: Client, tier: Tier) -> str:
         f"approve {known} risk, but not {tier.risk}" if known else f"not approve {tier.risk} risk"
     )
     return f"you may {rejection}; that requires the role {APPROVER_ROLE}{tier.risk}"
+
+
+async def approvable(
+    client: Client, requests: Iterable[ApprovalRequest], person: Person
+) -> list[ApprovalRequest]:
+    """Return the requests that lack an approval that the user can give."""
+    wanted = [request for request in requests if objection(request, person) is None]
+    allowed = await client.may_sign(set(map(tier_of, wanted)))
+    return [request for request in wanted if tier_of(request) in allowed]
+
+
+async def to_sign(client: Client, items: Sequence[JsonObject], person: Person) -> list[JsonObject]:
+    """Like ``approvable``, for requests as the API server returns them."""
+    requests = await approvable(client, filter(None, map(read_or_none, items)), person)
+    uids = {request.metadata.uid for request in requests}
+    return [item for item in items if item["metadata"].get("uid") in uids]
 
 
 def objection(request: ApprovalRequest, person: Person) -> str | None:

@@ -41,7 +41,7 @@ class ClientError(CountersignError):
     ``hint`` suggests a command. The web UI has buttons instead, and shows only ``problem``.
     """
 
-    def __init__(self, problem: str, *, hint: str = "") -> None:
+    def __init__(self, problem: str = "", *, hint: str = "") -> None:
         super().__init__(f"{problem} {hint}" if hint else problem)
         self.problem = problem
 

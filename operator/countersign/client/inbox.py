@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.client.api import Client, Person, gather
-from countersign.client.approvers import METADATA_ONLY, objection, tier_of
+from countersign.client.approvers import METADATA_ONLY, approvable
 from countersign.client.permitted import PermittedReader
 from countersign.client.playbooks import incident_of
 from countersign.cluster.interface import ObjectPath
@@ -28,9 +28,7 @@ class Inbox:
 
 async def inbox_of(client: Client, requests: Iterable[ApprovalRequest], person: Person) -> Inbox:
     """Select the requests that lack an approval that the user can give. Raises ``ApiError``."""
-    wanted = [request for request in requests if objection(request, person) is None]
-    allowed = await client.may_sign(set(map(tier_of, wanted)))
-    waiting = [request for request in wanted if tier_of(request) in allowed]
+    waiting = await approvable(client, requests, person)
     with_incident = await _with_incident(PermittedReader(client), waiting)
     waiting.sort(key=lambda request: _urgency(request, has_incident=request.key in with_incident))
     return Inbox(waiting, with_incident)

@@ -12,7 +12,7 @@ from datetime import datetime
 from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.evidence.changed_workloads import ChangedWorkload, is_created_since
-from countersign.evidence.diagnosis.symptoms import cannot_start
+from countersign.evidence.symptoms import cannot_start
 
 _PRESENT = (
     "the new pods cannot start",

@@ -21,11 +21,11 @@ from countersign.evidence.changed_workloads import (
     is_followed_drain,
     pod_spec_digest,
 )
-from countersign.evidence.diagnosis.symptoms import reasons_to_look_up, with_causes
 from countersign.evidence.effect import Effect, effect_of
 from countersign.evidence.health import Health, health_of
 from countersign.evidence.history import Period, with_poll
 from countersign.evidence.services import ServiceSnapshot, service_health
+from countersign.evidence.symptoms import reasons_to_look_up, with_causes
 from countersign.evidence.waits import matching
 from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.bases.stamp import path_of

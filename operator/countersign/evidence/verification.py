@@ -16,7 +16,6 @@ from countersign.evidence.changed_workloads import ChangedWorkload, changed_work
 from countersign.evidence.completion import completion_of, interruption_of
 from countersign.evidence.diagnosis.causes import diagnose, readable_pods
 from countersign.evidence.diagnosis.next_step import NextStep, continuation, deleting_pods
-from countersign.evidence.diagnosis.symptoms import cannot_start
 from countersign.evidence.effect import effect_of
 from countersign.evidence.forced_rollback import blocking_pods, deletion_of_blocking_pods
 from countersign.evidence.health import CRASH_LOOP_RESTARTS, is_released
@@ -25,6 +24,7 @@ from countersign.evidence.indirect_effects import IndirectEffects
 from countersign.evidence.new_pods import WorkloadPods
 from countersign.evidence.pod_state import crashes
 from countersign.evidence.position import Position
+from countersign.evidence.symptoms import cannot_start
 from countersign.evidence.verdicts import progress_of, with_advice
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.outcome import Outcome, Progress, StepContext

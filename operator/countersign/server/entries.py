@@ -54,7 +54,7 @@ def entry(request: ApprovalRequest, *, has_incident: bool = False) -> Entry:
 
 
 def _tags(request: ApprovalRequest, view: RequestView, now: datetime) -> Iterator[Tag]:
-    if warnings := len(view.warnings) + len(view.marks):
+    if warnings := view.warning_count + len(view.marks):
         yield Tag(count(warnings, "{count} warning", "{count} warnings"), "warn alert")
     if any(block.reason == SUSPENDED for block in request.blocks):
         yield Tag(page_text("Suspended"), "bad")

@@ -14,7 +14,7 @@ from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.kinds import built_in
 from countersign.cluster.objects import listed, number, part, selector_query
 from countersign.errors import ApiError
-from countersign.evidence.diagnosis.symptoms import symptom
+from countersign.evidence.symptoms import symptom
 from countersign.operations.model.target import ObjectReference
 from countersign.text.untrusted import clip
 

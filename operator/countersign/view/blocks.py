@@ -42,6 +42,8 @@ def _outlook(request: ApprovalRequest) -> Phrase:
         return Phrase("The request expires before the freeze ends.")
     if not request.status.missing_signatures:
         return Phrase("It needs no more approvals, and runs once nothing blocks it.")
+    if all(block.override_groups for block in request.blocks):
+        return Phrase("With such an approval, it can run at once. With any other, it waits.")
     return Phrase("An approval given now counts, and takes effect once nothing blocks the request.")
 
 

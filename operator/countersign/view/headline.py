@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import ConditionType
@@ -24,7 +25,7 @@ def headline(request: ApprovalRequest, view: RequestView, language: Language = E
         unchanged = language.word(Phrase("Nothing was changed."))
         return Headline("", language.sentences((unchanged, message)))
     if request.phase.terminal:
-        return _later_news(request, language) or _result(request, language)
+        return _outcome(request, language)
     failure = request.progress.failure if request.progress else None
     alarms = [Phrase("{name} is scaled to 0 replicas.").of(name=n) for n in _without_pods(request)]
     if failure is not None and request.is_rolling_back:
@@ -72,7 +73,13 @@ def _later_news(request: ApprovalRequest, language: Language) -> Headline | None
 def failure_note(request: ApprovalRequest, language: Language = ENGLISH) -> Headline | None:
     """Return the result of an execution that failed or was stopped, if it is stored in parts."""
     result = request.status.result
-    return _result(request, language) if result and result.note and result.note.happened else None
+    return _outcome(request, language) if result and result.note and result.note.happened else None
+
+
+def _outcome(request: ApprovalRequest, language: Language) -> Headline:
+    """Later news replaces the state and the advice, but not what has happened."""
+    result, news = _result(request, language), _later_news(request, language)
+    return replace(news, details=result.details) if news else result
 
 
 def _result(request: ApprovalRequest, language: Language) -> Headline:

@@ -305,6 +305,8 @@ class RequestView:
     warnings: tuple[str, ...] = ()
     """The warning that the request did not help, the loss of data, and ``plan_warnings``."""
     notices: tuple[Notice, ...] = ()
+    warning_count: int = 0
+    """The number of ``notices``, including those that the plan only counts."""
     plan_warnings: tuple[str, ...] = ()
     """The ``notices`` with their commands, for interfaces that have only text."""
     unknown: tuple[str, ...] = ()

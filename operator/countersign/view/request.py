@@ -79,6 +79,7 @@ def view_of(
         reported_steps=() if request.is_single_action else steps,
         warnings=(*bad_news, *map(language.word, _data_loss(plan, language)), *warnings),
         notices=notices,
+        warning_count=len(notices) + (plan.more_notices or 1) - 1,  # One notice counts the others.
         plan_warnings=warnings,
         unknown=tuple(map(language.word, _unknown(plan, language))),
         impact=tuple(_impact(radius, language)),

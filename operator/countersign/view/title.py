@@ -11,6 +11,7 @@ from countersign.operations.impact.dangerous_changes import dangers_of_step, sev
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.parsing.render import action_text, on_one_line
 from countersign.view.changes.net import object_lines
+from countersign.view.model import Rank
 
 MOST_NAMES = 2
 _BOTH, _NAMED, _LONGEST_FIELDS = 2, 3, 45
@@ -62,7 +63,7 @@ def titled_steps(plan: Plan) -> Sequence[PlanStep]:
     steps = _changing(plan)
     if len(steps) == 1 or _are_alike(plan, steps) or (plan.is_ordered and len(steps) == _BOTH):
         return steps
-    return [max(steps, key=_significance)]
+    return [max(steps, key=lambda step: _significance(step, steps))]
 
 
 def _changing(plan: Plan) -> list[PlanStep]:
@@ -77,10 +78,13 @@ def _are_alike(plan: Plan, steps: Sequence[PlanStep]) -> bool:
     return differ and all(other == first for other in others)
 
 
-def _significance(step: PlanStep) -> tuple[bool, int, bool, int]:
-    is_main = not step.operation.is_supporting
-    danger = severity(dangers_of_step(step))
-    return bool(step.deletes), danger, is_main, step.risk.rank if step.risk else 0
+def _significance(step: PlanStep, steps: Sequence[PlanStep]) -> tuple[int, ...]:
+    scaling = [other for other in steps if other.replicas and other.described == step.described]
+    stays_at_zero = step.scales_to_zero and all(last is step for last in scaling[-1:])
+    is_main, danger = not step.operation.is_supporting, severity(dangers_of_step(step))
+    rank = object_lines([step], ENGLISH, {})[0].rank if step.operation.writes_fields else max(Rank)
+    risk = step.risk.rank if step.risk else 0
+    return bool(step.deletes), danger, stays_at_zero, is_main, risk, -rank
 
 
 def _plan_title(plan: Plan, language: Language) -> str:
@@ -94,7 +98,7 @@ def _plan_title(plan: Plan, language: Language) -> str:
     if len(titled) > 1:
         second = _lowered(step_title(titled[1], language))
         return language.word(Phrase("{first}, then {second}").of(first=text, second=second))
-    more = Phrase("{title}, and {count} more")
+    more = Phrase("{title}, and {count} more object", "{title}, and {count} more objects")
     if plan.is_ordered:
         if count and (by_fields := _by_fields(steps, language)):
             return language.word(by_fields)

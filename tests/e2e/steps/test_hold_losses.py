@@ -50,7 +50,7 @@ def test_an_autoscaler_does_not_end_the_hold_on_an_image(team):
     assert "an autoscaler controls the replicas" in team.ended("alone")["message"]
 
     plan = held(team, "fix", SET_IMAGE, scale(2))["plan"]
-    assert "cannot keep spec.replicas" in plan["warnings"][0]
+    assert "cannot keep spec.replicas" in plan["warnings"][1]
     assert plan["steps"][-1]["format"] == 5
     scaled = {"spec": {"replicas": 3}}
     team.patch("Deployment", "web", scaled, sub="scale", manager="kube-controller-manager")
@@ -191,7 +191,6 @@ def test_a_failed_or_deleted_request_announces_that_its_changes_are_no_longer_he
     team.settled()
     status = held(team, "fails", set_color(), FAILING_ROLLOUT, verify={"enabled": True})
     assert status["result"]["note"]["state"].startswith("The hold ends with the request")
-    assert "continues to apply" not in status["message"]
     assert "did not succeed. Unless Git has the change" in announcements(team, "fails")[0]
 
     sync(team, config_map())

@@ -132,4 +132,4 @@ async def test_a_reverted_value_fails_even_if_it_looks_like_a_timestamp(value):
     harness.later(5, sync, path)
     await harness.reconcile()
     assert harness.phase is Phase.FAILED
-    assert "data.limit was changed back by kustomize-controller" in harness.message
+    assert "data.limit was changed again by kustomize-controller" in harness.message

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from countersign.evidence.diagnosis.symptoms import symptom
+from countersign.evidence.symptoms import symptom
 from tests.support.for_each import for_each
 
 Json = dict[str, Any]

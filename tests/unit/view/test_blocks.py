@@ -32,3 +32,7 @@ def test_a_request_that_expires_first_is_not_promised_to_run() -> None:
 
 def test_only_a_pending_request_with_blocks_has_sentences() -> None:
     assert sentences("Executing") == sentences(blocks=[]) == ()
+
+
+def test_an_approval_that_overrides_every_block_is_not_promised_to_wait() -> None:
+    assert "it can run at once" in sentences(blocks=[FREEZE_BLOCK])[-1]

@@ -85,7 +85,7 @@ def test_what_needs_a_closer_look_comes_first() -> None:
         ("spec.replicas", "3", "0", "no pods"),
         ("spec.replicas", "3", "10", None),
         ("spec.template.spec.hostNetwork", None, "true", "of the node"),
-        ("spec.template.spec.hostNetwork", "true", None, "can change the privileges"),
+        ("spec.template.spec.hostNetwork", "true", None, "can change privileges"),
         ("spec.volumes[x].hostPath.path", None, "/", "files on the node"),
         ("rules[0].verbs", '["get"]', '["*"]', "wildcard"),
         ("data[nginx.conf]", "a", "b", None),

@@ -59,7 +59,7 @@ def test_the_most_dangerous_change_comes_first(pod, alarm):
 
 def test_the_title_names_the_most_dangerous_object():
     request = with_steps(creation("web", "Service", type="NodePort"), creation("p", pod=PRIVILEGED))
-    assert view_of(request).title == "Create Deployment p, and 1 more"
+    assert view_of(request).title == "Create Deployment p, and 1 more object"
 
 
 def test_a_workload_without_replicas_starts_no_pods():

@@ -43,6 +43,12 @@ CUT = patch(*(pod(resources={"limits": {"memory": size}}) for size in ("512Mi", 
     ("planned", "expected"),
     [
         (CUT, ["memory limit 512Mi → 64Mi"]),
+        (patch(pod(), pod(image="web:2")), ["image tag 1 → 2"]),
+        (patch(pod(), pod(image="other/web:1")), ["image web:1 → other/web:1"]),
+        (
+            patch(pod(args=["-v", "--auth=oidc"]), pod(args=["-v", "--auth=none"])),
+            ["args: --auth=oidc → none"],
+        ),
         (patch(env(A="a"), env()), ["env A removed (was a)"]),
         (patch(env(), env(PASSWORD="hunter2-hunter2")), ["env PASSWORD set to (hidden)"]),
         (patch(pod(livenessProbe=PROBE), pod()), ["livenessProbe removed"]),
@@ -83,8 +89,8 @@ def test_a_file_shows_its_changed_lines_only_with_the_old_text():
     new = old.replace("option70 on", "option70 off")
     planned = patch({"data": {"conf": old}}, {"data": {"conf": new}}, "ConfigMap")
     request, known = with_steps(planned), {planned["target"]["uid"]: {"data.conf": old}}
-    assert lines(request, old_values=known) == ["conf: option70 on → option70 off"]
-    assert lines(request) == ["conf (hidden) → (99 lines)"]
+    assert lines(request, old_values=known) == ["conf: option70 on → off"]
+    assert lines(request) == ["conf replaced (99 lines). The old text is hidden: read the new one."]
 
 
 def test_every_interface_leads_with_the_danger_and_counts_the_rest():
@@ -110,3 +116,14 @@ def test_the_loss_of_a_claim_is_stated_once():
     text = plain(details(with_steps(planned, pods=0), NOW))
     assert text.count("data") == 1
     assert "Restarts no pods" not in text
+
+
+@for_each(("before", "after"), [("30s", "30ms"), ("90", "0"), ("5", "500"), ("keep", "drop")])
+def test_a_large_change_precedes_slight_ones(before, after):
+    request = with_steps(patch(env(A="10", Z=before), env(A="12", Z=after)))
+    assert lines(request) == [f"env Z {before} → {after}", "env A 10 → 12"]
+
+
+def test_the_title_names_a_workload_that_stays_without_pods():
+    other = patch(env(), env(A="1"), name="cart")
+    assert view_of(sequence(other, scale(3, 0), other)).title.startswith("Scale web from 3 to 0")

@@ -45,7 +45,10 @@ def memory(after):
     [
         ([scale("web", 3, 5)], "Scale web from 3 to 5 replicas"),
         ([scale("web", 3, 5) | {"changes": []}], "Scale web to 5 replicas"),
-        ([scale("web", 3, 5), scale("db", 1, 5)], "Scale web from 3 to 5 replicas, and 1 more"),
+        (
+            [scale("web", 3, 5), scale("db", 1, 5)],
+            "Scale db from 1 to 5 replicas, and 1 more object",
+        ),
         (
             [scale("web", 5, 5) | {"changes": []}, scale("db", 1, 5)],
             "Scale db from 1 to 5 replicas",

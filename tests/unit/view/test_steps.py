@@ -95,7 +95,7 @@ def labels(request):
         (
             (scale(3, 2), scale(2, 0), setting()),
             5,
-            "Change mode of app, and 2 more steps",
+            "Scale web from 2 to 0 replicas, and 2 more steps",
             "Removes 3 pods. Affects 5 existing pods in total.",
         ),
         (

@@ -16,7 +16,8 @@ from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import listed, part
 from countersign.cluster.pods import Workload
 from countersign.errors import ApiError, RejectedError
-from countersign.evidence.diagnosis.symptoms import (
+from countersign.evidence.reading import pods_of
+from countersign.evidence.symptoms import (
     describe_event,
     describe_pod,
     is_about_workload,
@@ -24,7 +25,6 @@ from countersign.evidence.diagnosis.symptoms import (
     shorten,
     symptom,
 )
-from countersign.evidence.reading import pods_of
 from countersign.operations.model.affected_pods import PodSearch
 from countersign.operations.model.plan import PlanStep
 

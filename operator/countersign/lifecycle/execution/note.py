@@ -27,6 +27,8 @@ def note_of(
     changes, is_left = _state_of_changes(plan, progress, failure)
     state, *workloads = result.workload_states(plan, progress) or (changes,)
     steps = result.step_states(plan, progress) if len(plan.steps) > 1 else (changes,)
+    if progress.kept and {*progress.possibly_applied} - {*progress.rolled_back} <= {*progress.kept}:
+        is_left, steps = False, () if len(plan.steps) == 1 else steps  # The state has the gain.
     events = (_event(plan, progress, failure), *steps, *workloads)
     cause = failure.diagnosis.cause if failure.diagnosis else failure.message
     advice = dict.fromkeys((*_advice(request, plan, progress, failure), *holds))
@@ -84,7 +86,6 @@ def _event(plan: Plan, progress: ExecutionProgress, failure: Failure) -> str:
     by_reason = {
         STOPPED: "The request was stopped.",
         OUTCOME_UNKNOWN: "The outcome could not be determined.",
-        result.REASONS["underway"]: "The change did not complete in time.",
     }
     is_later = progress.failed_verification or failure.step is None
     return by_reason.get(failure.reason) or (

@@ -38,7 +38,7 @@ COMMAND_FAILED = "CommandFailed"
 NOT_MET = "PreconditionFailed"
 """The reason if a check before the first step has failed."""
 UNCHANGED = "Nothing was changed."
-HOLD_ENDS = "The hold ends with the request, so syncs revert what it has applied."
+HOLD_ENDS = "The hold ends with the request, so syncs revert the fields that it held."
 NOTHING_LEFT = "Nothing is left to restore"
 _MAYBE_APPLIED = (
     " An earlier attempt may have been applied: check the target, and create a new request if "

@@ -17,7 +17,7 @@ from countersign.notifications.summary import marks_of
 from countersign.operations.model.roles import EXECUTOR
 from countersign.operations.objects.secrets import without_secrets
 from countersign.parsing.render import on_one_line
-from countersign.schema.resources import SIGNATURES_MISSING
+from countersign.schema.resources import DECIDING, SIGNATURES_MISSING
 from countersign.text.untrusted import clip, one_line
 from countersign.view.approvals import actor, counted_approvals
 from countersign.view.blocks import block_sentences, message_repeats_blocks
@@ -163,7 +163,9 @@ def conditions(message: Notification, language: Language) -> Iterator[ChatLine]:
 def only_lacks_approvals(message: Notification) -> bool:
     """Whether it asks for approval, and nothing else blocks it, such as an emergency stop."""
     approved = message.approval_request.status.condition(ConditionType.APPROVED)
-    return asks_for_approval(message) and bool(approved and approved.reason == SIGNATURES_MISSING)
+    return asks_for_approval(message) and bool(
+        approved and approved.reason in (SIGNATURES_MISSING, DECIDING)
+    )
 
 
 def _approvals(message: Notification, view: RequestView, language: Language) -> tuple[str, ...]:

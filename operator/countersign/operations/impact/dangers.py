@@ -197,7 +197,7 @@ RULES = (
     _privilege(
         "Access",
         lambda field: field.changes_access,
-        Phrase("This can change the privileges or Secrets that pods have."),
+        Phrase("This can change privileges, or which Secrets are used."),
         Phrase("Can change the privileges or Secrets that {name} has."),
     ),
     Rule(

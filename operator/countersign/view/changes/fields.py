@@ -1,19 +1,20 @@
-"""Names, ranks and words the change of one field: ``memory limit 512Mi → 64Mi``."""
+"""Names and words the change of one field: ``memory limit 512Mi → 64Mi``."""
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import groupby, pairwise
 from os.path import commonprefix
 
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import DangerousChange
-from countersign.operations.objects.quantities import amount
 from countersign.operations.objects.secrets import HIDDEN
-from countersign.text.untrusted import clip, escape
+from countersign.text.untrusted import clip_words, escape
+from countersign.view.changes.ranks import field_rank, setting_rank, tag_of
 from countersign.view.changes.rows import compare_lines, has_several_lines, unless_hidden
 from countersign.view.model import NetLine, Rank
 
@@ -31,11 +32,8 @@ _NAMES = (
     (r"(?:data|binaryData|stringData)[.\[](.*?)\]?", r"\1"),
     (r"(?:securityContext|strategy\.rollingUpdate)\.(.*)", r"\1"),
 )
+_KEY = re.compile(r"[^\s:=]+\s*[\s:=]\s*")
 _SPEC = re.compile(r"^(?:spec\.(?:jobTemplate\.spec\.)?(?:template\.spec\.)?|\.)")
-_METADATA = re.compile(r"(?:spec\.[\w.]*)?metadata\.(?:labels|annotations)")
-_SETTING = re.compile(r"^(?:data|binaryData|stringData)\b|\.env\[|\.image$")
-_CAPACITY = re.compile(r"[rR]eplicas$|\.resources\.")
-_CONNECTION = re.compile(r"(?i)host|url|addr|endpoint|dsn|(?<![a-z])port|auth|tls|ssl|://")
 
 
 @dataclass
@@ -84,31 +82,43 @@ def field_lines(history: FieldHistory, name: str, language: Language) -> Iterato
         for before, after in pairwise(texts):
             yield from _changed_lines(name, before, after, language)
         return
+    if history.is_command and not history.dangers and all(arguments := [*map(_arguments, values)]):
+        for before, after in pairwise(arguments):
+            lines = sorted(
+                _changed_lines(name, before, after, language), key=lambda line: line.order
+            )
+            yield from (replace(line, rank=Rank.DANGER) for line in lines)
+        return
     text = _worded(name, values, language, is_command=history.is_command)
+    repositories = {image.removesuffix(tag_of(image)) for image in texts}
+    if history.path.endswith(".image") and texts == values and len(repositories) == 1:
+        text = _worded(f"{name} tag", list(map(tag_of, texts)), language, is_command=False)
     worst = max(history.dangers.values(), key=lambda danger: danger.severity, default=None)
+    mark = worst.rule.note if worst else None
+    if mark and values[0] is not None and values[0] == values[-1]:
+        mark = Phrase("Between the steps: {note}").of(note=mark)
     yield NetLine(
         text,
-        Rank.DANGER if history.is_dangerous else _rank(history.path, name, values),
-        mark=language.word(worst.rule.note) if worst else "",
+        Rank.DANGER
+        if history.is_dangerous
+        else field_rank(history.path, name, values[0], values[-1]),
+        mark=language.word(mark) if mark else "",
         severity=worst.severity if worst else 0,
         field=name,
         is_removal=values[0] is not None and values[-1] is None,
     )
 
 
-def _rank(path: str, name: str, values: Sequence[str | None]) -> Rank:
-    before, after = values[0], values[-1]
-    if _METADATA.match(path):
-        return Rank.METADATA if before is None or "annotations" in path else Rank.CHANGE
-    if after is None:
-        return Rank.REMOVAL
-    if _SETTING.search(path):
-        if _CONNECTION.search(f"{name} {after[:_WIDTH]}"):
-            return Rank.CHANGE if before is None else Rank.BEHAVIOR
-        return Rank.ADDITION if before is None else Rank.CHANGE
-    old, new = amount(before or ""), amount(after)
-    grows_a_little = _CAPACITY.search(path) and old and new and old < new <= 2 * old
-    return Rank.ADDITION if grows_a_little else Rank.BEHAVIOR
+def _arguments(value: str | None) -> str:
+    """Return a command with one argument in each line; empty if a line could not show one whole."""
+    try:
+        words = json.loads(value or "")
+    except ValueError:
+        return ""
+    is_plain = isinstance(words, list) and all(
+        isinstance(word, str) and word.isprintable() and 0 < len(word) <= _WIDTH for word in words
+    )
+    return "\n".join(words) if is_plain else ""
 
 
 def _changed_lines(name: str, before: str, after: str, language: Language) -> Iterator[NetLine]:
@@ -127,11 +137,14 @@ def _changed_lines(name: str, before: str, after: str, language: Language) -> It
         for pair in zip(old, new, strict=True):
             bare = [text.strip() for text in pair]
             shown = _differing(list(map(repr, pair)) if bare[0] == bare[1] else bare)
+            key = _KEY.match(bare[0])
+            if key and shown == bare and bare[1].startswith(key[0]):
+                shown = [bare[0], bare[1].removeprefix(key[0])]
             yield _text_line(name, " → ".join(short_value(text, language) for text in shown), pair)
 
 
 def _text_line(name: str, shown: str, texts: Sequence[str], *, gone: bool = False) -> NetLine:
-    rank = Rank.BEHAVIOR if _CONNECTION.search(shown) else Rank.CHANGE
+    rank = setting_rank("", texts[0] if len(texts) > 1 else "", texts[-1])
     if all(re.match(r"\s*(#|//|$)", text) for text in texts):
         rank = Rank.METADATA
     elif gone:
@@ -151,6 +164,9 @@ def _worded(
         case [str(before), None]:
             text = REMOVED if before.startswith(HIDDEN) else Phrase("{field} removed (was {value})")
             return language.word(text.of(field=name, value=shown[0]))
+        case [str(before), str(after)] if before.startswith(HIDDEN) and "\n" in after.strip():
+            unknown = Phrase("{field} replaced {lines}. The old text is hidden: read the new one.")
+            return language.word(unknown.of(field=name, lines=shown[1]))
         case _:
             return f"{name} {' → '.join(shown)}"
 
@@ -161,7 +177,9 @@ def _differing(values: Sequence[str | None]) -> Sequence[str | None]:
     if len(texts) < len(values) or max(map(len, texts)) <= _WIDTH:
         return values
     for _ in ("beginning", "end"):
-        cut = len(commonprefix(texts)) - _CONTEXT  # noqa: RUF071 - these are not paths
+        common = commonprefix(texts)  # noqa: RUF071 - these are not paths
+        boundary = re.compile(r"\W").search(common, max(len(common) - _CONTEXT, 0))
+        cut = boundary.start() if boundary and len(common) > _CONTEXT else len(common) - _CONTEXT
         texts = [(f"…{text[cut:]}" if cut > 1 else text)[::-1] for text in texts]
     return texts
 
@@ -175,4 +193,4 @@ def short_value(value: str | None, language: Language, *, is_command: bool = Fal
     if is_command:
         return language.word(UNSHOWN_COMMAND) if len(value) > LONGEST_COMMAND else escape(value)
     text = escape((unless_hidden(value, language) or "")[: _WIDTH + 1])
-    return clip(text if text and text == text.strip() else f'"{text}"', _WIDTH)
+    return clip_words(text if text and text == text.strip() else f'"{text}"', _WIDTH)

@@ -38,13 +38,14 @@ from countersign.view.model import NetChange, NetLine, NetObject, Rank
 COMMAND = re.compile(r"(.*[cC]ontainers\[[^\]]*\])\.(command|args)")
 TASKS = ("Pod", "Job", "CronJob")
 """New objects of these kinds exist for their command."""
-_ROWS, _COLUMNS = 18, 44
+_ROWS, _COLUMNS = 16, 37
 """What fits below the title on a phone. That also fits into a terminal of 24 lines."""
 _MOST_VALUES = 3
 _WORST = len(RULES) + 1
 _PROBE = re.compile(rf"{CONTAINER.pattern}\.\w+Probe(?=\.)")
 _PARTS = ((CONTAINER, (".image",)), (_PROBE, (".port", ".command")))
 """Parts that are added or removed as a whole, with the fields of which they must have one."""
+_TEXT = re.compile(r"\.env\[|\.resources\.|metadata\.(?:labels|annotations)")
 _BOOKKEEPING = (NEW_OBJECT, "metadata.generation", f"metadata.annotations[{LAST_APPLIED}]")
 
 
@@ -155,7 +156,7 @@ def _field_changes(step: PlanStep) -> Iterator[Change]:
         elif not (operation.in_words(change) or change.field in _BOOKKEEPING):
             is_emptied = change.before == EMPTIED and change.after in ("{}", "[]")
             if not is_emptied:
-                yield without_quotes(step, change)
+                yield without_quotes(step, change, is_text=bool(_TEXT.search(change.field)))
 
 
 def _histories(steps: Sequence[PlanStep], old_values: Mapping[str, str]) -> list[FieldHistory]:

@@ -86,13 +86,13 @@ def _new_object(step: PlanStep) -> str:
     return "" if hides else step.operation.manifest
 
 
-def without_quotes(step: PlanStep, change: Change) -> Change:
+def without_quotes(step: PlanStep, change: Change, *, is_text: bool = False) -> Change:
     """Remove the quotes that distinguish a string from other JSON values, if it is clearly text."""
     if not step.operation.is_free_form:  # Others do not quote their values.
         return change
     before, after = unquoted(change.before), unquoted(change.after)
     is_file = is_data(step.target.kind, "".join(keys_of(change.field)[:1]))
-    if is_file or has_several_lines(before, after):
+    if is_text or is_file or has_several_lines(before, after):
         return change.model_copy(update={"before": before, "after": after})
     return change
 

@@ -72,6 +72,8 @@ async def test_each_interface_offers_the_undo_once_and_in_its_own_way():
     agent = answers.summary(request).message
     assert agent.endswith(f"To undo it: undo_request with name {request.key}")
     assert command not in agent
+    undone = request.with_status(request.status.model_copy(update={"undone_by": "back"}))
+    assert answers.summary(undone).message.startswith("Undone by back.\nWhat happened")
 
 
 @pytest.mark.parametrize("seconds", [0, 40])

@@ -24,7 +24,7 @@ from countersign.cli.plugin.output.lines import (
     risk,
     sentences,
 )
-from countersign.cli.plugin.output.plans import net_lines, plan_body, plan_lines
+from countersign.cli.plugin.output.plans import net_lines, plan_body, plan_lines, warning_count
 from countersign.client.api import command_name, connection_options
 from countersign.client.playbooks import Links, links_of
 from countersign.client.targets.holds import can_end_hold
@@ -102,6 +102,7 @@ def confirmation(
     yield from signatures(request)
     yield line()
     yield from _top(request, view)
+    yield from warning_count(view)
     yield from notice(known)
 
 
@@ -154,6 +155,8 @@ def summary(
     """What is requested and planned: what approvers read before they decide."""
     view = view_of(request, old_values=old_values, origins=origins)
     yield from _top(request, view)
+    if is_only_planned(request):
+        yield from warning_count(view)
     yield line()
     yield from _facts(request, view, now, links)
 

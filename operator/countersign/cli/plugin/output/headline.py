@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.phase import Phase
 from countersign.cli.plugin.output.lines import Line, line, sentences
 from countersign.client.api import command_name
 from countersign.schema.notices import UNDO
@@ -13,7 +14,9 @@ from countersign.view.model import Headline
 
 def headline_lines(request: ApprovalRequest, headline: Headline) -> Iterator[Line]:
     """Only the alarm is red. The command for an undo has the user's connection options."""
-    if headline.alarm or headline.text or headline.caution:
+    if request.phase in (Phase.DENIED, Phase.CANCELLED) and not headline.details:
+        yield line(headline.text, hang=2)  # A command in a user's comment is not our advice.
+    elif headline.alarm or headline.text or headline.caution:
         alarm = (headline.alarm and f"{headline.alarm} ", "bold red")
         yield sentences(alarm, headline.text and f"{headline.text} ", (headline.caution, "yellow"))
     for label, text in headline.details:

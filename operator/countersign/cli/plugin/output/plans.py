@@ -24,6 +24,12 @@ def net_lines(net: NetChange) -> Iterator[Line]:
         yield indented("  ", net.more)
 
 
+def warning_count(view: RequestView, indent: str = "") -> Iterator[Line]:
+    """Point to the warnings, which can be several screens away."""
+    if count := view.warning_count:
+        yield line(indent, (f"The plan has {count} warning{'s' * (count > 1)}.", "yellow"))
+
+
 def plan_lines(request: ApprovalRequest, view: RequestView, now: datetime) -> Iterator[Line]:
     """The plan. Warnings come last, so that they are still on the screen after a long diff."""
     plan = request.status.plan

@@ -153,6 +153,7 @@ def _about(item: JsonObject, *, is_inbox: bool) -> Iterator[Line]:
 
 def _inbox_lines(item: JsonObject) -> list[Line]:
     """The title and the dangers, as in the web UI; empty if the request cannot be read."""
+    from countersign.cli.plugin.output.plans import warning_count
     from countersign.client.api import read_or_none
     from countersign.view.request import view_of
 
@@ -160,7 +161,7 @@ def _inbox_lines(item: JsonObject) -> list[Line]:
         return []
     view = view_of(request)
     dangers = [indented("  ", (view.dangers, "bold red"))] if view.dangers else []
-    return [summary(view.title), *dangers]
+    return [summary(view.title), *dangers, *warning_count(view, "  ")]
 
 
 def _condition(item: JsonObject, kind: str) -> JsonObject:

@@ -156,6 +156,8 @@ def _join(reason: str, message: object) -> str:
     """Add a message of Kubernetes. Its cause is at its end, so that is what is kept."""
     if not message:
         return reason
+    if reason in (pod_state.UNSCHEDULABLE, "FailedScheduling"):  # Here, the cause comes first.
+        message = str(message).partition(" preemption: ")[0]
     return f"{reason}: {shorten(without_secrets(str(message)), _MESSAGE_LIMIT)}"
 
 
