@@ -67,7 +67,7 @@ kubectl --context=alice patch approval restart-web --type=merge \\
 
 def failing_repair(replicas: int) -> Step:
     """``replicas`` is how many the Deployment has before."""
-    plan = (rf"Step 1: Scale .* from {replicas} to 6", "Step 3: Patch", "Rollback")
+    plan = (rf"Step 1: Scale .* from {replicas} to 6", "Step 3: Change 2 fields", "Rollback")
     return Step(
         "A repair of three steps fails and rolls itself back",
         (

@@ -73,8 +73,8 @@ class Verifier:
         try:
             progress = await unless_stopped(self._wait(outcome, seconds), stop)
         except StoppedError:
-            continues = await self._waits_for_pods(outcome) or self._continues()
-            return await self.stop(stop.reason, continues)
+            next_step = await self._waits_for_pods(outcome) or self._continues()
+            return await self.stop(stop.reason, next_step)
         if progress.state in ("done", "unverified"):
             return progress
         if progress.state in ("underway", "degraded") and not progress.overwritten:
