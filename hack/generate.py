@@ -17,7 +17,7 @@ from pathlib import Path
 import jinja2
 import yaml
 
-from countersign.cli.plugin.commands.grants import meanings
+from countersign.cli.plugin.commands.access.grant_options import meanings
 from countersign.cluster.kinds import BUILT_IN
 from countersign.manifests import crds
 from countersign.operations.grants import grants, limits
@@ -149,6 +149,9 @@ def _chart_operations() -> str:
         "rulesOfEveryKind": rules_of(permissions_on(())),
         "forbiddenResources": list(limits.FORBIDDEN_RESOURCES),
         "forbiddenGroups": list(limits.FORBIDDEN_GROUPS),
+        "otherClusterScoped": {
+            group: list(names) for group, names in limits.OTHER_CLUSTER_SCOPED.items()
+        },
         "exceptions": list(limits.CONSEQUENCES),
         "ownPrefix": limits.OWN_PREFIX,
     }

@@ -144,6 +144,7 @@ grafana:
 teams: {}
 
 # The groups that can read which namespaces have requests, so that the inbox and `list -A` find a team's namespaces.
+# The groups and agents of `teams` always can. Set it to [] to allow no one else.
 namespaceReaders: ["system:authenticated"]
 
 # Additional objects, such as ApprovalPolicies. They are not evaluated as templates.

@@ -86,6 +86,15 @@ KEYS = (
     ),
     Key(
         Section.ANNOTATIONS,
+        "granted-operations",
+        used_on="the RoleBinding `countersign-can-objects`",
+        set_by="`kubectl countersign setup` and `revoke`",
+        example="Label",
+        description="The operations of this role that were granted by name. They stay allowed when "
+        "you revoke the last kind. Without the annotation, all of them do.",
+    ),
+    Key(
+        Section.ANNOTATIONS,
         "hold",
         used_on="the targets of requests with a hold",
         set_by="the operator",

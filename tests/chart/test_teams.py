@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from countersign.cli.plugin.commands import accounts
-from countersign.cli.plugin.commands.grants import meanings
+from countersign.cli.plugin.commands.access import accounts
+from countersign.cli.plugin.commands.access.grant_options import meanings
 from countersign.client.errors import ClientError
 from countersign.client.protection.writers import Writer
 from countersign.cluster.kinds import BUILT_IN, Resource
@@ -89,7 +89,9 @@ def test_a_team_gets_the_objects_that_the_commands_create(cluster: Cluster, helm
         assert own(namespace["metadata"][field]) == own(live["metadata"][field]) != {}
     kinds = "serviceaccounts,rolebindings,clusterrolebindings"
     labels = "app.kubernetes.io/name=countersign,app.kubernetes.io/component in (executor,group,agent,grant)"
-    created = json.loads(team.kubectl("get", kinds, "-l", labels, "-o", "json").stdout)["items"]
+    created = json.loads(team.kubectl("get", kinds, "-A", "-l", labels, "-o", "json").stdout)[
+        "items"
+    ]
     roles = team.kubectl("get", "clusterroles", "-l", "app.kubernetes.io/component=grant", "-ojson")
     created += json.loads(roles.stdout)["items"]
     created = [body for body in created if name in str(body)]  # Other tests share the cluster.
@@ -132,6 +134,21 @@ def test_every_kind_that_setup_rejects_is_rejected(helm: Helm) -> None:
             assert "bypass approvals" in answer.stderr, resource
 
 
+def test_the_chart_knows_the_scope_of_every_resource_of_kubernetes(
+    cluster: Cluster, helm: Helm
+) -> None:
+    team = Team.new(cluster, None)
+    custom = team.kubectl("get", "crds", "-ojsonpath={.items[*].metadata.name}").stdout.split()
+    known, wrong = {*custom, *(resource.full_name for resource in BUILT_IN)}, []
+    for namespaced, key, suffix in (("true", "allowObjects", "/a"), ("false", "allowKinds", "")):
+        names = team.kubectl("api-resources", f"--namespaced={namespaced}", "-oname").stdout.split()
+        for name in set(names) - known:
+            values = {"teams": {"shop": {key: [name + suffix]}}}
+            if not helm.run("template", *RELEASE, values=values, check=False).returncode:
+                wrong.append(name)
+    assert wrong == []
+
+
 def test_helm_rejects_a_namespaced_custom_kind_as_an_object(
     cluster: Cluster, tmp_path: Path
 ) -> None:
@@ -145,7 +162,10 @@ def test_helm_rejects_a_namespaced_custom_kind_as_an_object(
 def test_viewers_get_only_the_viewer_role_in_their_namespace(helm: Helm) -> None:
     teams = {"shop": {"viewers": ["auditors"], "manageNamespace": False}}
     expected = accounts.group_binding("shop", "countersign-viewer", "auditors")
-    assert rendered(helm, teams) == [expected]
+    assert rendered(helm, teams) == [
+        expected,
+        accounts.index_binding("shop", *expected["subjects"]),
+    ]
 
 
 def test_an_empty_team_gets_only_a_namespace_that_an_uninstall_keeps(helm: Helm) -> None:

@@ -383,6 +383,21 @@ names:
     operations: [RollbackRollout]
     roles: [countersign-can-rollouts]
 onAnyKind: [Apply, DeleteResource, Label, Annotate, Patch]
+otherClusterScoped:
+  apps: []
+  autoscaling: []
+  batch: []
+  coordination.k8s.io: []
+  discovery.k8s.io: []
+  events.k8s.io: []
+  flowcontrol.apiserver.k8s.io: [flowschemas, prioritylevelconfigurations]
+  networking.k8s.io: [ipaddresses, servicecidrs]
+  node.k8s.io: [runtimeclasses]
+  policy: []
+  resource.k8s.io: [deviceclasses, devicetaintrules, resourceslices]
+  scheduling.k8s.io: []
+  storage.k8s.io: [volumeattributesclasses]
+  storagemigration.k8s.io: [storageversionmigrations]
 ownPrefix: countersign-
 rulesOfEveryKind:
 - apiGroups: ['']

@@ -30,7 +30,9 @@ Arguments: files/operations.yaml, namespace, key in the values, entry.
 
 {{- /* A ClusterRoleBinding for a namespaced kind would grant the objects of that name in every namespace. */}}
 {{- $scope := $builtIn | default dict | dig "scope" "" }}
-{{- if not $builtIn }}
+{{- if and (not $builtIn) (hasKey $known.otherClusterScoped $group) }}
+  {{- $scope = get $known.otherClusterScoped $group | has $plural | ternary "Cluster" "Namespaced" }}
+{{- else if not $builtIn }}
   {{- $scope = lookup "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" $resource | dig "spec" "scope" "" }}
 {{- end }}
 {{- if and $name (eq $scope "Namespaced") }}{{ fail (printf "%s is namespaced. Use allowKinds" $where) }}{{ end }}

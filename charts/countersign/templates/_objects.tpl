@@ -54,3 +54,12 @@ Arguments: root, name, labels, annotations.
 {{- $_ := set $binding "roleRef" (dict "apiGroup" $rbac "kind" "ClusterRole" "name" (index . 4)) }}
 {{- include "countersign.object" (list (first .) $binding) }}
 {{- end }}
+
+{{/* Lets a team's group or agent read the namespace index. Arguments: root, end of the name, component, subject. */}}
+{{- define "countersign.index-binding" }}
+{{- $rbac := "rbac.authorization.k8s.io" }}
+{{- $role := "countersign-namespace-reader" }}
+{{- $metadata := include "countersign.team-metadata" (list "countersign-system" (print $role ":" (index . 1)) (index . 2)) }}
+{{- $binding := dict "apiVersion" (print $rbac "/v1") "kind" "RoleBinding" "metadata" (fromJson $metadata) "subjects" (list (last .)) }}
+{{- include "countersign.object" (list (first .) (set $binding "roleRef" (dict "apiGroup" $rbac "kind" "Role" "name" $role))) }}
+{{- end }}

@@ -8,7 +8,8 @@
 {{- /* The CRDs are not in crds/, because Helm does not upgrade that folder. */}}
 {{- $account := dict "metadata" (.Values.operator.serviceAccount | default dict) }}
 {{- $readers := list }}
-{{- range .Values.namespaceReaders | default (list "system:authenticated") }}
+{{- /* With --reuse-values, an older release can lack the value. An empty list means no one. */}}
+{{- range kindIs "invalid" .Values.namespaceReaders | ternary (list "system:authenticated") .Values.namespaceReaders }}
 {{- $readers = append $readers (dict "apiGroup" "rbac.authorization.k8s.io" "kind" "Group" "name" .) }}
 {{- end }}
 {{- $patches := dict "ServiceAccount" $account "RoleBinding/countersign-namespace-reader" (dict "subjects" $readers) }}

@@ -66,6 +66,7 @@ docs/guides/teams.md lists the permissions that each value grants.
     {{- if eq . ($approver.upTo | default "medium") }}{{ break }}{{ end }}
   {{- end }}
 {{- end }}
+{{- $readers := list }}
 {{- range uniq $grants }}
   {{- $role := first . }}
   {{- $group := last . }}
@@ -74,6 +75,10 @@ docs/guides/teams.md lists the permissions that each value grants.
   {{- if ne $name $group }}{{ $name = printf "%s-%s" $name (sha256sum $group | trunc 8) }}{{ end }}
   {{- $subject := dict "apiGroup" "rbac.authorization.k8s.io" "kind" "Group" "name" $group }}
   {{- include "countersign.binding" (list $ $namespace (printf "%s:%s" $role $name) "group" $role $subject) }}
+  {{- if not (has $group $readers) }}
+    {{- $readers = append $readers $group }}
+    {{- include "countersign.index-binding" (list $ (print $namespace ":" $name) "group" $subject) }}
+  {{- end }}
 {{- end }}
 
 {{- /* Agents. */}}
@@ -86,6 +91,7 @@ docs/guides/teams.md lists the permissions that each value grants.
   {{- $subject := dict "kind" "ServiceAccount" "name" .name "namespace" $namespace }}
   {{- $role := "countersign-proposer" }}
   {{- include "countersign.binding" (list $ $namespace (printf "%s.%s" $role .name) "agent" $role $subject) }}
+  {{- include "countersign.index-binding" (list $ (print $namespace "." .name) "agent" $subject) }}
   {{- if .view }}
     {{- include "countersign.binding" (list $ $namespace (print "countersign-view." .name) "agent" "view" $subject) }}
   {{- end }}

@@ -13,6 +13,7 @@ from countersign.client.errors import ClientError
 from countersign.manifests import bundle
 
 _VERSION = re.compile(r"v?([0-9]{1,3})\.([0-9]{1,3})(?:[.+-]\S*)?")
+_GROUP = {"apiGroup": "rbac.authorization.k8s.io", "kind": "Group"}
 _IMAGE = re.compile(r"[A-Za-z0-9][A-Za-z0-9._/:@-]{0,511}")
 
 
@@ -34,6 +35,14 @@ async def manifests(
             "contacting a cluster.",
         ),
     ] = None,
+    namespace_readers: Annotated[
+        str | None,
+        typer.Option(
+            metavar="GROUPS",
+            help="Who can read the namespace index besides the teams, separated by commas, or "
+            "empty for no one. The default is the cluster's list, or else system:authenticated.",
+        ),
+    ] = None,
     context: Context = None,
     kubeconfig: Kubeconfig = None,
     # `status` repeats these two in the commands that it suggests.
@@ -50,19 +59,28 @@ async def manifests(
     """
     if image is not None and not _IMAGE.fullmatch(image):
         raise typer.BadParameter("expected REGISTRY/countersign:TAG.", param_hint="--image")
+    readers = None
     try:
         if kube_version is None:
-            mutating = await _ask(ClusterOptions(None, context, kubeconfig, user, groups))
+            mutating, readers = await _ask(ClusterOptions(None, context, kubeconfig, user, groups))
         else:
             mutating = _supported(kube_version) >= bundle.MUTATING_POLICIES_SINCE
     except ClientError as error:
         Screen().error(str(error))
         raise typer.Exit(2) from error
-    print(bundle.as_yaml(bundle.objects(mutating_policies=mutating, image=image)), end="")
+    if namespace_readers is not None:
+        names = filter(None, map(str.strip, namespace_readers.split(",")))
+        readers = [_GROUP | {"name": name} for name in names]
+    objects = bundle.objects(mutating_policies=mutating, image=image, index_readers=readers)
+    print(bundle.as_yaml(objects), end="")
 
 
-async def _ask(where: ClusterOptions) -> bool:
-    """Whether the cluster has MutatingAdmissionPolicy. Raises ``ClientError``."""
+async def _ask(where: ClusterOptions) -> tuple[bool, list[bundle.JsonObject] | None]:
+    """Return whether the cluster has MutatingAdmissionPolicy, and who reads its namespace index.
+
+    Raises ``ClientError``.
+    """
+    from countersign.client.installation.bindings import index_readers
     from countersign.client.installation.enforcement import has_mutating_policies
     from countersign.cluster.connection import Call
 
@@ -70,13 +88,14 @@ async def _ask(where: ClusterOptions) -> bool:
         async with where.connect() as client:
             found = await client.connection.request(Call("GET", "/version"))
             mutating = await has_mutating_policies(client)
+            readers = await index_readers(client)
     except ClientError as error:
         raise ClientError(
             f"The cluster's Kubernetes version is unknown. {error} To print the manifests without "
             "a cluster, add --kube-version."
         ) from error
     _supported(str(found.get("gitVersion")))
-    return mutating
+    return mutating, readers
 
 
 def _supported(version: str) -> tuple[int, int]:

@@ -12,6 +12,8 @@ from typing import Any
 
 import yaml
 
+from countersign.schema.resources import INDEX_READER
+
 JsonObject = dict[str, Any]
 OLDEST_KUBERNETES = (1, 31)
 MUTATING_POLICIES_SINCE = (1, 36)
@@ -25,11 +27,17 @@ def packaged(name: str = "cluster.yaml") -> list[JsonObject]:
     return list(yaml.load_all(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader)))
 
 
-def objects(*, mutating_policies: bool, image: str | None = None) -> list[JsonObject]:
+def objects(
+    *,
+    mutating_policies: bool,
+    image: str | None = None,
+    index_readers: list[JsonObject] | None = None,
+) -> list[JsonObject]:
     """The objects of an installation, in an order in which they can be applied.
 
     ``mutating_policies`` is whether the API server has MutatingAdmissionPolicy. With an ``image``,
-    the operator's Deployment is included.
+    the operator's Deployment is included. ``index_readers`` replace the default subject of the
+    binding for the namespace index.
     """
     from countersign.manifests.crds import all_crds  # noqa: PLC0415 - the models are slow to import
 
@@ -41,6 +49,9 @@ def objects(*, mutating_policies: bool, image: str | None = None) -> list[JsonOb
         for each in packaged()
         if mutating_policies or not each["kind"].startswith("MutatingAdmissionPolicy")
     ]
+    for body in cluster if index_readers is not None else ():
+        if (body["kind"], body["metadata"]["name"]) == ("RoleBinding", INDEX_READER):
+            body["subjects"] = index_readers
     return [*crds, *cluster, *(_operator(image) if image else ())]
 
 

@@ -68,8 +68,9 @@ def test_setup_rejects_the_resource_under_any_name_and_creates_nothing(
     assert team.find("ServiceAccount", EXECUTOR) is None
 
 
-def test_setup_grants_no_kind_in_the_namespace_of_the_operator(team: Team) -> None:
-    options = ("-n", "countersign-system", "--allow-kind=leases", "--print")
+@for_each("option", ["--allow-kind=leases", "--allow=objects", "--allow=quotas", "--allow=restart"])
+def test_setup_grants_no_kind_in_the_namespace_of_the_operator(team: Team, option: str) -> None:
+    options = ("-n", "countersign-system", option, "--print")
     assert People(team).run("admin", "setup", *options).status == Exit.REFUSED
 
 

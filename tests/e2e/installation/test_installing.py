@@ -3,6 +3,9 @@
 from __future__ import annotations
 
 import json
+import os
+import subprocess
+import sys
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -83,6 +86,47 @@ def test_changed_policies_replace_those_that_another_tool_has_installed(
     bare.kubectl("apply", "--server-side", "--filename=-", *upgrade, input=following)
     policies = [each for each in packaged() if each["kind"].endswith("AdmissionPolicy")]
     assert matched(bare) == [CHANGED] * len(policies)
+
+
+def test_a_restricted_index_survives_an_upgrade_and_teams_can_read_it(
+    installed: tuple[Cluster, str],
+) -> None:
+    bare, _ = installed
+
+    def install(*options: str) -> None:
+        command = [Path(sys.executable).with_name("countersign"), "manifests", *options]
+        text = subprocess.check_output(command, env=os.environ | bare.env, encoding="utf-8")
+        bare.kubectl("apply", "--server-side", "--force-conflicts", "-f-", input=text)
+
+    def can(verb: str, name: str, user: str, group: str = "other") -> bool:
+        who = (f"--as={user}", f"--as-group={group}", "-n=countersign-system")
+        asked = bare.kubectl("auth", "can-i", verb, f"configmap/{name}", *who, check=False)
+        return not asked.returncode
+
+    index, agent = "countersign-namespaces", "system:serviceaccount:default:bot"
+    assert can("get", index, "stranger")
+    install("--namespace-readers=")
+    install()
+    for option in ("--approvers=sre", "--agent=bot"):
+        bare.kubectl("countersign", "setup", "-n=default", option)
+    eventually(lambda: can("get", index, agent), what="the binding of the agent")
+    assert can("get", index, "alice", "sre")
+    assert not can("get", index, "stranger")
+    assert not can("patch", index, agent)
+    assert not can("get", "knowledge", agent)
+    printed = bare.kubectl("countersign", "setup", "-n=default", "--proposers=dev", "--print")
+    assert "countersign-namespace-reader:default:dev" in printed.stdout
+
+
+def test_the_component_for_a_restricted_index_binds_no_one(
+    installed: tuple[Cluster, str], tmp_path: Path
+) -> None:
+    base = os.path.relpath(MANIFESTS, tmp_path)
+    overlay = {"resources": [base], "components": [f"{base}/restricted-index"]}
+    (tmp_path / "kustomization.yaml").write_text(json.dumps(overlay))
+    default = "name: system:authenticated"
+    assert default in installed[0].kubectl("kustomize", MANIFESTS).stdout
+    assert default not in installed[0].kubectl("kustomize", tmp_path).stdout
 
 
 @pytest.mark.oldest

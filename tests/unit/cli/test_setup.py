@@ -11,8 +11,8 @@ import pytest
 import yaml
 
 from countersign.cli.plugin.app import invoke
-from countersign.cli.plugin.commands import accounts, setup
-from countersign.cli.plugin.commands.grants import meaning_of, read_allow
+from countersign.cli.plugin.commands.access import accounts, setup
+from countersign.cli.plugin.commands.access.grant_options import meaning_of, read_allow
 from countersign.cli.plugin.exits import Exit
 from countersign.cli.plugin.options import ClusterOptions
 from countersign.client.errors import ClientError
@@ -204,9 +204,10 @@ def test_an_agent_gets_a_kubeconfig_that_only_the_user_can_read(
     assert said.out == (
         "serviceaccount/claude applied\n"
         "rolebinding.rbac.authorization.k8s.io/countersign-proposer.claude applied\n"
+        "rolebinding.rbac.authorization.k8s.io/countersign-namespace-reader:shop.claude applied\n"
         f"kubectl countersign mcp --kubeconfig {file}\n"
     )
-    [_, binding] = api.patches
+    [_, binding, _] = api.patches
     assert binding["roleRef"]["name"] == "countersign-proposer"
     assert binding["subjects"] == [
         {"kind": "ServiceAccount", "name": "claude", "namespace": "shop"}

@@ -1,16 +1,20 @@
-"""Reads who is bound to the approver roles."""
+"""Reads who is bound to the approver roles, and to that of the namespace index."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass
+from http import HTTPStatus
 
-from countersign.client.api import Tier, gather
+from countersign.client.api import Client, Tier, gather
 from countersign.client.approvers import APPROVER_ROLE
 from countersign.client.permitted import PermittedReader
+from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import listed, part
+from countersign.errors import ApiError
 from countersign.operations.model.risk import Risk
+from countersign.schema.resources import DEFAULT_NAMESPACE, INDEX_READER
 
 _RBAC = "rbac.authorization.k8s.io/v1"
 
@@ -61,3 +65,20 @@ def _subjects(binding: JsonObject, scope: str | None) -> Iterator[str]:
     where = f" in {namespace}" if namespace and scope is None else ""
     for each in listed(binding, "subjects"):
         yield f"{str(each.get('kind')).lower()} {each.get('name')}{where}"
+
+
+async def index_readers(client: Client) -> list[JsonObject] | None:
+    """Return the subjects of the default binding of the namespace index. Raises ``ApiError``.
+
+    It has none if only the Role is left. The result is None if neither exists, or that is unknown.
+    """
+    for plural in ("rolebindings", "roles"):
+        path = ObjectPath(_RBAC, plural, DEFAULT_NAMESPACE, INDEX_READER)
+        try:
+            return list(listed(await client.connection.request(Call("GET", path.url)), "subjects"))
+        except ApiError as error:
+            if error.code == HTTPStatus.FORBIDDEN:
+                return None
+            if not error.not_found:
+                raise
+    return None

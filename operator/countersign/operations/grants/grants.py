@@ -59,6 +59,15 @@ class ResourceGrant:
         return [*(rule | names for rule in rules_of(permissions)), *others]
 
 
+def granted_resource(cluster_role: str, namespace: str) -> str | None:
+    """Return the kind or object that a ClusterRole grants to a namespace; None for other roles."""
+    match cluster_role.split(":", 3):
+        case ["countersign-kind" | "countersign-object", team, *resource] if team == namespace:
+            return "/".join(resource) or None
+        case _:
+            return None
+
+
 @dataclass(frozen=True)
 class Grants:
     """``allow`` has names of operations and built-in roles."""

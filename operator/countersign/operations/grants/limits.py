@@ -32,6 +32,29 @@ FORBIDDEN_GROUPS = (
 )
 """With their subdomains, except for the resources in ``CONSEQUENCES``."""
 
+OTHER_CLUSTER_SCOPED: dict[str, tuple[str, ...]] = {
+    "apps": (),
+    "autoscaling": (),
+    "batch": (),
+    "coordination.k8s.io": (),
+    "discovery.k8s.io": (),
+    "events.k8s.io": (),
+    "flowcontrol.apiserver.k8s.io": ("flowschemas", "prioritylevelconfigurations"),
+    "networking.k8s.io": ("ipaddresses", "servicecidrs"),
+    "node.k8s.io": ("runtimeclasses",),
+    "policy": (),
+    "resource.k8s.io": ("deviceclasses", "devicetaintrules", "resourceslices"),
+    "scheduling.k8s.io": (),
+    "storage.k8s.io": ("volumeattributesclasses",),
+    "storagemigration.k8s.io": ("storageversionmigrations",),
+}
+"""The API groups of Kubernetes, with the cluster-scoped resources that ``BUILT_IN`` lacks.
+
+The chart cannot use discovery. It takes any other resource of these groups as namespaced, so that
+it never binds one in all namespaces.
+"""
+
+_OWN_OBJECTS = "Countersign cannot grant access to its own objects."
 _PASSES_ON = (
     "With Roles or RoleBindings, a requester can give the account's permissions to anyone, and "
     "remove the permissions of others."
@@ -66,9 +89,14 @@ def why_never(resource: Resource, name: str | None, namespace: str) -> str | Non
             f"Countersign cannot grant access to {full_name}, because a requester could use it to "
             "bypass approvals."
         )
-    if is_own_object(resource, name) or (resource.namespaced and namespace == OWN_NAMESPACE):
-        return "Countersign cannot grant access to its own objects."
-    return None
+    if is_own_object(resource, name):
+        return _OWN_OBJECTS
+    return why_not_in(namespace) if resource.namespaced else None
+
+
+def why_not_in(namespace: str) -> str | None:
+    """Why no permission can be granted on the objects of a namespace."""
+    return _OWN_OBJECTS if namespace == OWN_NAMESPACE else None
 
 
 def is_own_object(resource: Resource, name: str | None) -> bool:

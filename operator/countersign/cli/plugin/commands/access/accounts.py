@@ -7,16 +7,18 @@ import json
 import os
 import re
 import shlex
+from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from countersign.cli.plugin import formats
-from countersign.cli.plugin.commands.grants import meaning_of
+from countersign.cli.plugin.commands.access.grant_options import meaning_of, meanings
 from countersign.cli.plugin.options import ClusterOptions
 from countersign.client.errors import ClientError
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
-from countersign.cluster.objects import ALLOWED_OPERATIONS, allowed_operations, listed
+from countersign.cluster.objects import ALLOWED_OPERATIONS, allowed_operations, listed, strings
 from countersign.errors import ApiError
+from countersign.schema.resources import DEFAULT_NAMESPACE, GROUP, INDEX_READER
 
 if TYPE_CHECKING:
     from countersign.client.api import Client
@@ -24,6 +26,8 @@ if TYPE_CHECKING:
 
 _RBAC = "rbac.authorization.k8s.io"
 PROPOSER = "countersign-proposer"
+GRANTED_OPERATIONS = f"{GROUP}/granted-operations"
+"""Tells the operations that were granted by name from the same ones that came with a kind."""
 _DAY = 24 * 60 * 60
 """Seconds."""
 
@@ -37,7 +41,7 @@ def executor(namespace: str, grants: Grants, live: JsonObject | None = None) -> 
 
     meaning, subject = meaning_of(grants), _subject(namespace, EXECUTOR)
     before = allowed_operations(live)
-    labels = _labels("executor")
+    labels = labels_of("executor")
     metadata: JsonObject = {"name": EXECUTOR, "namespace": namespace, "labels": labels}
     if live is None or before is not None:  # Without the annotation, all are allowed.
         names = [*(before or ()), *(of.__name__ for of in meaning.operations)]
@@ -60,10 +64,34 @@ def executor(namespace: str, grants: Grants, live: JsonObject | None = None) -> 
     return [account, *bindings]
 
 
+def granted_by(binding: JsonObject, default: Sequence[str]) -> Sequence[str]:
+    """Return the operations for which the role ``objects`` was bound, if that is recorded."""
+    names = strings(binding, "metadata", "annotations").get(GRANTED_OPERATIONS)
+    return default if names is None else [name.strip() for name in names.split(",")]
+
+
+async def record_operations(
+    client: Client, wanted: Sequence[JsonObject], grants: Grants, account: JsonObject | None
+) -> None:
+    """Add ``GRANTED_OPERATIONS`` to the binding of the role ``objects``, unless it is for all."""
+    from countersign.operations.model.roles import OBJECTS
+
+    parts = [meanings()[name.lower()] for name in grants.allow]
+    names = {of.__name__ for part in parts if OBJECTS in part.roles for of in part.operations}
+    of_role = [of.__name__ for of in meanings()[OBJECTS.name].operations]
+    for binding in (body for body in wanted if body["metadata"]["name"] == OBJECTS.cluster_role):
+        if live := await existing(client, path_of(binding)):
+            allowed = allowed_operations(account)
+            names |= {*granted_by(live, of_role)} & {*(of_role if allowed is None else allowed)}
+        if not names.issuperset(of_role):
+            text = ", ".join(name for name in of_role if name in names)
+            binding["metadata"]["annotations"] = {GRANTED_OPERATIONS: text}
+
+
 def _resource_role(namespace: str, grant: ResourceGrant, subject: JsonObject) -> list[JsonObject]:
     """A ClusterRole and its binding. A protected namespace would not accept a Role."""
     name = grant.cluster_role(namespace)
-    metadata = {"name": name, "labels": _labels("grant")}
+    metadata = {"name": name, "labels": labels_of("grant")}
     role = {"apiVersion": f"{_RBAC}/v1", "kind": "ClusterRole", "metadata": metadata}
     place = {} if grant.is_cluster_wide(namespace) else {"namespace": namespace}
     return [{**role, "rules": grant.rules}, _binding(metadata | place, name, subject)]
@@ -71,7 +99,7 @@ def _resource_role(namespace: str, grant: ResourceGrant, subject: JsonObject) ->
 
 def proposer(namespace: str, agent: str, *, view: bool = False) -> list[JsonObject]:
     """The service account of an agent, and the bindings that let it propose and ``view``."""
-    metadata = {"name": agent, "namespace": namespace, "labels": _labels("agent")}
+    metadata = {"name": agent, "namespace": namespace, "labels": labels_of("agent")}
     account = {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": metadata}
     roles = {PROPOSER: PROPOSER} | ({"countersign-view": "view"} if view else {})
     bindings = [
@@ -86,11 +114,22 @@ def group_binding(namespace: str, role: str, group: str) -> JsonObject:
     name = re.sub(r"[^A-Za-z0-9.:@_-]", "-", group)[:128]
     if name != group:  # Groups such as /sre and -sre must not share a binding.
         name += f"-{hashlib.sha256(group.encode(errors='replace')).hexdigest()[:8]}"
-    metadata = {"name": f"{role}:{name}", "namespace": namespace, "labels": _labels("group")}
+    metadata = {"name": f"{role}:{name}", "namespace": namespace, "labels": labels_of("group")}
     return _binding(metadata, role, {"apiGroup": _RBAC, "kind": "Group", "name": group})
 
 
-def _labels(component: str) -> dict[str, str]:
+def index_binding(namespace: str, subject: JsonObject) -> JsonObject:
+    """The RoleBinding that lets a team's group or agent read the namespace index."""
+    role = f"{INDEX_READER}:{namespace}"
+    metadata = {"name": f"{role}.{subject['name']}", "labels": labels_of("agent")}
+    if subject["kind"] == "Group":
+        metadata = group_binding(namespace, role, subject["name"])["metadata"]
+    binding = _binding(metadata | {"namespace": DEFAULT_NAMESPACE}, INDEX_READER, subject)
+    binding["roleRef"]["kind"] = "Role"
+    return binding
+
+
+def labels_of(component: str) -> dict[str, str]:
     return {"app.kubernetes.io/name": "countersign", "app.kubernetes.io/component": component}
 
 
@@ -113,6 +152,24 @@ def path_of(wanted: JsonObject) -> ObjectPath:
     """The path of a service account, a role or a role binding."""
     metadata, plural = wanted["metadata"], f"{wanted['kind'].lower()}s"
     return ObjectPath(wanted["apiVersion"], plural, metadata.get("namespace"), metadata["name"])
+
+
+def executor_path(namespace: str) -> ObjectPath:
+    from countersign.operations.model.roles import EXECUTOR
+
+    return ObjectPath("v1", "serviceaccounts", namespace, EXECUTOR)
+
+
+async def existing(client: Client, path: ObjectPath) -> JsonObject | None:
+    """The object, if there is one."""
+    from countersign.cluster.connection import Call
+
+    try:
+        return await client.connection.request(Call("GET", path.url))
+    except ApiError as error:
+        if error.not_found:
+            return None
+        raise
 
 
 class ManagedAccountError(ClientError):

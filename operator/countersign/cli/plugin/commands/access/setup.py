@@ -4,21 +4,27 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from http import HTTPStatus
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Literal, get_args
 
 import typer
 
 from countersign.cli.plugin import formats
-from countersign.cli.plugin.commands import accounts
-from countersign.cli.plugin.commands.grants import read_allow, read_resources
+from countersign.cli.plugin.commands.access import accounts
+from countersign.cli.plugin.commands.access.grant_options import (
+    check_roles,
+    read_allow,
+    read_resources,
+)
 from countersign.cli.plugin.options import ClusterOptions, command
 from countersign.cli.plugin.output.lines import line
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
-from countersign.cluster.interface import JsonObject, ObjectPath
-from countersign.cluster.objects import ALLOWED_OPERATIONS, allowed_operations
+from countersign.cluster.interface import JsonObject
+from countersign.cluster.objects import allowed_operations
 from countersign.errors import ApiError
+from countersign.schema.resources import INDEX_READER
 
 if TYPE_CHECKING:
     from countersign.client.api import Client
@@ -149,11 +155,12 @@ async def setup(
 
     --proposers and --approvers create RoleBindings in the namespace. --agent creates a service
     account that can propose there but not approve, and prints the command of its MCP server
-    (docs/guides/agents.md).
+    (docs/guides/agents.md). These groups and agents can also read the namespace index, if you can
+    bind its Role in countersign-system.
 
     You can run setup again to add more. It never removes a permission, and neither does the output
-    of --print. To remove one, delete its RoleBinding. Service accounts and bindings that other
-    programs manage are left unchanged.
+    of --print. To remove one, use revoke, or for a group or agent, delete its RoleBindings. Service
+    accounts and bindings that other programs manage are left unchanged.
 
     As with kubectl, you can grant only permissions that you have. In a protected namespace, setup
     also requires the protect verb.
@@ -199,8 +206,10 @@ async def _prepare(
     namespace, when = client.namespace, "once this is applied" if only_print else "now"
     wanted, summary, live = [], [], None
     if grants.allow or grants.resources:
-        live = await _existing(client, _executor_path(namespace))
+        check_roles(grants, namespace)
+        live = await accounts.existing(client, accounts.executor_path(namespace))
         wanted += accounts.executor(namespace, grants, live)
+        await accounts.record_operations(client, wanted, grants, live)
         summary += [_allowed(namespace, wanted[0], when), *_notes(namespace, grants, live)]
     for group in dict.fromkeys(groups.proposers or ()):
         wanted.append(accounts.group_binding(namespace, accounts.PROPOSER, group))
@@ -216,12 +225,6 @@ async def _prepare(
         raise ClientError(f"{error} {_instead(namespace, grants, live)}") from error
     for each in summary:
         screen.info(each)
-
-
-def _executor_path(namespace: str) -> ObjectPath:
-    from countersign.operations.model.roles import EXECUTOR
-
-    return ObjectPath("v1", "serviceaccounts", namespace, EXECUTOR)
 
 
 def _notes(namespace: str, grants: Grants, account: JsonObject | None) -> list[str]:
@@ -256,7 +259,7 @@ async def _higher_risks(client: Client, group: str, risks: Sequence[str]) -> lis
     found = []
     for risk in get_args(RiskName)[len(risks) :]:
         path = accounts.path_of(_approver(client.namespace, group, risk))
-        if await _existing(client, path):
+        if await accounts.existing(client, path):
             found.append(
                 f"It can still approve {risk} risk. To remove that permission: kubectl delete "
                 f"rolebinding {path.name} -n {client.namespace}{connection_options.get()}"
@@ -276,11 +279,42 @@ def _agent_summary(namespace: str, identity: AgentOptions) -> str:
 async def _apply(
     screen: Screen, client: Client, wanted: Sequence[JsonObject], *, only_print: bool
 ) -> None:
-    if only_print:
-        formats.write(screen, "yaml", wanted)
+    readers = _index_bindings(client.namespace, wanted)
+    if only_print:  # The output stays within the team's namespace, unless more is needed.
+        is_needed = readers and await _is_index_restricted(client)
+        formats.write(screen, "yaml", [*wanted, *(readers if is_needed else ())])
         return
-    for each in wanted:
-        screen.print(await accounts.apply(client, each))
+    for body in wanted:
+        screen.print(await accounts.apply(client, body))
+    try:
+        for body in readers:
+            screen.print(await accounts.apply(client, body))
+    except ApiError as error:
+        if error.code not in (HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND):
+            raise
+        screen.info(
+            f"You cannot bind the Role {INDEX_READER}. If the namespace index is restricted, ask "
+            "a cluster administrator to repeat this command, so that the inbox finds the namespace."
+        )
+
+
+def _index_bindings(namespace: str, wanted: Sequence[JsonObject]) -> list[JsonObject]:
+    """Return one binding for each group and agent that gets a role."""
+    of_users = (accounts.labels_of("group"), accounts.labels_of("agent"))
+    subjects = {
+        subject["name"]: subject
+        for body in wanted
+        if body["metadata"]["labels"] in of_users
+        for subject in body.get("subjects", ())
+    }
+    return [accounts.index_binding(namespace, subject) for subject in subjects.values()]
+
+
+async def _is_index_restricted(client: Client) -> bool:
+    from countersign.client.installation.bindings import index_readers
+
+    subjects = await index_readers(client)
+    return subjects is not None and all(s["name"] != "system:authenticated" for s in subjects)
 
 
 def _allowed(namespace: str, account: JsonObject, when: str) -> str:
@@ -289,18 +323,6 @@ def _allowed(namespace: str, account: JsonObject, when: str) -> str:
     if names is None:
         return f"Allowed in namespace {namespace} {when}: all that the account's roles permit."
     return (
-        f"Allowed in namespace {namespace} {when}: {', '.join(names)}. To forbid one again, remove "
-        f"it from the account's annotation {ALLOWED_OPERATIONS}."
+        f"Allowed in namespace {namespace} {when}: {', '.join(names)}. To forbid one again, use "
+        "kubectl countersign revoke."
     )
-
-
-async def _existing(client: Client, path: ObjectPath) -> JsonObject | None:
-    """The object, if there is one."""
-    from countersign.cluster.connection import Call
-
-    try:
-        return await client.connection.request(Call("GET", path.url))
-    except ApiError as error:
-        if error.not_found:
-            return None
-        raise

@@ -66,7 +66,7 @@ def meaning_of(grants: Grants) -> Meaning:
 def read_allow(values: Sequence[str]) -> tuple[str, ...]:
     """The names in ``--allow``. Raises ``ClientError``."""
     known = meanings()
-    names = [word.lower() for word in _words(values) if word]
+    names = [word.lower() for word in words_of(values) if word]
     there_are = f"Valid operations and roles: {', '.join(sorted(known))}."
     if not names:
         raise ClientError(f"Specify what to allow, for example --allow restart,scale. {there_are}")
@@ -76,12 +76,21 @@ def read_allow(values: Sequence[str]) -> tuple[str, ...]:
     return tuple(dict.fromkeys(names))
 
 
+def check_roles(grants: Grants, namespace: str) -> None:
+    """Raise ``ClientError`` if a built-in role cannot be bound in this namespace."""
+    from countersign.operations.grants.limits import why_not_in
+
+    is_namespaced = any(not role.cluster_wide for role in meaning_of(grants).roles)
+    if is_namespaced and (why := why_not_in(namespace)):
+        raise ClientError(f"--allow in namespace {namespace}: {why}")
+
+
 async def read_resources(
     client: Client, kinds: Sequence[str], objects: Sequence[str]
 ) -> tuple[ResourceGrant, ...]:
     """The grants of ``--allow-kind`` and ``--allow-object``. Raises ``ClientError``."""
-    grants = [await _grant(client, "--allow-kind", word, word, None) for word in _words(kinds)]
-    for word in _words(objects):
+    grants = [await _grant(client, "--allow-kind", word, word, None) for word in words_of(kinds)]
+    for word in words_of(objects):
         kind, _, name = word.partition("/")
         if not _OBJECT_NAME.fullmatch(name):
             raise ClientError(f"--allow-object {word!r}: write KIND/NAME, for example pv/books.")
@@ -96,7 +105,7 @@ async def _grant(
     from countersign.operations.grants.limits import why_never
 
     try:
-        resource = await _resource(client, kind)
+        resource = await find_resource(client, kind)
     except RejectedError as error:
         raise ClientError(f"{option} {word!r}: {error}") from error
     if why := why_never(resource, name, client.namespace) or _why_unfit(resource, name):
@@ -115,7 +124,7 @@ def _why_unfit(resource: Resource, name: str | None) -> str | None:
     return None
 
 
-async def _resource(client: Client, word: str) -> Resource:
+async def find_resource(client: Client, word: str) -> Resource:
     """The resource with any name that kubectl accepts. Raises ``RejectedError``."""
     from countersign.cluster import discovery
     from countersign.parsing.kinds import find_kind
@@ -128,5 +137,5 @@ async def _resource(client: Client, word: str) -> Resource:
     )
 
 
-def _words(values: Iterable[str]) -> list[str]:
+def words_of(values: Iterable[str]) -> list[str]:
     return [word.strip() for value in values for word in value.split(",")]

@@ -1,0 +1,1 @@
+"""The commands that grant, list and revoke the permissions of a namespace."""

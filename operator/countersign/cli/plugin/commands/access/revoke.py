@@ -1,0 +1,146 @@
+"""The command ``revoke``, which takes back what ``setup`` has allowed."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from countersign.cli.plugin import formats
+from countersign.cli.plugin.commands.access import accounts
+from countersign.cli.plugin.commands.access.grant_options import find_resource, meanings, words_of
+from countersign.cli.plugin.commands.access.grants import grant_lines
+from countersign.cli.plugin.options import ClusterOptions, command
+from countersign.cli.plugin.output.lines import line
+from countersign.cli.plugin.output.screen import Screen
+from countersign.client.errors import ClientError
+from countersign.cluster.interface import JsonObject, PatchType
+from countersign.cluster.objects import allowed_operations
+from countersign.errors import RejectedError
+
+if TYPE_CHECKING:
+    from countersign.cli.plugin.commands.access.granted import Granted
+    from countersign.cli.plugin.commands.access.revocation import Revocation
+    from countersign.client.api import Client
+
+
+@dataclass(frozen=True)
+class RevokeOptions:
+    """What to revoke."""
+
+    operations: Annotated[
+        list[str] | None,
+        typer.Argument(help="Operations and built-in roles, named as for setup --allow."),
+    ] = None
+    kinds: Annotated[
+        list[str] | None,
+        typer.Option("--kind", metavar="KIND[.GROUP]", help="Kinds, separated by commas."),
+    ] = None
+    objects: Annotated[
+        list[str] | None,
+        typer.Option(
+            "--object", metavar="KIND/NAME", help="Cluster-scoped objects, separated by commas."
+        ),
+    ] = None
+    everything: Annotated[
+        bool, typer.Option("--all", help="Revoke all grants, also of a deleted namespace.")
+    ] = False
+
+
+@command
+async def revoke(what: RevokeOptions, where: ClusterOptions) -> None:
+    """Take back what setup has allowed in a namespace.
+
+    \b
+      kubectl countersign revoke -n shop scale,storage
+      kubectl countersign revoke -n shop --kind certificates.cert-manager.io
+      kubectl countersign revoke -n shop --object pv/books
+
+    Removes the operations and the role bindings that no other grant needs, and lists what is left.
+    Requests that need them then fail, and so do their rollbacks.
+
+    It does not change objects that Helm, Argo CD or Flux manages, or bindings of your own roles.
+    """
+    from countersign.cli.plugin.commands.access.granted import read_granted
+    from countersign.cli.plugin.commands.access.revocation import revocation
+
+    names = [word.lower() for word in words_of(what.operations or ())]
+    words = words_of((*(what.kinds or ()), *(what.objects or ())))
+    if what.everything == bool(names or words):
+        raise ClientError("Name operations, --kind or --object, or use --all alone.")
+    screen = Screen()
+    async with where.connect() as client:
+        granted = await read_granted(client)
+        resources = [await _resource(client, granted, word) for word in words]
+        for name in names:
+            _check_is_granted(granted, name)
+        if what.everything:
+            names, resources = list(meanings()), list(granted.resources)
+        await _carry_out(screen, client, revocation(granted, names, resources))
+        left = grant_lines(await read_granted(client))
+        screen.print_lines([line(), line(f"Left in namespace {client.namespace}:"), *left])
+
+
+def _check_is_granted(granted: Granted, name: str) -> None:
+    """An operation that only comes with granted kinds cannot be revoked by itself."""
+    if (meaning := meanings().get(name)) is None:
+        raise _not_granted(granted, f"{name!r} is no operation or role. For a kind, use --kind.")
+    if any(role.cluster_role in granted.bound_roles for role in meaning.roles):
+        return
+    allowed = allowed_operations(granted.account) or ()
+    own = [of for of in meaning.operations if of.role in meaning.roles and of.__name__ in allowed]
+    if not own:
+        raise _not_granted(granted, f"{name} is not granted.")
+    if all(of.kinds is None for of in own) and granted.adds_kinds(granted.bound_roles):
+        raise _not_granted(granted, f"{name} comes with granted kinds or objects. Revoke those.")
+
+
+async def _resource(client: Client, granted: Granted, word: str) -> str:
+    """A full name needs no discovery, so you can still revoke a kind whose CRD is gone."""
+    if word in granted.resources:
+        return word
+    kind, slash, name = word.partition("/")
+    try:
+        resource = f"{(await find_resource(client, kind)).full_name}{slash}{name}"
+    except RejectedError as error:
+        raise _not_granted(granted, f"{word!r}: {error}") from error
+    if resource not in granted.resources:
+        raise _not_granted(granted, f"No grant of {resource} was found.")
+    return resource
+
+
+def _not_granted(granted: Granted, why: str) -> ClientError:
+    from countersign.client.api import connection_options
+
+    listing = f"kubectl countersign grants -n {granted.namespace}{connection_options.get()}"
+    return ClientError(f"{why} Nothing was revoked. To list the grants: {listing}")
+
+
+async def _carry_out(screen: Screen, client: Client, changes: Revocation) -> None:
+    """The operations go first, so that you can repeat the command after an interruption."""
+    from countersign.client.api import MANAGER
+    from countersign.cluster.connection import Call
+
+    for live, values in changes.annotated:
+        # Only an apply lets a later setup change the annotation without a conflict.
+        query = (("fieldManager", MANAGER), ("force", "true"))
+        body = _with_annotations(live, values)
+        call = Call("PATCH", accounts.path_of(live).url, body, PatchType.APPLY, query=query)
+        await client.connection.request(call)
+        screen.print(f"{formats.named(live)} configured")
+    for live in changes.deleted:
+        same = {key: live["metadata"][key] for key in ("uid", "resourceVersion")}
+        options = {"apiVersion": "v1", "kind": "DeleteOptions", "preconditions": same}
+        await client.connection.request(Call("DELETE", accounts.path_of(live).url, options))
+        screen.print(f"{formats.named(live)} deleted")
+
+
+def _with_annotations(live: JsonObject, annotations: dict[str, str]) -> JsonObject:
+    """An apply has to repeat the fields that ``setup`` owns, or it would remove them."""
+    fields = ("apiVersion", "kind", "automountServiceAccountToken", "roleRef", "subjects")
+    identity = ("name", "namespace", "resourceVersion")
+    metadata = {key: value for key, value in live["metadata"].items() if key in identity}
+    labels = live["metadata"].get("labels", {}).items() & accounts.labels_of("executor").items()
+    metadata |= {"labels": dict(labels), "annotations": annotations}
+    return {key: live[key] for key in fields if key in live} | {"metadata": metadata}
