@@ -4280,6 +4280,11 @@ spec:
                     type: integer
                     description: The number of warnings that did not fit into notices.
                     minimum: 1
+                  keepsOldValuesSeconds:
+                    type: integer
+                    description: How long after the end of the request the saved values of ConfigMaps
+                      are deleted. If it is absent, they stay until the request is deleted.
+                    minimum: 1
                   managedBy:
                     type: array
                     description: Controllers that manage a target and may overwrite the change, such as
@@ -6193,6 +6198,28 @@ spec:
                 description: Type of the operation that this request undoes, set after spec.undoes is
                   verified. An executor service account that allows that operation also allows this undo.
                 maxLength: 63
+              oldValues:
+                type: object
+                description: When the saved values of ConfigMaps expire. Absent until the request has
+                  ended, and if they do not expire.
+                properties:
+                  state:
+                    type: string
+                    description: Deleted once they have expired.
+                    enum:
+                    - Kept
+                    - Deleted
+                  until:
+                    type: string
+                    description: When they expire.
+                    format: date-time
+                  error:
+                    type: string
+                    description: Why they could not be deleted. The operator keeps trying.
+                    maxLength: 1024
+                required:
+                - state
+                - until
               undoneBy:
                 type: string
                 description: Name of the request that undid this one, or of the last one if there were
@@ -6226,6 +6253,7 @@ spec:
     selectableFields:
     - jsonPath: .status.phase
     - jsonPath: .status.completedOn
+    - jsonPath: .status.oldValues.state
     additionalPrinterColumns:
     - name: Phase
       type: string

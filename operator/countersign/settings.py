@@ -75,6 +75,8 @@ class Settings(EnvironmentSettings):
     """The time between a success and the check whether it lasted and helped."""
     revert_watch_seconds: float = Field(default=20.0, ge=0)
     """If a controller may overwrite a change, the request watches it this long before it ends."""
+    keep_old_values_seconds: int = Field(default=7 * 86_400, ge=0, le=366 * 86_400)
+    """How long the old values of a ConfigMap outlast their request's end; 0 for no limit."""
     notifications: Path | None = None
     """Configuration file of the notifications; without it they are off."""
     prometheus_url: str | None = None

@@ -3809,6 +3809,29 @@ spec:
                 description: When the operator retries after a transient error.
                 format: date-time
                 type: string
+              oldValues:
+                description: When the saved values of ConfigMaps expire. Absent until
+                  the request has ended, and if they do not expire.
+                properties:
+                  error:
+                    description: Why they could not be deleted. The operator keeps
+                      trying.
+                    maxLength: 1024
+                    type: string
+                  state:
+                    description: Deleted once they have expired.
+                    enum:
+                    - Kept
+                    - Deleted
+                    type: string
+                  until:
+                    description: When they expire.
+                    format: date-time
+                    type: string
+                required:
+                - state
+                - until
+                type: object
               operation:
                 description: Type of the operation, for example Scale.
                 maxLength: 63
@@ -3923,6 +3946,12 @@ spec:
                       Not part of the digest.
                     maxLength: 1024
                     type: string
+                  keepsOldValuesSeconds:
+                    description: How long after the end of the request the saved values
+                      of ConfigMaps are deleted. If it is absent, they stay until
+                      the request is deleted.
+                    minimum: 1
+                    type: integer
                   managedBy:
                     description: Controllers that manage a target and may overwrite
                       the change, such as Flux. Contains unknown if autoscalers could
@@ -7666,6 +7695,7 @@ spec:
     selectableFields:
     - jsonPath: .status.phase
     - jsonPath: .status.completedOn
+    - jsonPath: .status.oldValues.state
     served: true
     storage: true
     subresources:

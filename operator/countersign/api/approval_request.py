@@ -254,6 +254,13 @@ class ApprovalRequest(Model):
         return tuple(step for step in self.undoable_steps if step.state != "Undone")
 
     @property
+    def has_expired_undo(self) -> bool:
+        """Whether its undo needs saved values that were deleted."""
+        if self.status.old_values is None or self.status.old_values.state == "Kept":
+            return False
+        return any(step.saves_old_values for step in self.left_to_undo or self.undoable_steps)
+
+    @property
     def undone_by(self) -> tuple[str, ...]:
         """The names of the requests that have undone this one, or some of its steps."""
         names = (*(each.by for each in self.status.undone_steps), self.status.undone_by)

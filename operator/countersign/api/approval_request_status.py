@@ -18,6 +18,7 @@ from countersign.api.status import (
     Attempt,
     KnowledgeReference,
     MissingSignatures,
+    OldValuesStatus,
     PolicyReference,
     Result,
     TimelineEvent,
@@ -31,6 +32,7 @@ from countersign.operations.model.risk import Risk
 from countersign.schema.models import LeanModel, Model, Time, rule, schema
 
 MAX_BLOCKS = 16
+OLD_VALUES_STATE = "status.oldValues.state"
 COMPLETED_ON = "status.completedOn"
 """The field selector ``status.completedOn=`` selects the requests that are not complete."""
 _COMPLETE = rule(
@@ -218,6 +220,11 @@ class ApprovalRequestStatus(Model):
         description="Type of the operation that this request undoes, set after spec.undoes is "
         "verified. An executor service account that allows that operation also allows this undo.",
         max_length=63,
+    )
+    old_values: OldValuesStatus | None = Field(
+        default=None,
+        description="When the saved values of ConfigMaps expire. Absent until the request has "
+        "ended, and if they do not expire.",
     )
     undone_by: str | None = Field(
         default=None,

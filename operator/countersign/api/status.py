@@ -178,6 +178,18 @@ class StepResult(Model):
     )
 
 
+class OldValuesStatus(Model):
+    """The saved values of the ConfigMaps that a request has changed."""
+
+    state: Literal["Kept", "Deleted"] = Field(description="Deleted once they have expired.")
+    until: Time = Field(description="When they expire.")
+    error: str | None = Field(
+        default=None,
+        description="Why they could not be deleted. The operator keeps trying.",
+        max_length=VALUE_LIMIT,
+    )
+
+
 class ResultNote(LeanModel):
     """The result in parts, like a short incident note."""
 

@@ -55,6 +55,11 @@ class Step:
     rollback: StepProgress | None = None
 
     @property
+    def saves_old_values(self) -> bool:
+        """Whether it copies the old values of a ConfigMap before it runs."""
+        return self.planned.undo is not None and self.planned.undo.values_from is not None
+
+    @property
     def number(self) -> int:
         """What users call it, in the plan and in the result."""
         return self.index + 1

@@ -11,7 +11,11 @@ import structlog
 from pydantic import ValidationError
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.approval_request_status import COMPLETED_ON, ApprovalRequestStatus
+from countersign.api.approval_request_status import (
+    COMPLETED_ON,
+    OLD_VALUES_STATE,
+    ApprovalRequestStatus,
+)
 from countersign.api.changes import changed_fields, precondition, read_as, status_changes
 from countersign.api.incident import Incident, IncidentStatus
 from countersign.api.playbook import Playbook, PlaybookSpec, PlaybookState, PlaybookStatus
@@ -82,6 +86,11 @@ class IncidentRepository:
         """Return the requests of a namespace that have not ended, or have follow-up tasks left."""
         return await self._list(ApprovalRequest, namespace, ("fieldSelector", f"{COMPLETED_ON}="))
 
+    async def keeping_old_values(self, namespace: str | None) -> list[ApprovalRequest]:
+        """Return the requests whose saved values are to be deleted, in one namespace or in all."""
+        selector = ("fieldSelector", f"{OLD_VALUES_STATE}=Kept")
+        return await self._list(ApprovalRequest, namespace, selector)
+
     async def open_requests(self, namespace: str) -> list[ApprovalRequest]:
         """Return the requests of a namespace that have not ended."""
         requests = await self.incomplete_requests(namespace)
@@ -125,7 +134,7 @@ class IncidentRepository:
             raise
 
     async def _list(
-        self, model: type[_Readable], namespace: str, *query: tuple[str, str]
+        self, model: type[_Readable], namespace: str | None, *query: tuple[str, str]
     ) -> list[_Readable]:
         path = _path(model, namespace)
         answer = await self._connection.request(Call("GET", path.url, query=query))
@@ -167,5 +176,7 @@ def _parse(model: type[_Readable], path: ObjectPath, answer: JsonObject) -> _Rea
         return None
 
 
-def _path(model: type[Model], namespace: str, name: str = "", subresource: str = "") -> ObjectPath:
+def _path(
+    model: type[Model], namespace: str | None, name: str = "", subresource: str = ""
+) -> ObjectPath:
     return ObjectPath(API_VERSION, _PLURALS[model], namespace, name, subresource)

@@ -69,7 +69,7 @@ class Reconciled:
 class Reconciler:
     """Reconciles requests. It has no state of its own: everything is in the objects."""
 
-    def __init__(  # noqa: PLR0913 - its parts, and four settings
+    def __init__(  # noqa: PLR0913 - its parts, and five settings
         self,
         cluster: Cluster,
         clock: Clock,
@@ -81,18 +81,26 @@ class Reconciler:
         *,
         parallel: int = 32,
         is_writer: IsWriter | None = None,
+        keep_old_values: int = 0,
         revert_watch: float = 20.0,
         prometheus: Prometheus | None = None,
     ) -> None:
         """``parallel`` limits how many changes are made concurrently.
 
+        ``keep_old_values``: seconds for which new plans keep copies of ConfigMaps; 0 for no limit.
         ``revert_watch``: seconds to keep watching a change that a controller may overwrite.
         """
         self._status_writer = status_writer
         self._outbox = outbox
         self._clock = clock
         self._decider = decider
-        planner = Planner(cluster, other_holds, is_writer, has_prometheus=prometheus is not None)
+        planner = Planner(
+            cluster,
+            other_holds,
+            is_writer,
+            has_prometheus=prometheus is not None,
+            keep_old_values=keep_old_values,
+        )
         self._approval = ApprovalStage(cluster, planner, decider, outbox.messages, meter, clock)
         self._engine = Engine(
             cluster,

@@ -13,7 +13,7 @@ from typing import Any
 import yaml
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.approval_request_status import COMPLETED_ON
+from countersign.api.approval_request_status import COMPLETED_ON, OLD_VALUES_STATE
 from countersign.api.incident import Incident
 from countersign.api.playbook import Playbook
 from countersign.policy.approval_policy import POLICY_PLURAL, ApprovalPolicy
@@ -114,7 +114,7 @@ def all_crds() -> list[JsonObject]:
             _REQUEST_COLUMNS,
             short_names=["approvals", "approval"],
             immutable=True,
-            selectable=[".status.phase", f".{COMPLETED_ON}"],
+            selectable=[".status.phase", f".{COMPLETED_ON}", f".{OLD_VALUES_STATE}"],
         ),
         _crd(ApprovalPolicy, POLICY_PLURAL, _POLICY_COLUMNS, short_names=["apol"], scope="Cluster"),
         _crd(Incident, INCIDENT_PLURAL, _INCIDENT_COLUMNS, short_names=["inc"]),

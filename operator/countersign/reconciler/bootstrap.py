@@ -21,6 +21,7 @@ from countersign.lifecycle.approval.decider import Decider, TrustProvider
 from countersign.lifecycle.approval.policy_cache import PolicyCache
 from countersign.lifecycle.approval.relayed import RelayedEntries
 from countersign.lifecycle.approval.undone_requests import UndoneRequests
+from countersign.lifecycle.followups.old_values import OldValuesExpiry
 from countersign.lifecycle.followups.outbox import Outbox
 from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.reconciler import Reconciler
@@ -55,6 +56,7 @@ class Parts:
     requests: RequestController
     incidents: IncidentController
     index: NamespaceIndex
+    old_values: OldValuesExpiry
     store: Store
     outbox: Outbox
     notifier: Notifier | None
@@ -97,6 +99,7 @@ async def assemble(settings: Settings) -> Parts:
         OtherHolds(backends.cluster, repository),
         parallel=settings.parallel,
         is_writer=protection.is_writer,
+        keep_old_values=settings.keep_old_values_seconds,
         revert_watch=settings.revert_watch_seconds,
         prometheus=settings.prometheus,
     )
@@ -122,6 +125,7 @@ async def assemble(settings: Settings) -> Parts:
         protection=protection,
         requests=requests,
         incidents=IncidentController(incident_service, retry_after=sweep),
+        old_values=OldValuesExpiry(backends, status_writer, settings.watch_namespaces),
         index=NamespaceIndex(connection, settings.namespace),
         store=store,
         outbox=outbox,

@@ -28,4 +28,5 @@ def undo_offer(request: ApprovalRequest, language: Language) -> str:
 def offers_undo(request: ApprovalRequest) -> bool:
     """Whether something is left to undo that no other writer is known to have changed since."""
     is_reverted = request.status.condition(ConditionType.REVERTED) is not None
-    return not is_reverted and any(step.applied for step in request.left_to_undo)
+    is_applied = any(step.applied for step in request.left_to_undo)
+    return is_applied and not (is_reverted or request.has_expired_undo)

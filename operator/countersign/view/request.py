@@ -194,10 +194,10 @@ def _undo(request: ApprovalRequest, plan: Plan) -> tuple[bool | None, Phrase | N
     if not any(plan.steps[index].operation.leaves_a_change for index in applied):
         return None, None
     outlook = undo_outlook(plan, applied)
+    if outlook.extent == "none" or request.has_expired_undo:
+        return False, Phrase("Countersign cannot undo it.")
     if outlook.extent == "all":
         return True, Phrase("Can be undone.")
-    if outlook.extent == "none":
-        return False, Phrase("Countersign cannot undo it.")
     if outlook.lasting:
         return False, Phrase("Countersign can undo only part of it.")
     return False, next(iter(outlook.limits.values()))

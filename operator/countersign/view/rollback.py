@@ -57,7 +57,38 @@ def rollback_section(request: ApprovalRequest, language: Language) -> Section | 
     )
     is_running = progress is not None and progress.failure and not request.phase.terminal
     repeats = (*state, *limits, *(lines if is_running else ()))
-    return Section(language.word(Phrase("Rollback")), (*state, *lines, *limits), repeats)
+    copies = map(language.word, _old_values(request, plan, language))
+    return Section(language.word(Phrase("Rollback")), (*state, *lines, *limits, *copies), repeats)
+
+
+def _old_values(request: ApprovalRequest, plan: Plan, language: Language) -> Iterator[Phrase]:
+    """Report that the old values of ConfigMaps are kept, because they can include passwords."""
+    has_ended = request.phase.terminal and not request.spec.dry_run
+    names = dict.fromkeys(
+        step.planned.target.name
+        for step in request.steps
+        if step.saves_old_values and (not has_ended or (step.forward and step.forward.copy_uid))
+    )
+    if not names:
+        return
+    kept = request.status.old_values
+    text = Phrase("A ConfigMap keeps the old values of {names} until the request is deleted.")
+    if kept is not None and kept.state == "Deleted":
+        text = Phrase("The old values of {names} have expired, and were deleted.")
+    elif kept is not None and kept.error:
+        text = Phrase("The old values of {names} have expired, but could not be deleted: {error}")
+        text = text.of(error=language.translate(kept.error))
+    elif kept is not None:
+        text = Phrase("A ConfigMap keeps the old values of {names} for an undo, until {time}.")
+        text = text.of(time=language.time(kept.until))
+    elif plan.keeps_old_values_seconds and not has_ended:
+        text = Phrase(
+            "A ConfigMap keeps the old values of {names} for {period} after the request ends."
+        )
+        period = timedelta(seconds=plan.keeps_old_values_seconds)
+        days = Phrase("{count} day", "{count} days").of(count=period.days)
+        text = text.of(period=format_duration(period) if period.seconds else days)
+    yield text.of(names=language.listed(names))
 
 
 def step_rollbacks(request: ApprovalRequest) -> dict[int, Phrase]:

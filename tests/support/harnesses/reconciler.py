@@ -122,7 +122,7 @@ class ReconcilerHarness:
 
     def started(self, notifier: Notifier | None = None) -> Reconciler:
         """The reconciler of a new process."""
-        backends = Backends(
+        self.backends = backends = Backends(
             self.cluster, self.store, self.incident_repository, self.clock, self._language
         )
         notifier = notifier or self._notifier
@@ -145,6 +145,7 @@ class ReconcilerHarness:
             Decider(self._deciding, self.clock, self._trust, approvers, undone),  # type: ignore[arg-type]
             OtherHolds(self.cluster, self.incident_repository),  # type: ignore[arg-type]
             parallel=self._parallel,
+            keep_old_values=3600,
             is_writer=self._is_writer,
             prometheus=self.prometheus,
         )

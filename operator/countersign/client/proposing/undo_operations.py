@@ -14,6 +14,7 @@ from countersign.operations.model.plan import PlanStep
 from countersign.operations.reverse.outlook import undo_outlook
 from countersign.operations.rollback_rollout import rollback_of
 from countersign.parsing.render import render
+from countersign.schema.models import format_seconds
 
 _YOURSELF = "Propose the reverse change yourself."
 
@@ -34,6 +35,11 @@ def undo_operations(request: ApprovalRequest) -> tuple[Operation, ...]:
             changes = [step for step in lasting if step.operation.leaves_a_change]
             raise _cannot_undo(request, (changes or lasting)[-1])
         raise ClientError(_nothing_to_undo(request))
+    if request.has_expired_undo and (expired := request.status.old_values):
+        raise ClientError(
+            f"{request.key} can no longer be undone: the old values of its ConfigMaps expired at "
+            f"{format_seconds(expired.until)}. {_YOURSELF}"
+        )
     operations, plan = _reverse_operations(request), request.status.plan
     # The operator does not accept a part of the reverse steps.
     if plan is not None and plan.is_ordered and len(operations) > MAX_REQUEST_STEPS:

@@ -13,7 +13,7 @@ from countersign.api.approval_request_spec import Retry
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.conditions import NO_CHANGE, OBSERVING, SUSPENDED, ConditionType, Status
 from countersign.api.progress import ExecutionProgress
-from countersign.api.status import Attempt, Result, ResultNote, StepResult
+from countersign.api.status import Attempt, OldValuesStatus, Result, ResultNote, StepResult
 from countersign.api.status_draft import StatusDraft
 from countersign.errors import OUTCOME_UNKNOWN, is_transient
 from countersign.lifecycle.followups.tasks import with_tasks
@@ -193,8 +193,17 @@ def finished(request: ApprovalRequest, ending: Ending, now: datetime) -> Approva
             steps=ending.results,
             pod_specs=ending.pod_specs,
         ),
+        "old_values": _old_values(request, now),
     }
     return with_tasks(request.with_status(draft.done(ending.message)), now)
+
+
+def _old_values(request: ApprovalRequest, now: datetime) -> OldValuesStatus | None:
+    """Start the period for which the plan keeps the saved values of ConfigMaps."""
+    seconds = request.status.plan.keeps_old_values_seconds if request.status.plan else None
+    if not seconds or not any(step.forward and step.saves_old_values for step in request.steps):
+        return None
+    return OldValuesStatus(state="Kept", until=now + timedelta(seconds=seconds))
 
 
 def _attempts(request: ApprovalRequest, attempt: Attempt) -> tuple[Attempt, ...]:

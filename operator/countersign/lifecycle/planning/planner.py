@@ -68,7 +68,9 @@ class Planner:
         is_writer: IsWriter | None = None,
         *,
         has_prometheus: bool = True,
+        keep_old_values: int = 0,
     ) -> None:
+        self._keep_old_values = keep_old_values
         self._other_holds = other_holds
         self._has_prometheus = has_prometheus
         self._cluster = cluster
@@ -125,6 +127,7 @@ class Planner:
             managed_by=_bounded(each.manager for each in cautions) if notices or cautions else None,
             notes=tuple(dict.fromkeys(map(clip, waits.notes)))[:MAX_NAMES] or None,
             risk_reasons=reasons[:MAX_WARNINGS],
+            keeps_old_values_seconds=await rollbacks.lifetime(steps, self._keep_old_values),
             planned_at=now,
             safeguards=safeguards,
         )

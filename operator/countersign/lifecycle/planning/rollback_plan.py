@@ -20,7 +20,7 @@ from countersign.operations.bases.stamp import path_of
 from countersign.operations.impact.data_loss import with_data_loss
 from countersign.operations.model.change import Change, changes_template, touches
 from countersign.operations.model.operation import Draft, Operation
-from countersign.operations.model.plan import restart_of
+from countersign.operations.model.plan import PlanStep, restart_of
 from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.restart_rollout import RestartRollout
 from countersign.operations.reverse.reverse_patch import reverse_of
@@ -89,6 +89,18 @@ class RollbackPlanner:
             _final(error)
             return False
         return self.is_verified
+
+    async def lifetime(self, steps: Sequence[PlanStep], seconds: int) -> int | None:
+        """Return ``seconds`` if the steps save old values, and the account can delete them."""
+        saved = next(filter(None, (SavedValues.of(step.undo) for step in steps)), None)
+        if saved is None or not seconds:
+            return None
+        try:
+            await _check_may_delete(self._api, saved.path)
+        except ApiError as error:
+            _final(error)
+            return None
+        return seconds
 
     @property
     def _api(self) -> Api:

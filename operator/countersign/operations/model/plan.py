@@ -392,6 +392,12 @@ class Plan(Model):
     more_notices: int | None = Field(
         default=None, description="The number of warnings that did not fit into notices.", ge=1
     )
+    keeps_old_values_seconds: int | None = Field(
+        default=None,
+        description="How long after the end of the request the saved values of ConfigMaps are "
+        "deleted. If it is absent, they stay until the request is deleted.",
+        ge=1,
+    )
     managed_by: tuple[str, ...] | None = Field(
         default=None,
         description="Controllers that manage a target and may overwrite the change, such as Flux. "

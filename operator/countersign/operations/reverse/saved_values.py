@@ -47,10 +47,8 @@ class SavedValues:
     async def check_can_save(self, api: Api, live: JsonObject, name: str, uid: str) -> None:
         """Make a dry run, for the request with this name and UID."""
         try:
-            await api.create(
-                replace(self._path, name=""), self._copy(live, name, uid), dry_run=True
-            )
-            await api.get(self._path)
+            await api.create(replace(self.path, name=""), self._copy(live, name, uid), dry_run=True)
+            await api.get(self.path)
         except ApiError as error:
             if not (error.conflict or error.not_found):
                 raise
@@ -78,7 +76,7 @@ class SavedValues:
     async def filled_in(self, api: Api) -> list[Edit]:
         """The edits with their values. Raises ``RejectedError`` if the copy is gone."""
         try:
-            copy = await api.get(self._path)
+            copy = await api.get(self.path)
         except ApiError as error:
             if not error.not_found:
                 raise
@@ -94,14 +92,26 @@ class SavedValues:
             for edit in self.edits
         ]
 
-    async def _created(self, api: Api, wanted: JsonObject) -> JsonObject:
-        """It is read first, because a quota that the copy has filled would reject its creation."""
+    async def delete(self, api: Api, request_uid: str) -> None:
+        """Delete the copy, but no other ConfigMap that has its name."""
         try:
-            return await api.get(self._path)
+            metadata = (await api.get(self.path))["metadata"]
+            owners = [owner.get("uid") for owner in listed(metadata, "ownerReferences")]
+            # After a crash, its UID may not have been recorded.
+            if metadata["uid"] == self.reference.uid or owners == [request_uid]:
+                await api.delete(self.path, {"preconditions": {"uid": metadata["uid"]}})
         except ApiError as error:
             if not error.not_found:
                 raise
-        return await api.create(replace(self._path, name=""), wanted)
+
+    async def _created(self, api: Api, wanted: JsonObject) -> JsonObject:
+        """It is read first, because a quota that the copy has filled would reject its creation."""
+        try:
+            return await api.get(self.path)
+        except ApiError as error:
+            if not error.not_found:
+                raise
+        return await api.create(replace(self.path, name=""), wanted)
 
     def _copy(self, live: JsonObject, name: str, uid: str) -> JsonObject:
         paths: list[Any] = [edit["path"] for edit in self.edits if "saved" in edit]
@@ -116,7 +126,7 @@ class SavedValues:
         }
 
     @property
-    def _path(self) -> ObjectPath:
+    def path(self) -> ObjectPath:
         return ObjectPath("v1", "configmaps", self.namespace, self.reference.name)
 
     @property

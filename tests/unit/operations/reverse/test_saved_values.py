@@ -81,3 +81,12 @@ async def test_planning_checks_the_permission_to_read_a_copy_and_creates_none():
     cluster.faults["get"].append(forbidden())
     with pytest.raises(ApiError):
         await values().check_can_save(*arguments)
+
+
+@for_each(("owner", "stays"), [("request-uid", False), ("another-request", True)])
+async def test_only_the_copy_of_the_request_is_deleted(owner, stays):
+    cluster = FakeApiServer()
+    await save(cluster)
+    for _ in range(2):
+        await values().delete(cluster.acting_as(EXECUTOR), owner)
+        assert (COPY in cluster.objects) == stays

@@ -1,0 +1,70 @@
+"""Deletes the saved values of ConfigMaps at the time that their plan has stated.
+
+This is no follow-up task, because that would keep a request from being complete for days.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Sequence
+
+import structlog
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.status import OldValuesStatus
+from countersign.errors import ApiError, CountersignError, is_transient
+from countersign.incidents.backends import Backends
+from countersign.lifecycle.followups.outbox import StatusWriter
+from countersign.operations.reverse.saved_values import SavedValues
+from countersign.text.untrusted import clip
+
+log = structlog.get_logger()
+
+
+class OldValuesExpiry:
+    """Serves the requests of some ``namespaces``, or of all if there are none."""
+
+    def __init__(
+        self, backends: Backends, status_writer: StatusWriter, namespaces: Sequence[str] = ()
+    ) -> None:
+        self._backends = backends
+        self._status_writer = status_writer
+        self._namespaces: Sequence[str | None] = namespaces or (None,)
+
+    async def run(self, interval: float) -> None:
+        """Look for expired values every ``interval`` seconds, until canceled."""
+        while True:
+            await asyncio.sleep(interval)
+            for namespace in self._namespaces:
+                try:
+                    requests = await self._backends.repository.keeping_old_values(namespace)
+                except CountersignError as error:
+                    log.warning("failed to look for expired values", error=str(error))
+                    continue
+                for request in requests:
+                    await self.expire(request)
+
+    async def expire(self, request: ApprovalRequest) -> None:
+        """Delete the copies of a request if they are due, and record the result."""
+        kept = request.status.old_values
+        if kept is None or self._backends.clock.now() < kept.until:
+            return
+        try:
+            if (result := await self._deleted(request, kept)) != kept:
+                status = request.status.model_copy(update={"old_values": result})
+                await self._status_writer.save_if_unchanged(request, status)
+        except CountersignError as error:
+            log.warning("failed to delete expired values", request=request.key, error=str(error))
+
+    async def _deleted(self, request: ApprovalRequest, kept: OldValuesStatus) -> OldValuesStatus:
+        """It acts as the service account that wrote them, so the operator needs no permission."""
+        try:
+            for step in request.steps:
+                if saved := SavedValues.of(step.planned.undo):
+                    api = self._backends.cluster.acting_as(request.account_for(step.planned))
+                    await saved.delete(api, request.metadata.uid)
+        except ApiError as error:
+            if is_transient(error):
+                raise
+            return kept.model_copy(update={"error": clip(str(error))})
+        return OldValuesStatus(state="Deleted", until=kept.until)
