@@ -17,7 +17,7 @@ from tests.support.eventually import eventually
 
 SEEDS = range(int(os.environ.get("GRANT_SEEDS", "4")))
 WHOLE_ROLES = {
-    "objects": ("label", "annotate", "patch", "apply", "deleteresource"),
+    "objects": ("label", "annotate", "patch", "apply", "deleteresource", "setbounds"),
     "restart-and-scale": ("restart", "scale"),
 }
 OPERATIONS = ("restart", "scale", "label", "patch", "cordon", "storage", "quotas", *WHOLE_ROLES)
