@@ -142,6 +142,15 @@ KEYS = (
     ),
     Key(
         Section.ANNOTATIONS,
+        "stalled",
+        used_on="the Lease `countersign-operator`",
+        set_by="the operator",
+        example="countersign-operator-6d4cf56db6-x2x9z 42",
+        description="The identity of the leader, and for how many seconds it has been hanging. "
+        "Absent while it responds.",
+    ),
+    Key(
+        Section.ANNOTATIONS,
         "watched-namespaces",
         used_on="the Lease `countersign-operator`",
         set_by="the operator",

@@ -8,7 +8,7 @@ from threading import Event
 
 import pytest
 
-from countersign.cluster.leader_election import LEASE
+from countersign.cluster.leader_election import LEASE, STALLED
 from countersign.cluster.transport.credentials import load_context
 from countersign.cluster.transport.https import HttpsConnection
 from countersign.errors import ConfigError
@@ -45,12 +45,12 @@ def lease(cluster):
 async def replica(cluster, lease):
     replicas = []
 
-    async def create(*namespaces, report=None):
+    async def create(*namespaces, report=None, stalled_seconds=lambda: None):
         settings = Settings(namespace=lease.namespace, watch_namespaces=list(namespaces))
         connection = HttpsConnection(
             (await load_context(str(cluster.kubeconfig), "admin")).configuration, timeout=10
         )
-        replicas.append(Leadership(settings, connection, FakeClock(), report))
+        replicas.append(Leadership(settings, connection, FakeClock(), stalled_seconds, report))
         return replicas[-1]
 
     yield create
@@ -90,3 +90,13 @@ async def test_a_standby_whose_namespaces_are_served_takes_over(
     lease.change(leaseDurationSeconds=1)  # It is not renewed.
     await (await replica(*own)).acquire()
     assert f" {own[0]}'" in lease.annotations()
+
+
+async def test_the_lease_reports_a_stall_until_it_ends(lease, replica) -> None:
+    seconds: list[int | None] = [40]
+    leader = await replica(stalled_seconds=lambda: seconds[0])
+    await leader.acquire()
+    assert STALLED in lease.annotations()
+    seconds[0] = None
+    await leader.acquire()
+    assert STALLED not in lease.annotations()

@@ -32,6 +32,8 @@ _LEADER, REPORT, NAMESPACES = f"{GROUP}/leader", f"{GROUP}/report", f"{GROUP}/wa
 
 Each begins with the holder, because an operator that does not write one leaves it as it is.
 """
+STALLED = f"{GROUP}/stalled"
+"""Like those, with the seconds for which the holder's event loop has not run. Usually absent."""
 _MAX_POLL_INTERVAL = 2.0
 """Seconds between two attempts to acquire a Lease."""
 
@@ -171,6 +173,7 @@ class LeaderElector:
         renewal = _holder(lease) == self._holder
         own = {_LEADER: self._version, **self._annotations()}
         annotations = strings(lease, "metadata", "annotations")
+        annotations.pop(STALLED, None)
         annotations |= {key: f"{self._holder} {text}" for key, text in own.items()}
         return {
             **lease,

@@ -35,6 +35,7 @@ from countersign.reconciler.leadership import Leadership
 from countersign.reconciler.namespace_index import NamespaceIndex
 from countersign.reconciler.policy_watch import PolicyWatch
 from countersign.reconciler.protection_watch import ProtectionWatch
+from countersign.reconciler.watchdog import Watchdog
 from countersign.settings import Settings
 from countersign.stores.opening import open_store
 from countersign.stores.store import Store, StoreOptions
@@ -50,6 +51,7 @@ class Parts:
     connection: Connection
     meter: PrometheusMeter
     leadership: Leadership
+    watchdog: Watchdog
     policy_cache: PolicyCache
     policies: PolicyWatch
     protection: ProtectionWatch
@@ -69,7 +71,7 @@ async def assemble(settings: Settings) -> Parts:
     Raises ``StoreError`` if the store's settings are wrong, ``ConfigError`` if there is no cluster
     or the notifications' file is not valid.
     """
-    clock, meter = ServerClock(), PrometheusMeter()
+    clock, meter, watchdog = ServerClock(), PrometheusMeter(), Watchdog()
     language = Language(settings.locale, settings.time_zone)
     notifier = _notifier(settings, clock, meter, language)
     configuration, timeout = await load_configuration(), settings.request_timeout
@@ -112,7 +114,8 @@ async def assemble(settings: Settings) -> Parts:
         settings=settings,
         connection=connection,
         meter=meter,
-        leadership=Leadership(settings, lease_connection, clock, report),
+        leadership=Leadership(settings, lease_connection, clock, watchdog.stalled_seconds, report),
+        watchdog=watchdog,
         policy_cache=policy_cache,
         policies=PolicyWatch(
             policy_cache,

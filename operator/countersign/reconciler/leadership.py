@@ -17,6 +17,7 @@ from countersign.cluster.leader_election import (
     LEASE,
     NAMESPACES,
     REPORT,
+    STALLED,
     KubernetesLease,
     LeaderElector,
     published_by_holder,
@@ -38,10 +39,12 @@ class Leadership:
         settings: Settings,
         connection: Connection,
         clock: Clock,
+        stalled_seconds: Callable[[], int | None],
         report: Callable[[], str] | None = None,
     ) -> None:
-        """Each renewal calls ``report`` in that thread, and publishes its result."""
+        """Each renewal calls both functions in that thread, and publishes their results."""
         self._settings, self._connection, self._report = settings, connection, report
+        self._stalled_seconds = stalled_seconds
         self._elector = LeaderElector(
             KubernetesLease(connection, namespace=settings.namespace, name=LEASE),
             clock,
@@ -88,6 +91,7 @@ class Leadership:
     def _annotations(self) -> dict[str, str]:
         texts = {
             REPORT: self._report() if self._report else "",
+            STALLED: str(self._stalled_seconds() or ""),
             NAMESPACES: ",".join(self._settings.watch_namespaces),
         }
         return {key: text for key, text in texts.items() if text}

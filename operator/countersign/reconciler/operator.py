@@ -79,6 +79,7 @@ async def _serve(parts: Parts, stop: asyncio.Event, readiness: Readiness) -> Non
     readiness.started, readiness.policy_cache = asyncio.Event(), parts.policy_cache
     background = [
         asyncio.create_task(parts.leadership.renew(_exit_immediately)),
+        asyncio.create_task(parts.watchdog.run()),
         asyncio.create_task(parts.policies.run()),
         asyncio.create_task(parts.protection.run()),
         asyncio.create_task(parts.index.run()),

@@ -469,3 +469,11 @@ async def test_buttons_without_a_ready_relay_are_a_problem() -> None:
     assert await problems(named()) == ["The relay is not installed"]
     assert await problems(relay()) == ["The relay has no ready pod"]
     assert await problems(FORBIDDEN) == []  # It is listed as unknown.
+
+
+@for_each(("annotation", "is_reported"), [("a 40", True), ("former 40", False), ("a ?", False)])
+async def test_a_leader_that_hangs_is_a_problem(annotation: str, *, is_reported: bool) -> None:
+    lease = LED | {"metadata": {"annotations": {"countersign.dev/stalled": annotation}}}
+    problems = (await found(**{"countersign-operator": lease})).problems
+    message = f"The operator holds its Lease, but has not responded for 40s: {IDLE}"
+    assert [problem.message for problem in problems] == [message] * is_reported

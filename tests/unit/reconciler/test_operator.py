@@ -119,6 +119,7 @@ async def test_a_leader_finishes_its_work_before_another_one_begins(parts: Mock)
     with capture_logs() as logs:
         calls = await run_until_sigterm(parts)
     assert {("meter.leads", True), ("notifier.start",), ("policies.run",)} <= set(calls)
+    assert ("watchdog.run",) in calls
     assert calls[calls.index(("incidents.close",)) :] == [
         ("incidents.close",),
         ("requests.drain", DRAIN_SECONDS),

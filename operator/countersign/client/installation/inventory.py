@@ -31,7 +31,13 @@ from countersign.client.permitted import PermittedReader
 from countersign.client.times import age
 from countersign.client.waiting import PATIENCE, is_unseen
 from countersign.cluster.interface import JsonObject, ObjectPath
-from countersign.cluster.leader_election import LEASE, REPORT, leading_version, published_by_holder
+from countersign.cluster.leader_election import (
+    LEASE,
+    REPORT,
+    STALLED,
+    leading_version,
+    published_by_holder,
+)
 from countersign.cluster.objects import listed, part, strings
 from countersign.errors import ApiError
 from countersign.notifications.health import DeliveryReport
@@ -54,7 +60,7 @@ _BEFORE_1_36 = (
 
 @dataclass(frozen=True)
 class Operator:
-    """``problem`` is why no operator is running; None if one is, or if that is unknown."""
+    """``problem`` is why no operator is working; None if one is, or if that is unknown."""
 
     version: str | None = None
     problem: str | None = None
@@ -226,7 +232,7 @@ class _InventoryReader(PermittedReader):
             if not spec.get("holderIdentity") or now - renewed > max(duration, PATIENCE):
                 return Operator(problem=f"No operator has been running for {age(renewed, now)}")
             deliveries = DeliveryReport.read(published_by_holder(lease, REPORT))
-            return Operator(leading_version(lease), deliveries=deliveries)
+            return Operator(leading_version(lease), _stall(lease, now), deliveries)
         deployment = await self.get(ObjectPath("apps/v1", "deployments", namespace, LEASE))
         if not deployment:
             self.unseen.append(
@@ -271,6 +277,15 @@ class _InventoryReader(PermittedReader):
             self.client, installed, same_version=same, mutating=mutating
         )
         return Enforcement(missing, {mode: installed.missing_for(mode) for mode in MODES})
+
+
+def _stall(lease: JsonObject, now: datetime) -> str | None:
+    """The problem of a leader whose event loop hangs; None if it does not."""
+    seconds = published_by_holder(lease, STALLED) or ""
+    if not seconds.isdecimal():
+        return None
+    since = now - timedelta(seconds=int(seconds))
+    return f"The operator holds its Lease, but has not responded for {age(since, now)}"
 
 
 def _failed_writes(requests: Sequence[JsonObject]) -> Iterator[tuple[str, str]]:
