@@ -99,6 +99,7 @@ class Connection(ABC):
         clock: ServerClock | None = None,
         user: str | None = None,
         groups: Sequence[str] = (),
+        is_leading: Callable[[], bool] = lambda: True,
     ) -> None:
         """Requests may take ``timeout`` seconds; watches may stay open.
 
@@ -107,7 +108,10 @@ class Connection(ABC):
 
         ``name`` is the user agent, which the audit log and ``managedFields`` show. ``clock`` is
         synchronized with the responses. ``user`` and ``groups`` are impersonated.
+
+        Unless ``is_leading``, a request for a service account fails without being sent.
         """
+        self._is_leading = is_leading
         self._timeout, self._patience = timeout, patience
         self._name, self._clock = name, clock
         self._impersonated = _impersonation(user, groups)
@@ -186,6 +190,7 @@ class Connection(ABC):
 
     async def _send_once(self, call: Call) -> bytes:
         async with self._limiter:
+            self._check_leading(call)
             sent = time.monotonic()
             async with self._open(call, self._headers(call), self._timeout) as response:
                 if self._clock is not None:
@@ -205,6 +210,10 @@ class Connection(ABC):
             if response.status >= HTTPStatus.BAD_REQUEST:
                 raise api_error(response.status, response.headers, await response.read())
             yield _events(response)
+
+    def _check_leading(self, call: Call) -> None:
+        if call.account is not None and not self._is_leading():
+            raise ApiError(f"{call.method} {call.path}: not sent, because the Lease has expired")
 
     def _headers(self, call: Call) -> Headers:
         headers = [

@@ -1,7 +1,7 @@
 """Leader election by a Lease, so that only one replica is active.
 
-It prevents duplicate work. It is not needed for safety: preconditions of the writes make sure that
-an action runs only once, even if a clock is wrong and two replicas are active.
+It prevents duplicate work. Preconditions of the writes make sure that an action runs only once,
+even if two replicas are active. Only a creation has none, and relies on ``is_leading``.
 
 The official client's leader election cannot release a Lease, needs two requests for each renewal
 and writes local times without a time zone.
@@ -82,6 +82,11 @@ class LeaderElector:
         self._version = version("countersign-operator")
         self._annotations = annotations
         self._lease: JsonObject = {}
+        self._expires = float("-inf")
+
+    def is_leading(self) -> bool:
+        """Whether the last renewal is still valid. Thread-safe."""
+        return time.monotonic() < self._expires
 
     async def acquire(self, waiting: Callable[[JsonObject], None] = lambda _: None) -> None:
         """Acquire the Lease as soon as it is free, released or expired.
@@ -99,7 +104,7 @@ class LeaderElector:
                     seen_version, seen_at = version, time.monotonic()
                 duration = float(part(lease, "spec").get("leaseDurationSeconds") or 0)
                 if _holder(lease) in ("", self._holder) or time.monotonic() - seen_at > duration:
-                    self._lease = await self._leases.replace(self._held(lease))
+                    await self._hold(lease)
                     log.info("lease acquired", lease=self._name, holder=self._holder)
                     return
                 waiting(lease)
@@ -129,7 +134,7 @@ class LeaderElector:
         while True:
             try:
                 async with asyncio.timeout(self._seconds / 3):
-                    self._lease = await self._leases.replace(self._held(self._lease))
+                    await self._hold(self._lease)
             except (ApiError, TimeoutError) as error:
                 log.warning("lease could not be renewed", error=str(error) or "timed out")
                 conflict = isinstance(error, ApiError) and error.conflict
@@ -149,6 +154,11 @@ class LeaderElector:
             await self._leases.replace(body)
         except ApiError as error:
             log.warning("failed to release the lease; it will expire", error=str(error))
+
+    async def _hold(self, lease: JsonObject) -> None:
+        sent = time.monotonic()  # Other replicas cannot see the write any earlier.
+        self._lease = await self._leases.replace(self._held(lease))
+        self._expires = sent + round(self._seconds)
 
     async def _is_still_held(self) -> bool:
         """Read the Lease after a conflict: a renewal may have succeeded without a response."""

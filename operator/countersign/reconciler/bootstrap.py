@@ -75,10 +75,12 @@ async def assemble(settings: Settings) -> Parts:
     language = Language(settings.locale, settings.time_zone)
     notifier = _notifier(settings, clock, meter, language)
     configuration, timeout = await load_configuration(), settings.request_timeout
-    connection = HttpsConnection(configuration, timeout=timeout)
     # The Lease has its own connection, so that other requests cannot delay its renewal. Its
     # responses also set the clock; others may come from an extension API server.
     lease_connection = HttpsConnection(configuration, timeout=timeout, clock=clock)
+    report = None if notifier is None else partial(_delivery_report, notifier)
+    leadership = Leadership(settings, lease_connection, clock, watchdog.stalled_seconds, report)
+    connection = HttpsConnection(configuration, timeout=timeout, is_leading=leadership.is_leading)
     store, repository = knowledge_store(settings, connection), IncidentRepository(connection)
     backends = Backends(KubernetesCluster(connection), store, repository, clock, language)
     status_writer = KubernetesStatusWriter(connection, clock, instance=settings.identity)
@@ -109,12 +111,11 @@ async def assemble(settings: Settings) -> Parts:
         reconciler, status_writer, outbox, policy_cache, clock, sweep=sweep
     )
     incident_service = IncidentService(backends, policy_cache.approvals)
-    report = None if notifier is None else partial(_delivery_report, notifier)
     return Parts(
         settings=settings,
         connection=connection,
         meter=meter,
-        leadership=Leadership(settings, lease_connection, clock, watchdog.stalled_seconds, report),
+        leadership=leadership,
         watchdog=watchdog,
         policy_cache=policy_cache,
         policies=PolicyWatch(

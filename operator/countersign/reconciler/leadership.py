@@ -68,6 +68,10 @@ class Leadership:
 
         await self._run(keep())
 
+    def is_leading(self) -> bool:
+        """False after a long pause of the process, even before the thread has noticed the loss."""
+        return self._elector.is_leading()
+
     async def release(self) -> None:
         await self._run(self._elector.release())
 

@@ -583,3 +583,14 @@ async def test_an_interrupted_stream_is_a_transient_error(
             assert await anext(events) == {"a": 1}
             await anext(events)
     assert is_transient(caught.value)
+
+
+async def test_a_former_leader_sends_nothing_for_a_service_account(kmock: RawHandler) -> None:
+    kmock[f"get {PATH}"] << {}
+    settings, call = configuration(str(kmock.url).rstrip("/")), replace(GET, account=EXECUTOR)
+    connection = HttpsConnection(settings, timeout=5, is_leading=lambda: False)
+    assert is_transient(await rejection(connection, call))
+    with pytest.raises(ApiError, match="the Lease has expired"):
+        await anext(connection.messages(call, "v5.channel.k8s.io"))
+    assert await connection.request(GET) == {}
+    await connection.close()

@@ -427,3 +427,16 @@ async def test_the_log_reports_what_becomes_of_the_lease() -> None:
         "lease lost",
     ]
     assert [line.get("error") for line in lines[:4]] == ["no route", None, "timed out", "no route"]
+
+
+@in_virtual_time
+async def test_a_process_leads_until_its_last_renewal_expires() -> None:
+    elector = leadership(FakeLease())
+    assert not elector.is_leading()
+    await elector.acquire()
+    with pytest.raises(TimeoutError):
+        await asyncio.wait_for(elector.renew(), 2 * SECONDS + 1)
+    await asyncio.sleep(SECONDS - 2)
+    assert elector.is_leading()
+    await asyncio.sleep(1)
+    assert not elector.is_leading()

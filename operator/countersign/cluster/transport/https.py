@@ -141,6 +141,7 @@ class HttpsConnection(Connection):
         An ``ApiError`` with a code means that the WebSocket was rejected, one with a reason that
         the API server itself rejected it. Without a code, the connection broke or was never opened.
         """
+        self._check_leading(call)
         headers = await self._with_credentials(self._headers(call))
         with _network_errors_as_api_errors(call.path):
             async with (
