@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import csv
+import io
 import json
 import re
 import subprocess
@@ -15,6 +17,7 @@ import pytest
 
 from countersign.cli.plugin.exits import Exit
 from countersign.client.api import connect
+from countersign.client.records.audit import cluster_name
 from countersign.reconciler.namespace_index import NamespaceIndex
 from countersign.schema.resources import DEFAULT_NAMESPACE, INDEX_KEY, INDEX_NAME
 from countersign.server.history import Filter, history, spreadsheet
@@ -25,6 +28,7 @@ from countersign.server.request_page import request
 from countersign.server.rules import rules
 from devcluster import Cluster, OperatorProcess
 from tests.support.cluster.caller import Caller, place
+from tests.support.cluster.holds import held, scale, sync
 from tests.support.cluster.plugin import People, Said
 from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
@@ -98,10 +102,11 @@ def test_list_covers_the_namespaces_that_the_user_can_read(teams: Teams, options
     assert said.err == f"Showing only the namespaces that you can read: {teams.names}.\n"
 
 
-def test_list_fails_where_the_user_can_read_nothing(teams: Teams):
-    named = teams.plugin("list", "--to-sign", "-n", teams.other.namespace)
+@pytest.mark.parametrize("command", ["list --to-sign", "list", "history", "holds"])
+def test_a_list_fails_where_the_user_can_read_nothing(teams: Teams, command: str):
+    named = teams.plugin(*command.split(), "-n", teams.other.namespace)
     assert (named.status, named.out) == (Exit.REFUSED, "")
-    nowhere = People(teams.shop).plain("list", "-A", "--as=stranger")
+    nowhere = People(teams.shop).plain(*command.split(), "-A", "--as=stranger")
     assert (nowhere.status, nowhere.out) == (Exit.REFUSED, "")
     assert "No namespace was found" in nowhere.err
 
@@ -193,3 +198,39 @@ async def test_a_new_index_has_earlier_requests_and_drops_deleted_namespaces(tea
         index.observe({"metadata": {"namespace": home.namespace}})
         await index.publish()
     assert indexed(cluster, home.namespace) == {*first, home.namespace}
+
+
+def test_history_and_holds_cover_the_namespaces_that_the_user_can_read(
+    team: Team, teams: Teams
+) -> None:
+    group = f"auditors-{team.namespace}"
+    readable = sorted((team.namespace, teams.search.namespace))
+    for namespace in readable:
+        role = ("--clusterrole=countersign-viewer", f"--group={group}")
+        team.cluster.kubectl("create", "rolebinding", group, "-n", namespace, *role)
+    sync(team)
+    held(team, "more", scale(2))
+    team.ended("more", recorded=False)
+    eventually(lambda: team.namespace in indexed(team.cluster), what="the name to be published")
+
+    def output(*arguments: str) -> str:
+        said = People(team).plain(*arguments, "-A", "--as=auditor", f"--as-group={group}")
+        assert said.status == Exit.DONE, said.err
+        assert f"the namespaces that you can read: {', '.join(readable)}." in said.err
+        return said.out
+
+    [_, hold] = output("holds").splitlines()
+    assert hold.split()[:3] == [team.namespace, "more", "Deployment/web"]
+    assert team.namespace in output("history")
+    [row] = csv.DictReader(io.StringIO(output("history", "-o", "csv")))
+    assert row["Old values"] == f"Deployment {team.namespace}/web spec.replicas: 1"
+
+
+async def test_the_index_follows_the_name_of_the_cluster(
+    team: Team, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("COUNTERSIGN_NAMESPACE", team.namespace)
+    async with connect(str(team.cluster.kubeconfig)) as client:
+        for name in ("prod-eu", "prod-us", ""):
+            await NamespaceIndex(client.connection, team.namespace, name).publish()
+            assert await cluster_name(client) == name

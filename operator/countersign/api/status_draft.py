@@ -18,7 +18,7 @@ from countersign.api.conditions import (
     with_condition,
 )
 from countersign.api.timeline import happened
-from countersign.text.untrusted import clip
+from countersign.text.untrusted import clip_words
 
 
 @dataclass
@@ -65,7 +65,7 @@ class StatusDraft:
         update = {
             "conditions": tuple(self.conditions),
             "phase": phase,
-            "message": clip(message),
+            "message": clip_words(message),
             **self.fields,
         }
         status = self.request.status.model_copy(update=update)

@@ -14,10 +14,11 @@ from http import HTTPStatus
 from typing import Generic, TypeVar
 
 from countersign.client.api import Client, gather
+from countersign.client.errors import ClientError
 from countersign.cluster.access import is_allowed
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import ObjectPath
-from countersign.cluster.objects import part
+from countersign.cluster.objects import strings
 from countersign.errors import ApiError
 from countersign.schema.resources import (
     DEFAULT_NAMESPACE,
@@ -111,8 +112,29 @@ async def read_permitted(
     return Permitted({name: value for result in results for name, value in result.items()})
 
 
+async def read_scope(
+    client: Client, namespace: str | None, read: Callable[[str | None], Awaitable[Read]]
+) -> Mapping[str | None, Read]:
+    """Read a namespace, or else all that the user can. The keys are as in ``Permitted``.
+
+    Raises ``ApiError``, and ``ClientError`` if the user can read no namespace.
+    """
+    if namespace is not None:
+        return {namespace: await read(namespace)}
+    if results := (await read_permitted(client, read)).results:
+        return results
+    raise ClientError(
+        f"{NONE_READABLE} Name one with -n, or ask for a role such as countersign-viewer."
+    )
+
+
 async def indexed_namespaces(client: Client) -> set[str]:
     """The namespaces that have had requests or incidents; none if the user cannot find out."""
+    return set((await read_index(client)).get(INDEX_KEY, "").split())
+
+
+async def read_index(client: Client) -> dict[str, str]:
+    """The data of the operator's index; empty if it is missing or the user may not read it."""
     operator = os.environ.get(NAMESPACE_VARIABLE) or DEFAULT_NAMESPACE
     path = ObjectPath("v1", "configmaps", operator, INDEX_NAME)
     try:
@@ -120,5 +142,5 @@ async def indexed_namespaces(client: Client) -> set[str]:
     except ApiError as error:
         if error.code not in (HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND):
             raise
-        return set()
-    return set(part(index, "data").get(INDEX_KEY, "").split())
+        return {}
+    return strings(index, "data")

@@ -130,7 +130,7 @@ async def assemble(settings: Settings) -> Parts:
         requests=requests,
         incidents=IncidentController(incident_service, retry_after=sweep),
         old_values=OldValuesExpiry(backends, status_writer, settings.watch_namespaces),
-        index=NamespaceIndex(connection, settings.namespace),
+        index=NamespaceIndex(connection, settings.namespace, settings.cluster_name),
         store=store,
         outbox=outbox,
         notifier=notifier,

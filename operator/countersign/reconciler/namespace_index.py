@@ -17,7 +17,13 @@ from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import part
 from countersign.cluster.reflector import Reflector
 from countersign.errors import ApiError
-from countersign.schema.resources import API_VERSION, INDEX_KEY, INDEX_NAME, PLURAL
+from countersign.schema.resources import (
+    API_VERSION,
+    INDEX_CLUSTER_KEY,
+    INDEX_KEY,
+    INDEX_NAME,
+    PLURAL,
+)
 
 log = structlog.get_logger()
 _RESYNC_SECONDS = 600.0
@@ -27,8 +33,8 @@ _RETRY_SECONDS = 5.0
 class NamespaceIndex:
     """Keeps the ConfigMap with the names up to date."""
 
-    def __init__(self, connection: Connection, own_namespace: str) -> None:
-        self._connection = connection
+    def __init__(self, connection: Connection, own_namespace: str, cluster: str = "") -> None:
+        self._connection, self._cluster = connection, cluster
         self._path = ObjectPath("v1", "configmaps", own_namespace, INDEX_NAME)
         self._published: set[str] = set()
         self._new: set[str] = set()
@@ -62,8 +68,10 @@ class NamespaceIndex:
         else:
             known = set(part(live, "data").get(INDEX_KEY, "").split())
         names = (known | new) & await self._metadata(ObjectPath("v1", "namespaces", None), "name")
-        if live is None or names != known:
-            await self._write(live, {INDEX_KEY: "\n".join(sorted(names))})
+        cluster = part(live, "data").get(INDEX_CLUSTER_KEY, "")
+        if live is None or names != known or cluster != self._cluster:
+            data = {INDEX_KEY: "\n".join(sorted(names)), INDEX_CLUSTER_KEY: self._cluster}
+            await self._write(live, data)
         self._published = names
         self._new -= new
 

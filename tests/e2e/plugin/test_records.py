@@ -66,6 +66,8 @@ def test_an_auditor_gets_a_table_of_who_approved_what_and_when(people: People) -
         "Cluster": "",
         "Incident": "",
         "Links": "",
+        "Old values": f"Deployment {team.namespace}/web "
+        "spec.template.metadata.annotations[kubectl.kubernetes.io/restartedAt]: (not set)",
     }
     assert restarted["Began at"] <= restarted["Ended at"] <= denied["Signed at"]
     assert denied["Signed by"] == "bob (denied)"

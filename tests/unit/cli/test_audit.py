@@ -114,11 +114,11 @@ def test_no_text_becomes_a_formula(text: str, cell: str) -> None:
 
 
 def test_the_last_columns_join_a_row_to_its_cluster_incident_and_tickets() -> None:
-    assert audit.COLUMNS[24:] == ("Safeguards", "Cluster", "Incident", "Links")
-    assert audit.row(pending())[25:] == ["", "", ""]
+    assert audit.COLUMNS[24:] == ("Safeguards", "Cluster", "Incident", "Links", "Old values")
+    assert audit.row(pending())[25:28] == ["", "", ""]
     links = [{"name": name, "url": f"https://example.com/{name}"} for name in ("ticket", "runbook")]
     request = pending(spec={"description": "For INC-2031.", "links": links})
-    assert audit.row(request, "prod-eu")[25:] == [
+    assert audit.row(request, "prod-eu")[25:28] == [
         "prod-eu",
         "inc-2031",
         "ticket=https://example.com/ticket runbook=https://example.com/runbook",
@@ -127,7 +127,8 @@ def test_the_last_columns_join_a_row_to_its_cluster_incident_and_tickets() -> No
 
 def test_the_last_columns_have_no_formulas_or_passwords() -> None:
     links = [{"name": "-A1", "url": "https://example.com/;=1+1?password=hunter2hunter2"}]
-    *_, cluster, incident, link = audit.row(pending(spec={"incident": "=1", "links": links}), "@a")
+    request = pending(spec={"incident": "=1", "links": links})
+    cluster, incident, link = audit.row(request, "@a")[25:28]
     assert (cluster, incident) == ("'@a", "'=1")
     assert link.startswith("'-A1=https://example.com/;'=1+1")
     assert "hunter2" not in link

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
+from countersign.api.status_draft import StatusDraft
 from countersign.client.records import audit
 from tests.support.for_each import for_each
-from tests.support.objects.builders import pending, signed_by
+from tests.support.objects.builders import item, pending, signed_by
 
 KNOWN = pending()
 PLAN = KNOWN.status.plan
@@ -47,7 +48,8 @@ ROWS: tuple[tuple[dict[str, Any], str], ...] = (
             "Deployment/web|medium|alice, bob (not counted)|2026-11-27T12:01:00Z, unknown|signatures: Policy night|"
             "2026-11-27T12:03:00Z|2026-11-27T12:05:00Z|Failed|It has timed out.||Sale at 20:00.|"
             f"alice: ok|{KNOWN.metadata.uid}|{PLAN.digest}|"
-            "kubectl scale deployment/web --replicas=5 --namespace=shop|night, shop|2||||||"
+            "kubectl scale deployment/web --replicas=5 --namespace=shop|night, shop|2|||||||"
+            "Deployment shop/web spec.replicas: 3"
         ),
     ),
     (
@@ -67,7 +69,7 @@ ROWS: tuple[tuple[dict[str, Any], str], ...] = (
         },
         (
             "2026-11-27T11:56:50Z|shop|scale-web||kubectl scale deployment/web --replicas=5|"
-            f"||||||unknown|Pending|||||{KNOWN.metadata.uid}||||||||||"
+            f"||||||unknown|Pending|||||{KNOWN.metadata.uid}|||||||||||"
         ),
     ),
 )
@@ -98,3 +100,22 @@ def test_the_time_of_an_extra_approval_that_an_older_operator_did_not_record_is_
         status = {"timeline": timeline, "requiredSignatures": required}
         row = audit.row(pending(spec=spec, status=status))
         assert row[audit.COLUMNS.index("Signed at")] == f"2026-11-27T12:01:00Z, {time}"
+
+
+def test_old_values_have_no_passwords_and_fit_in_a_cell_of_a_spreadsheet() -> None:
+    plan = item()["status"]["plan"]
+    plan["steps"][0]["changes"] = [
+        {"field": "new", "after": "1"},
+        {"field": "url", "before": "postgres://web:hunter2hunter2@db"},
+        {"field": "text", "before": "several words " * 3000},
+    ]
+    cell = audit.row(pending(status={"plan": plan}))[audit.COLUMNS.index("Old values")]
+    assert cell.startswith("Deployment shop/web new: (not set), url: postgres://web:(hidden)")
+    assert cell.endswith((" several …", " words …"))
+    assert len(cell) <= 32_767
+
+
+def test_a_long_message_is_cut_between_words() -> None:
+    status = StatusDraft(KNOWN, KNOWN.metadata.creation_timestamp).done("affinity " * 200)
+    row = audit.row(KNOWN.model_copy(update={"status": status}))
+    assert row[audit.COLUMNS.index("Why not")].endswith(" affinity …")

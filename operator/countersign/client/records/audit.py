@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING
 from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode, TimelineEvent
+from countersign.client.namespaces import read_index
 from countersign.client.permitted import PermittedReader
 from countersign.cluster.interface import ObjectPath
 from countersign.cluster.leader_election import LEASE
@@ -24,14 +25,15 @@ from countersign.incidents.status import incident_name
 from countersign.operations.objects.secrets import without_secrets
 from countersign.parsing.render import action_text, render
 from countersign.schema.models import format_seconds
-from countersign.schema.resources import DEFAULT_NAMESPACE, NAMESPACE_VARIABLE
-from countersign.text.untrusted import escape
+from countersign.schema.resources import DEFAULT_NAMESPACE, INDEX_CLUSTER_KEY, NAMESPACE_VARIABLE
+from countersign.text.untrusted import clip_words, escape
 from countersign.view.sections import sections_of
 from countersign.view.steps import reported_steps, step_line
 
 if TYPE_CHECKING:
     from countersign.api.approval_request import ApprovalRequest
     from countersign.client.api import Client
+    from countersign.operations.model.change import Change
 
 COLUMNS = (
     "Proposed at",
@@ -62,23 +64,28 @@ COLUMNS = (
     "Cluster",
     "Incident",
     "Links",
+    "Old values",
 )
 _FORMULA = re.compile(r'(^|;)(?=[\s"]*[=+\-@＝＋－＠])')
 """The beginning of a formula.
 
 Where cells end with semicolons, one can begin after each of them, and quotes there are removed.
 """
+_OLD_VALUES_LIMIT = 30_000
+"""A cell in Excel holds 32,767 characters."""
 _UNKNOWN = "unknown"
 _CLUSTER_NAME = "COUNTERSIGN_CLUSTER_NAME"
 
 
 async def cluster_name(client: Client) -> str:
-    """The name in the environment, or else in the operator's Deployment; empty if it is unknown.
+    """The name in the environment, the operator's index or its Deployment; empty if unknown.
 
     The name of a kubeconfig context is not a substitute, because users choose their own. Raises
     ``ApiError``.
     """
     if name := os.environ.get(_CLUSTER_NAME, "").strip():
+        return name
+    if name := (await read_index(client)).get(INDEX_CLUSTER_KEY, ""):
         return name
     namespace = os.environ.get(NAMESPACE_VARIABLE) or DEFAULT_NAMESPACE
     path = ObjectPath("apps/v1", "deployments", namespace, LEASE)
@@ -120,6 +127,7 @@ def row(request: ApprovalRequest, cluster: str = "") -> list[str]:
         cluster,
         incident_name(request, action_text(request)) or request.spec.incident or "",
         " ".join(f"{each.name}={without_secrets(each.url)}" for each in request.spec.links),
+        _old_values(request),
     )
     return [_FORMULA.sub(r"\1'", escape(each)) for each in cells]
 
@@ -130,6 +138,22 @@ def _command(request: ApprovalRequest) -> str:
         return ""
     commands = [render(each.operation) for each in plan.steps]
     return "; ".join(commands if plan.is_ordered else dict.fromkeys(commands))
+
+
+def _old_values(request: ApprovalRequest) -> str:
+    """The fields that each step changes, with the values that the plan shows for them before."""
+    steps = request.status.plan.steps if request.status.plan else ()
+    text = "; ".join(
+        f"{step.described} {', '.join(map(_old_value, step.in_full))}"
+        for step in steps
+        if step.in_full
+    )
+    return text if len(escape(text)) <= _OLD_VALUES_LIMIT else clip_words(text, _OLD_VALUES_LIMIT)
+
+
+def _old_value(change: Change) -> str:
+    value = "(not set)" if change.before is None else without_secrets(change.before)
+    return f"{change.field}: {value}"
 
 
 def _steps(request: ApprovalRequest) -> tuple[str, str, str]:

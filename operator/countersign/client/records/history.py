@@ -65,6 +65,8 @@ class Latest(Generic[Kept]):
     selection: Selection
     keep: Callable[[JsonObject, ApprovalRequest], Kept]
     limit: int | None
+    covered: Collection[str | None] = ()
+    """The namespaces that were read. None stands for all."""
     unreadable: int = 0
     """How many requests this version cannot read."""
     missing: str = ""

@@ -48,10 +48,11 @@ async def _unlisted(client: Client, latest: Latest[Any]) -> list[Execution]:
         each.id: each
         for each in executions
         if each.id not in latest.seen and _is_selected(each, selection)
+        if None in latest.covered or each.namespace in latest.covered
     }
-    if found:
+    for namespace in latest.covered if found else ():
         # An execution is recorded just before its request gets a final phase.
-        async for page in client.pages(selection.namespace):
+        async for page in client.pages(namespace):
             for item in page:
                 found.pop(item["metadata"]["uid"], None)
     return list(found.values())

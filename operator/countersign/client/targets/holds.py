@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Collection, Mapping
 from contextlib import aclosing, suppress
 from dataclasses import dataclass
 from http import HTTPStatus
@@ -41,7 +42,7 @@ class HeldTarget:
 
 async def holds(client: Client, namespace: str | None) -> list[JsonObject]:
     """The requests of a namespace or of all (None) that hold a change, next deadline first."""
-    return requests_of(await held_targets(client, namespace))
+    return requests_of(await held_targets(client, [namespace]))
 
 
 def requests_of(targets: list[HeldTarget]) -> list[JsonObject]:
@@ -49,15 +50,21 @@ def requests_of(targets: list[HeldTarget]) -> list[JsonObject]:
     return list({request["metadata"]["uid"]: request for request in requests}.values())
 
 
-async def held_targets(client: Client, namespace: str | None) -> list[HeldTarget]:
-    """What is in effect on the objects, next deadline first.
+async def held_targets(client: Client, namespaces: Collection[str | None]) -> list[HeldTarget]:
+    """What is in effect on the objects of some namespaces or of all (None), next deadline first.
 
     If the user may not list a kind, or an object is in another namespace, the hold is read from its
     request instead.
     """
-    objects, kinds = await _marked(client, namespace)
-    pages = client.pages(namespace, f"{COMPLETED_ON}=")
-    items = [item async for page in pages for item in page if "hold" in item["spec"]]
+    objects: list[JsonObject] = []
+    kinds: dict[str | None, set[str]] = {}
+    for namespace in namespaces:
+        marked, kinds[namespace] = await _marked(client, namespace)
+        objects += marked
+    items: list[JsonObject] = []
+    for namespace in namespaces:
+        async for page in client.pages(namespace, f"{COMPLETED_ON}="):
+            items += (item for item in page if "hold" in item["spec"])
     requests = {item["metadata"]["uid"]: item for item in items}
     targets = [
         HeldTarget(
@@ -70,11 +77,12 @@ async def held_targets(client: Client, namespace: str | None) -> list[HeldTarget
         for uid, until in holds_on(live, client.now()).items()
     ]
     for item in items:
-        targets += _reported(item, kinds, namespace)
+        targets += _reported(item, kinds)
     return sorted(targets, key=lambda target: (target.until, target.namespace, target.resource))
 
 
-def _reported(item: JsonObject, kinds: set[str], namespace: str | None) -> list[HeldTarget]:
+def _reported(item: JsonObject, kinds: Mapping[str | None, set[str]]) -> list[HeldTarget]:
+    """The holds of a request, except on the ``kinds`` that were listed in each namespace."""
     request = read_or_none(item)
     if request is None or not request.may_hold or (until := request.hold_until) is None:
         return []
@@ -86,7 +94,7 @@ def _reported(item: JsonObject, kinds: set[str], namespace: str | None) -> list[
         for index, step in request.holdable_steps.items()
         if index in (started if held is None else held)
         and (t := step.target).namespace
-        and (t.kind not in kinds or namespace not in (None, t.namespace))
+        and t.kind not in kinds.get(t.namespace, kinds.get(None, ()))
     ]
 
 

@@ -23,7 +23,14 @@ from countersign.cli.plugin.options import (
 )
 from countersign.cli.plugin.output.lines import Line, Row, headed_columns, indented, phase
 from countersign.cli.plugin.output.screen import Screen
-from countersign.cli.plugin.output.tables import chosen_phases, described, fitted, place, summary
+from countersign.cli.plugin.output.tables import (
+    chosen_phases,
+    described,
+    fitted,
+    mention_covered,
+    place,
+    summary,
+)
 from countersign.client.errors import UnreachableError
 from countersign.client.records.history import Latest, Selection
 from countersign.client.times import age
@@ -132,6 +139,8 @@ async def history(
     if COUNTERSIGN_STORE_URL is set to their database. Changes made without Countersign are not
     listed; see kubectl countersign changes.
 
+    Without a cluster-wide role, -A lists the namespaces that you can read.
+
     Besides the phase, the PHASE column can show:
 
     \b
@@ -189,6 +198,7 @@ async def _find(
     """The latest requests as JSON, or as rows of the table for auditors."""
     from countersign.client.api import in_phases
     from countersign.client.knowledge import archived
+    from countersign.client.namespaces import read_scope
     from countersign.client.records.unlisted import compare_with_knowledge_base
 
     phases = chosen_phases(choice.phase, ENDED)
@@ -203,12 +213,17 @@ async def _find(
             target=choice.target,
         )
         latest = Latest(selection, await _audit_row(client) if as_rows else _item, limit)
-        await latest.add(client.pages(selection.namespace, in_phases(phases)))
+        latest.covered = await read_scope(
+            client,
+            selection.namespace,
+            lambda name: latest.add(client.pages(name, in_phases(phases))),
+        )
         # After the cluster: what is archived meanwhile is in both.
         try:
             async with archived(choice.archive) as archive:
                 if archive is not None:
-                    await latest.add(archive.pages(selection.namespace, latest.start, end))
+                    for namespace in latest.covered:
+                        await latest.add(archive.pages(namespace, latest.start, end))
         except UnreachableError as error:
             if choice.archive is not None:
                 raise
@@ -230,6 +245,7 @@ async def _audit_row(client: Client) -> Callable[[JsonObject, ApprovalRequest], 
 
 
 def _mention_others(screen: Screen, latest: Latest[Any]) -> None:
+    mention_covered(latest.selection.namespace, latest.covered)
     if latest.has_more:
         screen.info(f"Showing the latest {latest.limit}. Use --limit to see more.")
     if latest.missing:

@@ -14,7 +14,7 @@ from countersign.cli.plugin.options import (
 )
 from countersign.cli.plugin.output.lines import Row, headed_columns
 from countersign.cli.plugin.output.screen import Screen
-from countersign.cli.plugin.output.tables import place
+from countersign.cli.plugin.output.tables import mention_covered, place
 
 if TYPE_CHECKING:
     from countersign.client.targets.holds import HeldTarget
@@ -26,13 +26,17 @@ async def holds(scope: NamespaceScope, where: ClusterOptions, output: OutputOpti
 
     It reads the objects, and their requests where you may not. The hold that expires next comes
     first. To start one, use kubectl countersign propose --hold.
+
+    Without a cluster-wide role, -A lists the namespaces that you can read.
     """
+    from countersign.client.namespaces import read_scope
     from countersign.client.targets.holds import held_targets, requests_of
     from countersign.view.hold import unlabel_command
 
     async with where.connect() as client:
         namespace = None if scope.all_namespaces else client.namespace
-        targets = await held_targets(client, namespace)
+        covered = await read_scope(client, namespace, client.version)
+        targets = await held_targets(client, covered)
     screen = Screen()
     if output.for_programs:
         formats.write_list(screen, output.output, requests_of(targets))
@@ -42,9 +46,10 @@ async def holds(scope: NamespaceScope, where: ClusterOptions, output: OutputOpti
         screen.print_lines(headed_columns(names, map(_row, targets)))
     else:
         screen.info(f"No holds found{place(namespace)}.")
+    mention_covered(namespace, covered)
     for target in targets:
         if target.request is None:
-            where_else = "" if scope.all_namespaces else ", or is in another namespace"
+            where_else = "" if None in covered else ", or is in another namespace"
             screen.info(
                 f"The request that holds {target.resource} was deleted{where_else}. To end all "
                 f"holds on the object: {unlabel_command(target.namespace, target.resource)}"

@@ -25,6 +25,7 @@ from countersign.cli.plugin.output.tables import (
     WIDE_COLUMNS,
     Table,
     chosen_phases,
+    mention_covered,
     phase_of,
     place,
 )
@@ -125,20 +126,14 @@ class _Selection:
 
     async def read(self, namespace: str | None, *, watch: bool) -> Mapping[str | None, _List]:
         """The list of a namespace or of all (None), or else one for each that the user can read."""
-        from countersign.client.namespaces import NONE_READABLE, read_permitted
+        from countersign.client.namespaces import read_scope
 
         async def read_in(name: str | None) -> _List:
             version = await self.client.version(name) if watch else ""
             items = await self.client.requests(name, self.matches, phases=self.phases)
             return _List(items, version)
 
-        if namespace is not None:
-            return {namespace: await read_in(namespace)}
-        if lists := (await read_permitted(self.client, read_in)).results:
-            return lists
-        raise ClientError(
-            f"{NONE_READABLE} Name one with -n, or ask for a role such as countersign-viewer."
-        )
+        return await read_scope(self.client, namespace, read_in)
 
     async def to_show(self, items: list[JsonObject]) -> list[JsonObject]:
         """The matching requests; with --to-sign, those of the user's inbox, in its order."""
@@ -163,9 +158,7 @@ async def _show(
     selected = await selection.to_show(matching)
     view.show(selected if view.is_inbox else oldest_first([selected])[::-1])
     view.hint(*_hints(selection.choice, namespace, matching, selected))
-    if namespace not in lists:  # Also for programs, whose users would expect all namespaces.
-        names = ", ".join(sorted(filter(None, lists)))
-        Screen().info(f"Showing only the namespaces that you can read: {names}.")
+    mention_covered(namespace, lists)  # Also for programs, whose users would expect all.
     return selected
 
 

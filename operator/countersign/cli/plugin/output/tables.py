@@ -18,6 +18,7 @@ from countersign.cli.plugin.output.lines import (
     indented,
     line,
 )
+from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
 from countersign.client.times import age
 from countersign.cluster.interface import JsonObject
@@ -70,6 +71,13 @@ def summary(text: str) -> Line:
 def place(namespace: str | None) -> str:
     """Where requests were looked for, for messages: `` in namespace shop``, or nothing."""
     return f" in namespace {namespace}" if namespace else ""
+
+
+def mention_covered(namespace: str | None, covered: Collection[str | None]) -> None:
+    """Name the namespaces that were read, if the user asked for all (None) and got only some."""
+    if namespace not in covered:
+        names = ", ".join(sorted(filter(None, covered)))
+        Screen().info(f"Showing only the namespaces that you can read: {names}.")
 
 
 def fitted(
