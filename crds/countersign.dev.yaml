@@ -2420,6 +2420,32 @@ spec:
                   required:
                   - reason
                   - policy
+              denials:
+                type: array
+                description: Why policies denied the request. For information only.
+                maxItems: 16
+                items:
+                  type: object
+                  description: One reason why a policy denied a request.
+                  properties:
+                    policy:
+                      type: string
+                      description: Name of the policy.
+                      maxLength: 253
+                    message:
+                      type: string
+                      description: Human-readable reason.
+                      maxLength: 1024
+                    missingDescription:
+                      type: boolean
+                      description: True if the request lacks the required spec.description.
+                    missingLink:
+                      type: string
+                      description: Name of the required link that spec.links lacks.
+                      maxLength: 63
+                  required:
+                  - policy
+                  - message
               policies:
                 type: array
                 description: The policies that applied when the request was decided.

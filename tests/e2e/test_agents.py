@@ -148,3 +148,25 @@ async def test_an_agent_sends_a_runbook_with_a_here_document_but_no_generator(
     assert proposed["note"] == "Left out: Line 1 (only reads): kubectl get pods."
     assert "kubectl apply -f - <<" in error
     assert len(people.team.requests()) == 1
+
+
+async def test_an_agent_with_the_roles_of_a_team_adds_the_link_that_a_denial_names(
+    people: People, server: StdioServerParameters
+) -> None:
+    team, ticket = people.team, {"name": "ticket", "url": "https://tickets.example.com/1"}
+    team.executed("more", action="kubectl scale deployment/web --replicas=2")
+    apply_policy(team, links=[{"name": "ticket", "urlPrefix": "https://tickets.example.com"}])
+    async with Client(server) as client:
+        agent = Agent(client)
+        assert "required" not in await agent.call("list_operations")
+        denied = await agent.call("propose_action", action=RESTART, reason="OOM.")
+        for answer in (
+            denied,
+            await agent.call("wait_for_request", name=denied["name"], brief=True),
+            await agent.call("explain_request", name=denied["name"]),
+            await agent.call("list_requests", finished=True),
+        ):
+            assert "in links" in str(answer)
+            assert "--link" not in str(answer)
+        undo = await agent.call("undo_request", name="more", reason="Less load.", links=[ticket])
+        assert undo["phase"] == "Pending"

@@ -3602,6 +3602,32 @@ spec:
                   type: object
                 maxItems: 16
                 type: array
+              denials:
+                description: Why policies denied the request. For information only.
+                items:
+                  description: One reason why a policy denied a request.
+                  properties:
+                    message:
+                      description: Human-readable reason.
+                      maxLength: 1024
+                      type: string
+                    missingDescription:
+                      description: True if the request lacks the required spec.description.
+                      type: boolean
+                    missingLink:
+                      description: Name of the required link that spec.links lacks.
+                      maxLength: 63
+                      type: string
+                    policy:
+                      description: Name of the policy.
+                      maxLength: 253
+                      type: string
+                  required:
+                  - policy
+                  - message
+                  type: object
+                maxItems: 16
+                type: array
               effects:
                 additionalProperties:
                   description: A follow-up task, for example a knowledge entry or

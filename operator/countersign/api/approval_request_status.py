@@ -33,6 +33,7 @@ from countersign.schema.models import LeanModel, Model, Time, rule, schema
 
 MAX_BLOCKS = 16
 OLD_VALUES_STATE = "status.oldValues.state"
+MAX_DENIALS = 16
 COMPLETED_ON = "status.completedOn"
 """The field selector ``status.completedOn=`` selects the requests that are not complete."""
 _COMPLETE = rule(
@@ -77,6 +78,19 @@ class Block(LeanModel):
         "does, not even a break-glass approval.",
         max_length=16,
         json_schema_extra={"items": {"type": "string", "maxLength": 256}},
+    )
+
+
+class PolicyDenial(LeanModel):
+    """One reason why a policy denied a request."""
+
+    policy: str = Field(description="Name of the policy.", max_length=253)
+    message: str = Field(description="Human-readable reason.", max_length=1024)
+    missing_description: bool | None = Field(
+        default=None, description="True if the request lacks the required spec.description."
+    )
+    missing_link: str | None = Field(
+        default=None, description="Name of the required link that spec.links lacks.", max_length=63
     )
 
 
@@ -139,6 +153,11 @@ class ApprovalRequestStatus(Model):
         description="The emergency stops and freeze windows that keep a pending request from "
         "starting, longest first. For information only: decisions are based on the policies.",
         max_length=MAX_BLOCKS,
+    )
+    denials: tuple[PolicyDenial, ...] = Field(
+        default=(),
+        description="Why policies denied the request. For information only.",
+        max_length=MAX_DENIALS,
     )
     policies: tuple[PolicyReference, ...] = Field(
         default=(),

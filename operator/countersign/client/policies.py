@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from http import HTTPStatus
 
@@ -64,6 +64,26 @@ async def assessment_of(client: Client, request: ApprovalRequest, plan: Plan) ->
     policies = await _policies(reader)
     context = PolicyContext(policies, await _namespaces(reader, request, policies))
     return assess(request, plan, context, client.now())
+
+
+async def policies_in(client: Client, namespace: str) -> list[ParsedPolicy] | None:
+    """The policies that can match a request in a namespace; None if the user may not read them.
+
+    A policy keeps its namespace selector only if the user may not read the namespace's labels.
+    """
+    reader = PermittedReader(client)
+    policies = await reader.policies()
+    if reader.unseen:
+        return None
+    live = await reader.get(ObjectPath("v1", "namespaces", None, namespace))
+    if live is None:
+        return list(policies)
+    labels = NamespaceLabels({namespace: strings(live, "metadata", "labels")})
+    return [
+        replace(policy, match=policy.match.model_copy(update={"namespace_selector": None}))
+        for policy in policies
+        if policy.match is not None and labels.selected(policy.namespace_selector, namespace)
+    ]
 
 
 def _as_recorded(request: ApprovalRequest, partial: Explanation) -> dict[str, object]:

@@ -7,22 +7,44 @@ from http import HTTPStatus
 from mcp.server.mcpserver import Context
 from pydantic import Field
 
+from countersign.client.api import Client
+from countersign.client.policies import policies_in
 from countersign.cluster.connection import Call
-from countersign.cluster.interface import ObjectPath
+from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import allowed_operations
 from countersign.errors import ApiError
 from countersign.mcp.answers import Answer
 from countersign.mcp.server import Namespace, Tools
 from countersign.operations.model.operation import OPERATIONS
 from countersign.operations.model.roles import EXECUTOR
+from countersign.policy.approval_policy import ParsedPolicy
+from countersign.policy.requirements.justification import RequiredLink
 
 _NEXT = "A request that lacks a permission fails with what an administrator has to grant."
+_POLICIES_UNKNOWN = (
+    "You may not read ApprovalPolicies, so it is unknown whether they require links. If you have "
+    "a ticket, pass it in links. A denial names what is missing."
+)
+
+
+class RequiredArguments(Answer):
+    """What a policy requires of a proposal."""
+
+    policy: str
+    reason: bool | None = None
+    links: tuple[RequiredLink, ...] = ()
+    only_if: JsonObject | None = None
 
 
 class AllowedOperations(Answer):
     """What may be proposed in a namespace."""
 
     operations: list[str] | None = Field(default=None, description="Absent if it is unknown.")
+    required: list[RequiredArguments] | None = Field(
+        default=None,
+        description="The arguments without which a policy denies a proposal that matches onlyIf. "
+        "Absent if it is unknown.",
+    )
     message: str
 
 
@@ -32,21 +54,40 @@ class PermissionTools(Tools):
     async def list_operations(
         self, context: Context, namespace: Namespace = ""
     ) -> AllowedOperations:
-        """List the types of operations that you may propose in a namespace."""
+        """List the operations that you may propose in a namespace, and the required links."""
         async with self.client(context) as client:
-            path = ObjectPath("v1", "serviceaccounts", namespace or client.namespace, EXECUTOR)
-            try:
-                account = await client.connection.request(Call("GET", path.url))
-            except ApiError as error:
-                if error.not_found:
-                    message = f"None: the namespace has no service account {EXECUTOR}. {_NEXT}"
-                    return AllowedOperations(operations=[], message=message)
-                if error.code != HTTPStatus.FORBIDDEN:
-                    raise
-                message = f"Unknown: you may not read service account {EXECUTOR}. {_NEXT}"
-                return AllowedOperations(message=message)
-        listed = allowed_operations(account)
-        # Only known names, so that the annotation cannot carry text to the agent.
-        names = [name for name in sorted(OPERATIONS) if listed is None or name in listed]
-        message = f"RBAC also limits the kinds that these can change. {_NEXT}"
-        return AllowedOperations(operations=names, message=message)
+            operations, message = await _operations(client, namespace or client.namespace)
+            policies = await policies_in(client, namespace or client.namespace)
+        if policies is None:
+            return AllowedOperations(
+                operations=operations, message=f"{message} {_POLICIES_UNKNOWN}"
+            )
+        required = [entry for entry in map(_required, policies) if entry.reason or entry.links]
+        return AllowedOperations(operations=operations, required=required, message=message)
+
+
+async def _operations(client: Client, namespace: str) -> tuple[list[str] | None, str]:
+    """The allowed operations, or None if they are unknown, and a message about them."""
+    path = ObjectPath("v1", "serviceaccounts", namespace, EXECUTOR)
+    try:
+        account = await client.connection.request(Call("GET", path.url))
+    except ApiError as error:
+        if error.not_found:
+            return [], f"None: the namespace has no service account {EXECUTOR}. {_NEXT}"
+        if error.code != HTTPStatus.FORBIDDEN:
+            raise
+        return None, f"Unknown: you may not read service account {EXECUTOR}. {_NEXT}"
+    listed = allowed_operations(account)
+    # Only known names, so that the annotation cannot carry text to the agent.
+    names = [name for name in sorted(OPERATIONS) if listed is None or name in listed]
+    return names, f"RBAC also limits the kinds that these can change. {_NEXT}"
+
+
+def _required(policy: ParsedPolicy) -> RequiredArguments:
+    conditions = policy.match.to_json() if policy.match else None
+    return RequiredArguments(
+        policy=policy.name,
+        reason=policy.require.description,
+        links=policy.require.links,
+        only_if=conditions or None,
+    )

@@ -28,6 +28,7 @@ from countersign.client.targets import origins
 from countersign.cluster.interface import JsonObject
 from countersign.mcp import answers
 from countersign.mcp.answers import Explained, RequestAnswer, RequestSummary
+from countersign.mcp.denials import denial_message, with_denial
 from countersign.mcp.page import Page, as_answer, as_request
 from countersign.mcp.server import LIMIT, ClientOf, Namespace, Text, Tools
 from countersign.text.untrusted import one_line
@@ -130,7 +131,8 @@ class LabeledLink(Link):
 
 
 Links = Annotated[
-    tuple[LabeledLink, ...], Field(description="Links that help approvers review it.")
+    tuple[LabeledLink, ...],
+    Field(description="Links for approvers. list_operations shows the required ones."),
 ]
 
 
@@ -236,16 +238,25 @@ class RequestTools(Tools):
             return await self._planned(there, proposal, brief=brief)
 
     async def undo_request(
-        self, context: Context, name: Name, reason: Reason, *, brief: Brief = False
+        self,
+        context: Context,
+        name: Name,
+        reason: Reason,
+        *,
+        links: Links = (),
+        brief: Brief = False,
     ) -> RequestAnswer:
         """Propose to undo what a finished request has changed. Returns the new request.
 
         It needs approval like any other. Restarts, commands and deletions cannot be undone.
+        Without links, it gets those of the request.
         """
         async with self.client(context) as client:
             request = await client.request(name)
             there = client.within(request.metadata.namespace)
-            first, *others = await proposals.undo_once(there, request, one_line(reason))
+            first, *others = await proposals.undo_once(
+                there, request, one_line(reason), links=[link.to_json() for link in links]
+            )
             answer = await self._planned(there, first, brief=brief)
         if not others:
             return answer
@@ -264,7 +275,7 @@ class RequestTools(Tools):
     async def _details(
         self, client: Client, request: ApprovalRequest, *, brief: bool = False
     ) -> RequestAnswer:
-        answer = answers.details(request, self._page.of(request), brief=brief)
+        answer = with_denial(answers.details(request, self._page.of(request), brief=brief), request)
         found = await origins.read(client, request)
         return answer.model_copy(update={"in_git": answers.in_git(request, found)})
 
@@ -272,7 +283,7 @@ class RequestTools(Tools):
         self, client: Client, request: ApprovalRequest, *, brief: bool
     ) -> RequestAnswer:
         if brief:
-            return answers.progress(request, self._page.of(request))
+            return with_denial(answers.progress(request, self._page.of(request)), request)
         return await self._details(client, request)
 
     async def cancel_request(
@@ -351,7 +362,9 @@ class RequestTools(Tools):
             request, now = await client.request(name), datetime.now(UTC)
             trust = (await playbooks.read_links(client, request)).trust(request, now)
             found = await policies.explain_request(client, request, now, trust)
-        message = answers.failure_message(request) or found.explanation.message
+        message = (
+            answers.failure_message(request) or denial_message(request) or found.explanation.message
+        )
         return Explained(**dict(found.explanation) | {"message": message}, unseen=found.unseen)
 
     async def list_requests(
@@ -378,4 +391,5 @@ class RequestTools(Tools):
             items = await client.requests(
                 where, wanted, phases=ENDED if finished else OPEN, newest=LIMIT
             )
-        return [answers.summary(read(each)) for each in reversed(items)]
+        requests = map(read, reversed(items))
+        return [with_denial(answers.summary(request), request) for request in requests]

@@ -24,13 +24,14 @@ from pydantic.config import JsonDict
 from pydantic.json_schema import SkipJsonSchema
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.approval_request_status import Block
+from countersign.api.approval_request_status import Block, PolicyDenial
 from countersign.api.signature import Signature
 from countersign.api.status import MissingSignatures
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.safeguards import NO_SAFEGUARDS, Safeguards
 from countersign.policy.facts import PastApproval, RequestFacts, earlier_approvals
 from countersign.schema.models import LeanModel, Model, Time, schema
+from countersign.text.untrusted import clip
 
 MAX_HISTORY = timedelta(days=7)
 """The longest time for which earlier approvals are known."""
@@ -65,6 +66,13 @@ class Denial(Blocker):
     reason: str = "Denied"
     policy: str
     comment: str = Field(description="The policy's message.")
+    missing: SkipJsonSchema[PolicyDenial | None] = Field(default=None, exclude=True)
+    """What the requester has to add, if that is the reason."""
+
+    @property
+    def entry(self) -> PolicyDenial:
+        """Its entry in ``status.denials``."""
+        return self.missing or PolicyDenial(policy=self.policy, message=clip(self.comment))
 
 
 @dataclass(frozen=True)

@@ -57,6 +57,7 @@ LEARNED_LATER = {
     "hold": {"state": "Expired", "message": "The hold has expired.", "until": LATER},
     "workloads": [{"name": "Deployment shop/web", "ready": 0, "desired": 1}],
     "oldValues": {"state": "Deleted", "until": LATER},
+    "denials": [{"policy": "night", "message": "Not now."}],
     "undoneBy": "undo-fix",
     "undoneSteps": [{"step": 0, "by": "undo-fix"}],
 }

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from typing import Any, Literal
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.approval_request_status import ApprovalRequestStatus
+from countersign.api.approval_request_status import MAX_DENIALS, ApprovalRequestStatus, PolicyDenial
 from countersign.api.conditions import DRY_RUN, NO_CHANGE, STALE, ConditionType
 from countersign.api.status import ApprovalMode, Approvers
 from countersign.api.status_draft import StatusDraft
@@ -21,6 +21,7 @@ from countersign.policy.assessment import Assessment, PolicyContext, assess
 from countersign.policy.decide import delay_notice
 from countersign.policy.decision import Approve, Cancel, Deny, Expire, FinishDryRun, Wait
 from countersign.policy.facts import earlier_approvals
+from countersign.policy.requirement import Denial
 from countersign.policy.requirements.limits import flapping, reversing
 from countersign.policy.requirements.quorum import Quorum
 from countersign.schema.models import format_seconds
@@ -282,6 +283,7 @@ def ended_unapproved(
             )
             if decision.assessment is not None:
                 draft.fields["policies"] = decision.assessment.references
+                draft.fields["denials"] = _denials(decision.assessment) if by_policy else ()
         case Expire(at=at, was_delayed=True):
             reason = "Expired"
             message = (
@@ -362,6 +364,11 @@ def held_back(
     if decision.assessment is not None:
         draft.fields |= _assessed_fields(decision.assessment)
     return draft.done(message)
+
+
+def _denials(assessment: Assessment) -> tuple[PolicyDenial, ...]:
+    entries = (blocker.entry for blocker in assessment.blockers if isinstance(blocker, Denial))
+    return tuple(entries)[:MAX_DENIALS]
 
 
 def _unapproved() -> dict[str, Any]:

@@ -12,6 +12,7 @@ from urllib.parse import unquote, urlsplit
 from pydantic import Field
 
 from countersign.api.approval_request_spec import LINK_NAME, ApprovalRequestSpec
+from countersign.api.approval_request_status import PolicyDenial
 from countersign.policy.requirement import Blocker, Denial, Requirement, Review
 from countersign.schema.models import LeanModel, schema
 from countersign.text.untrusted import one_line
@@ -94,9 +95,10 @@ class Justification(Requirement):
     )
 
     def blockers(self, review: Review) -> Iterator[Blocker]:
-        for comment in self._lacking(review.request.spec):
+        for missing, advice in self._lacking(review.policy, review.request.spec):
+            comment = f"{missing.message} {advice}"
             message = f"Denied by policy {review.policy}: {comment}"
-            yield Denial(policy=review.policy, comment=comment, message=message)
+            yield Denial(policy=review.policy, comment=comment, message=message, missing=missing)
 
     def provided(self, spec: ApprovalRequestSpec) -> Iterator[str]:
         """What is required and the request has, for example "link ticket"."""
@@ -104,15 +106,20 @@ class Justification(Requirement):
             yield "description"
         yield from (f"link {each.name}" for each in self.links if each.is_in(spec))
 
-    def _lacking(self, spec: ApprovalRequestSpec) -> Iterator[str]:
+    def _lacking(
+        self, policy: str, spec: ApprovalRequestSpec
+    ) -> Iterator[tuple[PolicyDenial, str]]:
+        """What is missing, with advice for users of the plugin or of kubectl."""
         if self.description and not visible_description(spec):
+            message = "A description is required."
             yield (
-                "A description is required. Create a new request with --description TEXT "
-                "(spec.description)."
+                PolicyDenial(policy=policy, message=message, missing_description=True),
+                "Create a new request with --description TEXT (spec.description).",
             )
-        for each in self.links:
-            if not each.is_in(spec):
+        for link in self.links:
+            if not link.is_in(spec):
+                message = f"A link named {link.name} to a page under {link.url_prefix} is required."
                 yield (
-                    f"A link named {each.name} to a page under {each.url_prefix} is required. "
-                    f"Create a new request with --link {each.name}=URL (spec.links)."
+                    PolicyDenial(policy=policy, message=message, missing_link=link.name),
+                    f"Create a new request with --link {link.name}=URL (spec.links).",
                 )
