@@ -2946,9 +2946,9 @@ spec:
     name: after
   - expression: '[''plan'', ''operation'', ''target'', ''riskLevel'', ''undo'', ''undoneOperation'',
       ''policies'', ''requiredSignatures'', ''signed'', ''approval'', ''approvedAt'',
-      ''expiresAt'', ''attempts'', ''progress'', ''appliedSteps'', ''result'', ''message''].filter(f,
-      f in variables.before ? !(f in variables.after) || variables.after[f] != variables.before[f]
-      : f in variables.after)'
+      ''expiresAt'', ''attempts'', ''progress'', ''appliedSteps'', ''result'', ''denials'',
+      ''message''].filter(f, f in variables.before ? !(f in variables.after) || variables.after[f]
+      != variables.before[f] : f in variables.after)'
     name: changed
   - expression: '[variables.before, variables.after].map(s, has(s.conditions) ? s.conditions.filter(c,
       !(c.type in [''Reverted'', ''Recorded''])) : [])'

@@ -15,6 +15,7 @@ from countersign.api.step_states import StepState
 from countersign.client.proposals import Proposal
 from countersign.client.waiting import message_of
 from countersign.i18n.language import ENGLISH
+from countersign.mcp.denials import denial_message
 from countersign.operations.model.change import Change
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.risk import Risk
@@ -229,9 +230,9 @@ def progress(request: ApprovalRequest, page: str | None) -> RequestAnswer:
 
 
 def failure_message(request: ApprovalRequest) -> str:
-    """Join the parts of a failure, with the tool for an undo. Empty if it has no parts."""
+    """Describe a failure or a denial in the terms of the tools. Empty if it has no parts."""
     if (note := failure_note(request)) is None:
-        return ""
+        return denial_message(request)
     undo = f"To undo it: undo_request with name {request.key}"
     advice = (undo if notice.reason == UNDO else notice.written for notice in note.advice)
     return "\n".join((note.alarm or note.text, *map(": ".join, note.details), *advice))

@@ -2,17 +2,8 @@
 
 from __future__ import annotations
 
-from typing import TypeVar
-
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import PolicyDenial
-from countersign.mcp.answers import RequestSummary
-
-AboutRequest = TypeVar("AboutRequest", bound=RequestSummary)
-
-
-def with_denial(answer: AboutRequest, request: ApprovalRequest) -> AboutRequest:
-    return answer.model_copy(update={"message": denial_message(request) or answer.message})
 
 
 def denial_message(request: ApprovalRequest) -> str:

@@ -28,7 +28,6 @@ from countersign.client.targets import origins
 from countersign.cluster.interface import JsonObject
 from countersign.mcp import answers
 from countersign.mcp.answers import Explained, RequestAnswer, RequestSummary
-from countersign.mcp.denials import denial_message, with_denial
 from countersign.mcp.page import Page, as_answer, as_request
 from countersign.mcp.server import LIMIT, ClientOf, Namespace, Text, Tools
 from countersign.text.untrusted import one_line
@@ -275,7 +274,7 @@ class RequestTools(Tools):
     async def _details(
         self, client: Client, request: ApprovalRequest, *, brief: bool = False
     ) -> RequestAnswer:
-        answer = with_denial(answers.details(request, self._page.of(request), brief=brief), request)
+        answer = answers.details(request, self._page.of(request), brief=brief)
         found = await origins.read(client, request)
         return answer.model_copy(update={"in_git": answers.in_git(request, found)})
 
@@ -283,7 +282,7 @@ class RequestTools(Tools):
         self, client: Client, request: ApprovalRequest, *, brief: bool
     ) -> RequestAnswer:
         if brief:
-            return with_denial(answers.progress(request, self._page.of(request)), request)
+            return answers.progress(request, self._page.of(request))
         return await self._details(client, request)
 
     async def cancel_request(
@@ -362,9 +361,7 @@ class RequestTools(Tools):
             request, now = await client.request(name), datetime.now(UTC)
             trust = (await playbooks.read_links(client, request)).trust(request, now)
             found = await policies.explain_request(client, request, now, trust)
-        message = (
-            answers.failure_message(request) or denial_message(request) or found.explanation.message
-        )
+        message = answers.failure_message(request) or found.explanation.message
         return Explained(**dict(found.explanation) | {"message": message}, unseen=found.unseen)
 
     async def list_requests(
@@ -392,4 +389,4 @@ class RequestTools(Tools):
                 where, wanted, phases=ENDED if finished else OPEN, newest=LIMIT
             )
         requests = map(read, reversed(items))
-        return [with_denial(answers.summary(request), request) for request in requests]
+        return [answers.summary(request) for request in requests]

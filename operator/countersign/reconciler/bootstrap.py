@@ -111,6 +111,7 @@ async def assemble(settings: Settings) -> Parts:
         reconciler, status_writer, outbox, policy_cache, clock, sweep=sweep
     )
     incident_service = IncidentService(backends, policy_cache.approvals)
+    index = NamespaceIndex(connection, settings.namespace, settings.cluster_name)
     return Parts(
         settings=settings,
         connection=connection,
@@ -125,12 +126,13 @@ async def assemble(settings: Settings) -> Parts:
             connection,
             status_writer.write_policy_status,
             namespaces=settings.watch_namespaces,
+            observer=index.observe_policies,
         ),
         protection=protection,
         requests=requests,
         incidents=IncidentController(incident_service, retry_after=sweep),
         old_values=OldValuesExpiry(backends, status_writer, settings.watch_namespaces),
-        index=NamespaceIndex(connection, settings.namespace, settings.cluster_name),
+        index=index,
         store=store,
         outbox=outbox,
         notifier=notifier,

@@ -6,7 +6,7 @@ docs/concepts/decisions/0025-namespace-index.md explains who can read the names.
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from typing import Any
 
@@ -17,10 +17,12 @@ from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import part
 from countersign.cluster.reflector import Reflector
 from countersign.errors import ApiError
+from countersign.policy.approval_policy import ParsedPolicy
 from countersign.schema.resources import (
     API_VERSION,
     INDEX_CLUSTER_KEY,
     INDEX_KEY,
+    INDEX_LINKS_KEY,
     INDEX_NAME,
     PLURAL,
 )
@@ -34,7 +36,8 @@ class NamespaceIndex:
     """Keeps the ConfigMap with the names up to date."""
 
     def __init__(self, connection: Connection, own_namespace: str, cluster: str = "") -> None:
-        self._connection, self._cluster = connection, cluster
+        self._connection = connection
+        self._facts = {INDEX_CLUSTER_KEY: cluster}
         self._path = ObjectPath("v1", "configmaps", own_namespace, INDEX_NAME)
         self._published: set[str] = set()
         self._new: set[str] = set()
@@ -44,6 +47,15 @@ class NamespaceIndex:
         """Add the namespace of a request or an incident."""
         if (namespace := item["metadata"]["namespace"]) not in self._published:
             self._new.add(namespace)
+            self._has_new.set()
+
+    def observe_policies(self, policies: Iterable[ParsedPolicy]) -> None:
+        """Publish the names of the required links, for agents that may not read policies."""
+        names = "\n".join(
+            sorted({link.name for policy in policies for link in policy.require.links})
+        )
+        if names != self._facts.get(INDEX_LINKS_KEY):
+            self._facts[INDEX_LINKS_KEY] = names
             self._has_new.set()
 
     async def run(self) -> None:
@@ -68,9 +80,8 @@ class NamespaceIndex:
         else:
             known = set(part(live, "data").get(INDEX_KEY, "").split())
         names = (known | new) & await self._metadata(ObjectPath("v1", "namespaces", None), "name")
-        cluster = part(live, "data").get(INDEX_CLUSTER_KEY, "")
-        if live is None or names != known or cluster != self._cluster:
-            data = {INDEX_KEY: "\n".join(sorted(names)), INDEX_CLUSTER_KEY: self._cluster}
+        data = {INDEX_KEY: "\n".join(sorted(names)), **self._facts}
+        if live is None or not data.items() <= part(live, "data").items():
             await self._write(live, data)
         self._published = names
         self._new -= new

@@ -45,6 +45,7 @@ FINAL: dict[str, tuple[Any, Any]] = {
         {"durationMilliseconds": 5, "message": "Done.", "changed": True},
         {"changed": False},
     ),
+    "denials": ([{"policy": "night", "message": "Not now."}], []),
     "message": ("Done.", "Nothing was done."),
 }
 """Each final field with its value, and a merge patch that changes it."""
@@ -57,7 +58,6 @@ LEARNED_LATER = {
     "hold": {"state": "Expired", "message": "The hold has expired.", "until": LATER},
     "workloads": [{"name": "Deployment shop/web", "ready": 0, "desired": 1}],
     "oldValues": {"state": "Deleted", "until": LATER},
-    "denials": [{"policy": "night", "message": "Not now."}],
     "undoneBy": "undo-fix",
     "undoneSteps": [{"step": 0, "by": "undo-fix"}],
 }

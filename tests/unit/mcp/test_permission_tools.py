@@ -32,7 +32,7 @@ TICKETS = {"items": [policy_body("p", IN_PROD, links=LINKS), policy_body("q", si
 async def test_the_operations_are_those_of_the_account_or_unknown(
     account: object, operations: list[str] | None
 ) -> None:
-    server = Server(account, FORBIDDEN)
+    server = Server(account, FORBIDDEN, FORBIDDEN)
 
     async def client_of(_: Any) -> Client:
         return server.client

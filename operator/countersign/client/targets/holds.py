@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from contextlib import aclosing, suppress
 from dataclasses import dataclass
 from http import HTTPStatus
@@ -42,7 +42,7 @@ class HeldTarget:
 
 async def holds(client: Client, namespace: str | None) -> list[JsonObject]:
     """The requests of a namespace or of all (None) that hold a change, next deadline first."""
-    return requests_of(await held_targets(client, [namespace]))
+    return requests_of(await held_targets(client, namespace))
 
 
 def requests_of(targets: list[HeldTarget]) -> list[JsonObject]:
@@ -50,7 +50,9 @@ def requests_of(targets: list[HeldTarget]) -> list[JsonObject]:
     return list({request["metadata"]["uid"]: request for request in requests}.values())
 
 
-async def held_targets(client: Client, namespaces: Collection[str | None]) -> list[HeldTarget]:
+async def held_targets(
+    client: Client, namespace: str | None, *others: str | None
+) -> list[HeldTarget]:
     """What is in effect on the objects of some namespaces or of all (None), next deadline first.
 
     If the user may not list a kind, or an object is in another namespace, the hold is read from its
@@ -58,12 +60,12 @@ async def held_targets(client: Client, namespaces: Collection[str | None]) -> li
     """
     objects: list[JsonObject] = []
     kinds: dict[str | None, set[str]] = {}
-    for namespace in namespaces:
-        marked, kinds[namespace] = await _marked(client, namespace)
+    for name in (namespace, *others):
+        marked, kinds[name] = await _marked(client, name)
         objects += marked
     items: list[JsonObject] = []
-    for namespace in namespaces:
-        async for page in client.pages(namespace, f"{COMPLETED_ON}="):
+    for name in kinds:
+        async for page in client.pages(name, f"{COMPLETED_ON}="):
             items += (item for item in page if "hold" in item["spec"])
     requests = {item["metadata"]["uid"]: item for item in items}
     targets = [
