@@ -2409,6 +2409,10 @@ spec:
                       type: string
                       description: When it ends. Absent if it lasts until the policy is changed.
                       format: date-time
+                    overridden:
+                      type: boolean
+                      description: True if an approval has lifted it for this request.
+                      default: false
                     overrideGroups:
                       type: array
                       description: Groups whose members override it with any valid approval. No other

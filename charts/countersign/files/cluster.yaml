@@ -3511,6 +3511,10 @@ spec:
                       description: The suspendMessage of the policy.
                       maxLength: 512
                       type: string
+                    overridden:
+                      default: false
+                      description: True if an approval has lifted it for this request.
+                      type: boolean
                     overrideGroups:
                       description: Groups whose members override it with any valid
                         approval. No other approval does, not even a break-glass approval.

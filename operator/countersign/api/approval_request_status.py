@@ -72,6 +72,9 @@ class Block(LeanModel):
     until: Time | None = Field(
         default=None, description="When it ends. Absent if it lasts until the policy is changed."
     )
+    overridden: bool = Field(
+        default=False, description="True if an approval has lifted it for this request."
+    )
     override_groups: tuple[str, ...] = Field(
         default=(),
         description="Groups whose members override it with any valid approval. No other approval "

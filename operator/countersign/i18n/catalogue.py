@@ -30,7 +30,7 @@ _VALUES = {
     "comment": r".+",
     "count": r"[0-9]+",
     "image": r"\S+[/:]\S+",
-    "object": r"[A-Z]\S* \S+(?: \S+=\S+)?",
+    "object": r"(?!The )[A-Z]\S* \S+(?: \S+=\S+)?",
     "time": r"[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:]{8}Z",
 }
 _SPLITTERS = {

@@ -25,7 +25,7 @@ from countersign.schema.models import LeanModel, Time
 from countersign.schema.notices import UNDO
 from countersign.stores.records import KnowledgeEntry
 from countersign.text.untrusted import clip, visible
-from countersign.view.blocks import block_sentences, message_repeats_blocks
+from countersign.view.blocks import block_sentences
 from countersign.view.headline import failure_note
 from countersign.view.helped import offers_undo, undo_offer
 from countersign.view.model import RequestView, StepView
@@ -268,8 +268,9 @@ def _summary(request: ApprovalRequest) -> dict[str, Any]:
     status = request.status
     understood = " ".join(filter(None, (status.operation, status.target)))
     message = message_of(request)
-    if message == status.message and message_repeats_blocks(request):
-        message = " ".join(block_sentences(request))
+    if message == status.message and (blocks := block_sentences(request)):
+        lacks_approvals = ("Waiting for approval.",) if status.missing_signatures else ()
+        message = " ".join((*lacks_approvals, *blocks))
     return {
         "name": request.key,
         "phase": request.phase,

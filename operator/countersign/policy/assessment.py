@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
-from datetime import datetime
+from datetime import MAXYEAR, datetime
 from functools import cached_property, reduce
 
 from countersign.api.approval_request import ApprovalRequest
@@ -171,11 +171,40 @@ class Assessment:
             found.insert(0, Delay(reason="NotBefore", message=message, until=moment))
         return tuple(found)
 
-    @property
+    @cached_property
     def freezes(self) -> list[Delay]:
-        """The delays of freeze windows, longest first."""
-        freezes = (delay for delay in self.delays if delay.block)
-        return sorted(freezes, key=lambda delay: delay.until, reverse=True)
+        """The freeze windows that the request has to wait for, the last one first.
+
+        These include a window that will have begun by ``spec.notBefore``, or by the end of another.
+        """
+        freezes: list[Delay] = []
+        start = max(self.now, self.request.spec.not_before or self.now)
+        while len(freezes) < MAX_BLOCKS:
+            known = set(map(_window, freezes))
+            active = self._freezes_at(start, self.quorum.approvals)
+            if not (new := [freeze for freeze in active if _window(freeze) not in known]):
+                break
+            freezes += new
+            start = max(freeze.until for freeze in new)
+        return sorted(freezes, key=lambda freeze: freeze.until, reverse=True)
+
+    @cached_property
+    def _overridden(self) -> list[Block]:
+        """The active freeze windows that an approval has lifted. Later approvers need to know."""
+        binding = self._freezes_at(self.now, self.quorum.approvals)
+        lifted = (freeze for freeze in self._freezes_at(self.now, ()) if freeze not in binding)
+        return [f.block.model_copy(update={"overridden": True}) for f in lifted if f.block]
+
+    def _freezes_at(self, moment: datetime, approvals: tuple[Signature, ...]) -> list[Delay]:
+        return [
+            delay
+            for policy in self.policies
+            if policy.require.freeze_windows and moment.year < MAXYEAR
+            for delay in policy.require.delays(
+                replace(self._review(policy), now=moment, approvals=approvals)
+            )
+            if delay.block
+        ]
 
     @property
     def blocks(self) -> tuple[Block, ...]:
@@ -185,13 +214,14 @@ class Assessment:
         which would then cause a write to every waiting request.
         """
         blockers = (*self.blockers, *self.freezes)
-        return tuple(blocker.block for blocker in blockers if blocker.block)[:MAX_BLOCKS]
+        blocks = (blocker.block for blocker in blockers if blocker.block)
+        return (*blocks, *self._overridden)[:MAX_BLOCKS]
 
     @property
     def blocks_change_at(self) -> datetime | None:
         """When a freeze window next begins or ends."""
         starts = (policy.require.next_start(self.now) for policy in self.policies)
-        return earliest((*starts, *(freeze.until for freeze in self.freezes)))
+        return earliest((*starts, *(block.until for block in self.blocks)))
 
     @cached_property
     def objections(self) -> tuple[Objection, ...]:
@@ -327,6 +357,10 @@ class Assessment:
             undone=self.context.undone,
             now=self.now,
         )
+
+
+def _window(freeze: Delay) -> tuple[str, str | None] | None:
+    return (freeze.block.policy, freeze.block.window) if freeze.block else None
 
 
 def _with_confidence(policy: str, automatic: AutoApproveConditions) -> str:

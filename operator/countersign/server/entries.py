@@ -54,11 +54,14 @@ def entry(request: ApprovalRequest, *, has_incident: bool = False) -> Entry:
 
 
 def _tags(request: ApprovalRequest, view: RequestView, now: datetime) -> Iterator[Tag]:
-    if warnings := view.warning_count + len(view.marks):
+    if warnings := view.warning_count:
         yield Tag(count(warnings, "{count} warning", "{count} warnings"), "warn alert")
     if any(block.reason == SUSPENDED for block in request.blocks):
         yield Tag(page_text("Suspended"), "bad")
-    frozen = max((block.until for block in request.blocks if block.until), default=now)
+    frozen = max(
+        (block.until for block in request.blocks if block.until and not block.overridden),
+        default=now,
+    )
     if frozen > now:
         yield Tag(page_text("frozen for {time}", time=words.duration(now, frozen)), "")
     if (ends := request.status.expires_at) is not None and ends - now < _SOON:

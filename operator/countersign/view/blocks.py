@@ -17,10 +17,19 @@ def block_sentences(request: ApprovalRequest, language: Language = ENGLISH) -> t
     if not request.blocks:
         return ()
     causes = (map(language.word, _cause(block, language)) for block in request.blocks)
-    return (*map(language.sentences, causes), language.word(_outlook(request)))
+    binding = [block for block in request.blocks if not block.overridden]
+    outlook = [language.word(_outlook(request, binding))] if binding else []
+    return (*map(language.sentences, causes), *outlook)
 
 
 def _cause(block: Block, language: Language) -> Iterator[Phrase]:
+    if block.overridden:
+        lifted = Phrase(
+            "It can run during freeze window {window} of policy {policy}, which an approval has "
+            "overridden."
+        )
+        yield lifted.of(window=block.window, policy=block.policy)
+        return
     if block.window and block.until:
         frozen = Phrase("It cannot run until {time} (freeze window {window} of policy {policy}).")
         yield frozen.of(time=language.time(block.until), window=block.window, policy=block.policy)
@@ -36,14 +45,14 @@ def _cause(block: Block, language: Language) -> Iterator[Phrase]:
         ).of(count=len(groups), groups=language.listed(groups))
 
 
-def _outlook(request: ApprovalRequest) -> Phrase:
+def _outlook(request: ApprovalRequest, blocks: list[Block]) -> Phrase:
     expires = request.status.expires_at
-    if expires and any(block.until and block.until >= expires for block in request.blocks):
+    if expires and any(block.until and block.until >= expires for block in blocks):
         return Phrase("The request expires before the freeze ends.")
     if not request.status.missing_signatures:
         return Phrase("It needs no more approvals, and runs once nothing blocks it.")
-    if all(block.override_groups for block in request.blocks):
-        return Phrase("With such an approval, it can run at once. With any other, it waits.")
+    if all(block.override_groups for block in blocks):
+        return Phrase("If each freeze is overridden, it runs as soon as it has all approvals.")
     return Phrase("An approval given now counts, and takes effect once nothing blocks the request.")
 
 

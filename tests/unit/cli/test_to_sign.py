@@ -188,10 +188,9 @@ def test_lists_report_a_freeze_while_approvals_are_missing(
     options: tuple[str, ...], api: StoringApi, capsys: pytest.CaptureFixture[str]
 ) -> None:
     frozen = item(status={"blocks": [FREEZE_BLOCK]})
-    frozen["status"]["conditions"][-1]["message"] = "Once approved, it waits."
     api.put("approvalrequests", frozen)
     invoke(["list", *options])
-    assert "Once approved, it waits." in capsys.readouterr().out
+    assert "freeze window sale of policy freeze" in capsys.readouterr().out
 
 
 def test_to_sign_has_the_order_titles_and_dangers_of_the_inbox(

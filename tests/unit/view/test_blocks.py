@@ -35,4 +35,4 @@ def test_only_a_pending_request_with_blocks_has_sentences() -> None:
 
 
 def test_an_approval_that_overrides_every_block_is_not_promised_to_wait() -> None:
-    assert "it can run at once" in sentences(blocks=[FREEZE_BLOCK])[-1]
+    assert "as soon as it has all approvals" in sentences(blocks=[FREEZE_BLOCK])[-1]

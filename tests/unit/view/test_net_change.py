@@ -127,3 +127,18 @@ def test_a_large_change_precedes_slight_ones(before, after):
 def test_the_title_names_a_workload_that_stays_without_pods():
     other = patch(env(), env(A="1"), name="cart")
     assert view_of(sequence(other, scale(3, 0), other)).title.startswith("Scale web from 3 to 0")
+
+
+def test_each_changed_part_of_a_long_value_has_a_line():
+    same = ", ".join(f"key{number}=on" for number in range(20))
+    request = with_steps(patch(env(A=f"n=3, {same}, cors=us"), env(A=f"n=4, {same}, cors=*")))
+    assert lines(request) == ["env A: cors=us → *", "env A: n=3 → 4"]
+
+
+def test_an_entry_that_only_moves_up_follows_the_one_that_is_gone():
+    before, after = ({"spec": {"paths": [{"path": p} for p in paths]}} for paths in ("ab", "b"))
+    gone, moved = view_of(with_steps(patch(before, after, "Ingress"))).net_change.objects[0].lines
+    assert (gone.text, moved.mark) == (
+        "paths[0].path a → b",
+        "Another entry has the old value now.",
+    )

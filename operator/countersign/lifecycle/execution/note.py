@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.progress import ExecutionProgress, Failure
+from countersign.api.progress import ExecutionProgress, Failure, Recovery
 from countersign.api.status import ResultNote
 from countersign.errors import OUTCOME_UNKNOWN
 from countersign.evidence.diagnosis.next_step import undo_advice
@@ -25,8 +25,11 @@ def note_of(
         state = sentence(result.success_message(request, plan, progress))
         return ResultNote(state=clip_words(state), advice=tuple(holds[:MAX_ADVICE]))
     changes, is_left = _state_of_changes(plan, progress, failure)
-    state, *workloads = result.workload_states(plan, progress) or (changes,)
-    steps = result.step_states(plan, progress) if len(plan.steps) > 1 else (changes,)
+    errors = tuple(result.rollback_errors(plan, progress))[:1]  # Each step has its own.
+    state, *workloads = result.workload_states(
+        plan, _briefly(progress) if errors else progress
+    ) or (changes,)
+    steps = tuple(result.step_states(plan, progress)) if len(plan.steps) > 1 else (changes,)
     if progress.kept and {*progress.possibly_applied} - {*progress.rolled_back} <= {*progress.kept}:
         is_left, steps = False, () if len(plan.steps) == 1 else steps  # The state has the gain.
     events = (_event(plan, progress, failure), *steps, *workloads)
@@ -36,9 +39,20 @@ def note_of(
         state=clip_words(state),
         needs_attention=is_left or not _has_recovered(plan, progress),
         happened=clip_words(" ".join(event for event in events if event != state)),
-        cause=clip_words(" ".join((sentence(cause), *result.rollback_errors(plan, progress)))),
+        cause=clip_words(" ".join((sentence(cause), *errors))),
         advice=tuple(advice)[:MAX_ADVICE],
     )
+
+
+def _briefly(progress: ExecutionProgress) -> ExecutionProgress:
+    """Leave out why a recovery is unknown, which the error of the rollback explains."""
+    recovery = tuple(
+        Recovery(workload=state.workload, deleted_pods=state.deleted_pods)
+        if state.recovered is None
+        else state
+        for state in progress.recovery or ()
+    )
+    return progress.model_copy(update={"recovery": recovery})
 
 
 def _has_recovered(plan: Plan, progress: ExecutionProgress) -> bool:
@@ -66,7 +80,7 @@ def _state_of_changes(
         restored = "The change was rolled back." if is_one_step else "The changes were rolled back."
         return restored if progress.rolled_back else result.UNCHANGED, False
     if {*progress.in_effect} <= {*progress.overwritten}:
-        return "Another writer has overwritten the change.", True
+        return "The change was overwritten, or its target was deleted.", True
     if result.ends_hold(plan, progress):
         return result.HOLD_ENDS, True
     if is_one_step and not plan.repeatable:

@@ -123,7 +123,7 @@ def effect(view: RequestView, language: Language) -> Iterator[ChatLine]:
             if line.is_dangerous:
                 yield ChatLine(f"⚠️ {line.with_mark}", Priority.CAUTION)
             else:
-                yield ChatLine(f"• {line.text}", Priority.STEP)
+                yield ChatLine(f"• {line.with_mark}", Priority.STEP)
     follows = language.sentences((view.alarm, view.consequences, view.undo))
     yield from map(ChatLine, filter(None, (view.net_change.more, follows)))
 

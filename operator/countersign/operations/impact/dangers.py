@@ -166,7 +166,7 @@ RULES = (
         "NetworkPolicy",
         lambda field: field.kind == "NetworkPolicy" and field.path[0] == "spec",
         "a NetworkPolicy can block traffic",
-        Phrase("This can block traffic."),
+        Phrase("This can block traffic, or let more through."),
         Phrase("Can block traffic with NetworkPolicy {name}."),
         at_least=Risk.HIGH,
     ),

@@ -32,7 +32,8 @@ _NAMES = (
     (r"(?:data|binaryData|stringData)[.\[](.*?)\]?", r"\1"),
     (r"(?:securityContext|strategy\.rollingUpdate)\.(.*)", r"\1"),
 )
-_KEY = re.compile(r"[^\s:=]+\s*[\s:=]\s*")
+_KEY = re.compile(r"[^\s:=]+\s*[\s:=]\s*(?=\S+$)")
+_LIST_SEPARATOR = re.compile(r"[,;&] ?| (?=-)")
 _SPEC = re.compile(r"^(?:spec\.(?:jobTemplate\.spec\.)?(?:template\.spec\.)?|\.)")
 
 
@@ -78,6 +79,13 @@ def field_lines(history: FieldHistory, name: str, language: Language) -> Iterato
     values = history.shown
     texts = [value for value in values if value is not None and not value.startswith(HIDDEN)]
     is_text = texts == values and any(has_several_lines(text, None) for text in texts)
+    if (
+        texts == values
+        and not is_text
+        and any(len(text or "") > _WIDTH for text in _differing(texts))
+    ):
+        texts = [_LIST_SEPARATOR.sub("\n", text) for text in texts]  # As in JSON, or in options.
+        is_text = len(set(texts)) > 1 and any(has_several_lines(text, None) for text in texts)
     if is_text and not history.is_dangerous:
         for before, after in pairwise(texts):
             yield from _changed_lines(name, before, after, language)

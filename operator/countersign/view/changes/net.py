@@ -46,6 +46,7 @@ _PROBE = re.compile(rf"{CONTAINER.pattern}\.\w+Probe(?=\.)")
 _PARTS = ((CONTAINER, (".image",)), (_PROBE, (".port", ".command")))
 """Parts that are added or removed as a whole, with the fields of which they must have one."""
 _TEXT = re.compile(r"\.env\[|\.resources\.|metadata\.(?:labels|annotations)")
+_INDEX = re.compile(r"\[\d+\]")
 _BOOKKEEPING = (NEW_OBJECT, "metadata.generation", f"metadata.annotations[{LAST_APPLIED}]")
 
 
@@ -67,7 +68,7 @@ def net_change(
     room = _ROWS
     for target, line in lines:
         is_repeated = any(line.mark == other.mark for other in shown.get(target, ()))
-        mark = "" if is_repeated else line.mark
+        mark = "" if is_repeated and line.is_dangerous else line.mark
         room -= (target not in shown) + sum(ceil(len(t) / _COLUMNS) for t in (line.text, mark))
         if room < 0 and shown:
             break
@@ -100,9 +101,24 @@ def object_lines(
             lines += (_part_line(*part, language, several=several) for part in parts.items())
             covered = {history.path for members in parts.values() for history in members}
             fields = [h for h in fields if h.is_dangerous or h.path not in covered]
+    moved, note = _moved(fields), language.word(Phrase("Another entry has the old value now."))
     for history in fields:
-        lines += field_lines(history, field_name(history.path, with_container=several), language)
+        own = field_lines(history, field_name(history.path, with_container=several), language)
+        if history.path in moved:
+            own = (replace(line, rank=Rank.CHANGE, mark=note, is_removal=False) for line in own)
+        lines += own
     return sorted(lines or [NetLine(_title(steps[0], language))], key=lambda line: line.order)
+
+
+def _moved(fields: Sequence[FieldHistory]) -> set[str]:
+    """A plan compares a list without names by position, so a removed entry shifts the others."""
+    listed = [(_INDEX.sub("", h.path), h) for h in fields if h.values[0] != h.values[-1]]
+    after = {(field, history.values[-1]) for field, history in listed}
+    return {
+        history.path
+        for field, history in listed
+        if history.values[0] and (field, history.values[0]) in after and not history.is_dangerous
+    }
 
 
 def _creates(step: PlanStep) -> bool:

@@ -25,7 +25,7 @@ def field_rank(path: str, name: str, before: str | None, after: str | None) -> R
         if not is_for_controller:
             return Rank.METADATA if before is None or "annotations" in path else Rank.CHANGE
     if after is None:
-        return Rank.REMOVAL
+        return Rank.CHANGE if ".rollingUpdate." in path else Rank.REMOVAL  # With a new type.
     if path.endswith(".image"):
         return _image_rank(before or "", after)
     if _SETTING.search(path) or _METADATA.match(path):

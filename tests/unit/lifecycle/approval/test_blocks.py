@@ -6,6 +6,7 @@ from datetime import timedelta
 
 from countersign.api.phase import Phase
 from countersign.policy.approval_policy import ParsedPolicy
+from countersign.view.blocks import block_sentences
 from tests.support.for_each import for_each
 from tests.support.harnesses.reconciler import ReconcilerHarness
 from tests.support.objects.builders import absolute, policy, signature, signed, under
@@ -67,7 +68,14 @@ async def test_an_approval_overrides_a_freeze_but_not_a_stop() -> None:
     harness = await planned(FREEZE, STOP)
     harness.request = signed(harness.request, signature("alice", groups=["leads"]))
     await harness.reconcile()
-    assert reasons(harness) == ["Suspended"]
+    assert [block.overridden for block in harness.request.blocks] == [False, True]
+    assert "can run during freeze window" in block_sentences(harness.request)[1]
+
+
+async def test_a_freeze_that_begins_before_another_ends_is_a_block_too() -> None:
+    later = [absolute(1, 50), absolute(60, 70) | {"name": "unrelated"}]
+    blocks = (await planned(FREEZE, policy("next", freezeWindows=later))).request.blocks
+    assert [block.until for block in blocks] == [START + timedelta(hours=h) for h in (50, 2)]
 
 
 @for_each(("decision", "phase"), [("Approve", Phase.APPROVED), ("Deny", Phase.DENIED)])

@@ -153,10 +153,18 @@ def _about(item: JsonObject, *, is_inbox: bool) -> Iterator[Line]:
     else:
         text = _with_undo(text, item["spec"].get("undoes"))
     yield from (is_inbox and _inbox_lines(item)) or [summary(text)]
-    if approved.get("reason") != SIGNATURES_MISSING or not is_counted:
+    if is_counted and status.get("blocks") and (blocks := _block_lines(item)):
+        yield from blocks
+    elif approved.get("reason") != SIGNATURES_MISSING or not is_counted:
         yield indented("  ", message)
-    elif status.get("blocks"):  # The message of the status can repeat the summary.
-        yield indented("  ", approved["message"])
+
+
+def _block_lines(item: JsonObject) -> list[Line]:
+    from countersign.client.api import read_or_none
+    from countersign.view.blocks import block_sentences
+
+    request = read_or_none(item)
+    return [indented("  ", text) for text in block_sentences(request)] if request else []
 
 
 def _inbox_lines(item: JsonObject) -> list[Line]:
