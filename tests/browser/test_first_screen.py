@@ -44,7 +44,7 @@ DANGERS = {
     "image": "→ exarnple/web:2",
 }
 """Parts of the first line of the net change."""
-LAST_ON_SCREEN = {"typo": "blockquote", "restart": "blockquote", "rolled-back": ".note"}
+LAST_ON_SCREEN = {"typo": "blockquote", "restart": "blockquote", "rolled-back": ".note dd"}
 NGINX = "server {{\n  listen 80;\n  client_max_body_size {};\n  location / {{ proxy_pass http://web; }}\n}}\n"
 
 

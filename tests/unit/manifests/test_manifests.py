@@ -16,7 +16,15 @@ from tests.support.objects.manifests import MANIFESTS, documents
 
 FILES = sorted(MANIFESTS.rglob("*.yaml"))
 OBJECTS = [file for file in FILES if file.name != "kustomization.yaml"]
-APART = {"relay", "argocd", "server", "impersonation", "callers", "before-1.36"}  # optional
+APART = {
+    "relay",
+    "argocd",
+    "server",
+    "impersonation",
+    "callers",
+    "before-1.36",
+    "restricted-index",
+}  # optional
 
 
 @functools.cache
@@ -35,7 +43,7 @@ def test_no_file_is_forgotten(folder: Path) -> None:
     [listed] = documents(kustomization)
     present = {file.name for file in folder.glob("*.yaml")} - {"kustomization.yaml"}
     folders = {child.parent.name for child in folder.glob("*/kustomization.yaml")}
-    ours = {name for name in listed["resources"] if not name.startswith("..")}
+    ours = {name for name in listed.get("resources", ()) if not name.startswith("..")}
     assert ours == present | folders - APART
 
 
