@@ -42,7 +42,7 @@ def describe_pod(pod: JsonObject, warnings: Iterable[JsonObject]) -> str:
         (e for e in about if not (status and _REPEATS_STATUS.fullmatch(str(e.get("message"))))),
         None,
     )
-    if latest is None or one_line(str(latest.get("message")))[-_MESSAGE_LIMIT // 2 :] in status:
+    if latest is None or _cause(latest.get("message"))[-_MESSAGE_LIMIT // 2 :] in status:
         return status or "not ready"
     return ", ".join(filter(None, (status, describe_event(latest))))
 
@@ -156,9 +156,12 @@ def _join(reason: str, message: object) -> str:
     """Add a message of Kubernetes. Its cause is at its end, so that is what is kept."""
     if not message:
         return reason
-    if reason in (pod_state.UNSCHEDULABLE, "FailedScheduling"):  # Here, the cause comes first.
-        message = str(message).partition(" preemption: ")[0]
-    return f"{reason}: {shorten(without_secrets(str(message)), _MESSAGE_LIMIT)}"
+    return f"{reason}: {shorten(_cause(message), _MESSAGE_LIMIT)}"
+
+
+def _cause(message: object) -> str:
+    """The scheduler appends why preemption does not help, which is not the cause."""
+    return one_line(without_secrets(str(message))).partition(" preemption: ")[0]
 
 
 def shorten(text: str, limit: int) -> str:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from countersign.evidence.symptoms import symptom
+from countersign.evidence.symptoms import describe_pod, symptom
 from tests.support.for_each import for_each
 
 Json = dict[str, Any]
@@ -160,3 +160,17 @@ CASES: dict[str, tuple[Json, str]] = {
 def test_the_symptom_of_a_pod_is_derived_from_its_status(what: str) -> None:
     live, said = CASES[what]
     assert symptom(live) == said
+
+
+def test_the_cause_from_the_scheduler_is_given_once_and_without_preemption() -> None:
+    cause = "0/1 nodes are available: 1 Insufficient cpu."
+    message = f"{cause} preemption: 0/1 nodes are available: 1 No preemption victims found."
+    condition = {
+        "type": "PodScheduled",
+        "status": "False",
+        "reason": "Unschedulable",
+        "message": message,
+    }
+    unscheduled = {"metadata": {"name": "web"}, "status": {"conditions": [condition]}}
+    event = {"involvedObject": {"kind": "Pod", "name": "web"}, "message": message}
+    assert describe_pod(unscheduled, [event]) == f"Unschedulable: {cause}"
