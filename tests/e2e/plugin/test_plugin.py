@@ -129,7 +129,9 @@ def test_no_one_is_asked_to_approve_a_change_of_what_was_deleted(people: People)
 def test_a_denial_ends_a_request_and_its_reason_is_shown(people: People) -> None:
     people.team.propose("r", action=RESTART)
     people.team.planned("r")
-    assert people.run("alice", "deny", "r", "-y", "-m", "Not on a Friday.").status == Exit.DONE
+    assert (
+        people.kubectl("alice", "deny", "r", "-y", "-m", "Not on a Friday. 👎").status == Exit.DONE
+    )
     waited = people.run("agent", "wait", "r")
     assert waited.status == Exit.UNSUCCESSFUL
     assert "r is Denied: Denied by alice: Not on a Friday." in waited.err

@@ -7,8 +7,6 @@ would cost time and memory.
 from __future__ import annotations
 
 import asyncio
-import json
-import re
 import socket
 import weakref
 from collections.abc import AsyncIterator, Iterator
@@ -22,6 +20,7 @@ from multidict import CIMultiDict
 
 from countersign.cluster.connection import Call, Connection, Headers, Response, api_error, joined
 from countersign.cluster.interface import PatchType
+from countersign.cluster.transport.encoding import as_yaml
 from countersign.errors import ApiError
 
 _HEARTBEAT = 30.0
@@ -117,7 +116,7 @@ class HttpsConnection(Connection):
             body, complete = call.body, await self._with_credentials(headers)
             if complete.get("Content-Type") == PatchType.APPLY:
                 # With a parameter in the content type, the pool does not encode the body again.
-                body, complete["Content-Type"] = _as_yaml(body), f"{PatchType.APPLY}; charset=utf-8"
+                body, complete["Content-Type"] = as_yaml(body), f"{PatchType.APPLY}; charset=utf-8"
             sent = await self._pool.request(  # type: ignore[no-untyped-call]
                 call.method,
                 self.server + call.target,
@@ -176,12 +175,6 @@ class HttpsConnection(Connection):
             if token:
                 complete["Authorization"] = token
         return complete
-
-
-def _as_yaml(body: Any) -> bytes:
-    """JSON that is also YAML, which has no surrogate pairs and no raw control characters."""
-    text = json.dumps(body, ensure_ascii=False)
-    return re.sub(r"[\x7f-\uffff]", lambda found: f"\\u{ord(found[0]):04x}", text).encode()
 
 
 async def _raise_server_error(

@@ -7,7 +7,6 @@ works with kubectl works with the plugin. It also starts faster than a TLS clien
 from __future__ import annotations
 
 import asyncio
-import json
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from http import HTTPStatus
@@ -16,6 +15,7 @@ from typing import Any
 import h11
 
 from countersign.cluster.connection import Call, Connection, Headers, Response, joined
+from countersign.cluster.transport.encoding import as_yaml
 from countersign.cluster.transport.kubectl_proxy import Proxy
 from countersign.errors import LOGIN_FAILED, ApiError
 
@@ -95,7 +95,7 @@ class _Exchange:
         """What has been received after the last line."""
 
     def send(self, call: Call, headers: Headers) -> None:
-        body = b"" if call.body is None else json.dumps(call.body).encode()
+        body = b"" if call.body is None else as_yaml(call.body)
         fixed = [("Host", "localhost"), ("Connection", "close"), ("Content-Length", str(len(body)))]
         names = [(name.encode(), value.encode()) for name, value in (*fixed, *headers)]
         head = h11.Request(method=call.method, target=call.target, headers=names)
