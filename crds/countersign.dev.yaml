@@ -2379,7 +2379,7 @@ spec:
               blocks:
                 type: array
                 description: 'The emergency stops and freeze windows that keep a pending request from
-                  starting, longest first. For information only: decisions are based on the policies.'
+                  starting, active ones first. For information only: decisions are based on the policies.'
                 maxItems: 16
                 items:
                   type: object
@@ -2409,6 +2409,11 @@ spec:
                       type: string
                       description: When it ends. Absent if it lasts until the policy is changed.
                       format: date-time
+                    upcoming:
+                      type: boolean
+                      description: True if the freeze window has not begun, but will while the request
+                        waits.
+                      default: false
                     overridden:
                       type: boolean
                       description: True if an approval has lifted it for this request.

@@ -3501,8 +3501,8 @@ spec:
                 type: array
               blocks:
                 description: 'The emergency stops and freeze windows that keep a pending
-                  request from starting, longest first. For information only: decisions
-                  are based on the policies.'
+                  request from starting, active ones first. For information only:
+                  decisions are based on the policies.'
                 items:
                   description: An emergency stop or a freeze window that keeps a request
                     from starting.
@@ -3540,6 +3540,11 @@ spec:
                         is changed.
                       format: date-time
                       type: string
+                    upcoming:
+                      default: false
+                      description: True if the freeze window has not begun, but will
+                        while the request waits.
+                      type: boolean
                     window:
                       description: Name of the freeze window.
                       maxLength: 63

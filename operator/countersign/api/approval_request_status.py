@@ -72,6 +72,10 @@ class Block(LeanModel):
     until: Time | None = Field(
         default=None, description="When it ends. Absent if it lasts until the policy is changed."
     )
+    upcoming: bool = Field(
+        default=False,
+        description="True if the freeze window has not begun, but will while the request waits.",
+    )
     overridden: bool = Field(
         default=False, description="True if an approval has lifted it for this request."
     )
@@ -154,7 +158,7 @@ class ApprovalRequestStatus(Model):
     blocks: tuple[Block, ...] = Field(
         default=(),
         description="The emergency stops and freeze windows that keep a pending request from "
-        "starting, longest first. For information only: decisions are based on the policies.",
+        "starting, active ones first. For information only: decisions are based on the policies.",
         max_length=MAX_BLOCKS,
     )
     denials: tuple[PolicyDenial, ...] = Field(

@@ -213,9 +213,15 @@ class Assessment:
         Cooldowns and rate limits are left out. They change with the approvals of other requests,
         which would then cause a write to every waiting request.
         """
-        blockers = (*self.blockers, *self.freezes)
+        active = set(map(_window, self._freezes_at(self.now, ())))
+        upcoming = (
+            freeze.block.model_copy(update={"upcoming": True})
+            for freeze in self.freezes
+            if freeze.block and _window(freeze) not in active
+        )
+        blockers = (*self.blockers, *(f for f in self.freezes if _window(f) in active))
         blocks = (blocker.block for blocker in blockers if blocker.block)
-        return (*blocks, *self._overridden)[:MAX_BLOCKS]
+        return (*blocks, *upcoming, *self._overridden)[:MAX_BLOCKS]
 
     @property
     def blocks_change_at(self) -> datetime | None:

@@ -158,7 +158,7 @@ def _wait_for_approvers(found: Assessment, expires: datetime | None) -> Wait:
 def delay_notice(assessment: Assessment, expires: datetime | None) -> str:
     """Sentences to append if a freeze or the expiry would follow the approval; otherwise empty."""
     warning = _expiry_warning(assessment, expires)
-    delays = assessment.delays if warning else assessment.freezes
+    delays = [delay for delay in assessment.delays if warning or delay.block]
     if not delays:
         return ""
     last = max(delays, key=lambda delay: delay.until)

@@ -141,7 +141,7 @@ def recorded_obstructions(request: ApprovalRequest) -> tuple[Blocker, ...]:
     return tuple(
         freeze_delay(block, block.until) if block.window and block.until else stop_blocker(block)
         for block in request.blocks
-        if not block.overridden
+        if not (block.overridden or block.upcoming)
     )
 
 

@@ -108,7 +108,7 @@ def beginning(text: str, width: int) -> tuple[str, str]:
 
 def breakable(path: str) -> Markup:
     """Escape a field path, and let the browser break it between its elements."""
-    return Markup("<wbr>").join(re.split(r"(?=[.\[])", visible(path)))
+    return Markup("<wbr>").join(re.split(r"(?=[.\[])(?<!\d)|(?<=[,/])(?=\w)", visible(path)))
 
 
 def duration(start: datetime, end: datetime) -> str:

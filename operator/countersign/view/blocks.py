@@ -32,6 +32,11 @@ def _cause(block: Block, language: Language) -> Iterator[Phrase]:
         return
     if block.window and block.until:
         frozen = Phrase("It cannot run until {time} (freeze window {window} of policy {policy}).")
+        if block.upcoming:
+            frozen = Phrase(
+                "If it still waits when freeze window {window} of policy {policy} begins, it "
+                "cannot run until {time}."
+            )
         yield frozen.of(time=language.time(block.until), window=block.window, policy=block.policy)
     elif block.message:
         stopped = Phrase("It cannot run while policy {policy} suspends it: {message}")
@@ -47,12 +52,16 @@ def _cause(block: Block, language: Language) -> Iterator[Phrase]:
 
 def _outlook(request: ApprovalRequest, blocks: list[Block]) -> Phrase:
     expires = request.status.expires_at
+    active = [block for block in blocks if not block.upcoming] or blocks
+    can_override = all(block.override_groups for block in active)
     if expires and any(block.until and block.until >= expires for block in blocks):
+        if can_override:
+            return Phrase("Without an override, the request expires before the freeze ends.")
         return Phrase("The request expires before the freeze ends.")
+    if request.status.missing_signatures and can_override:
+        return Phrase("If each active freeze is overridden, it runs once it has all approvals.")
     if not request.status.missing_signatures:
         return Phrase("It needs no more approvals, and runs once nothing blocks it.")
-    if all(block.override_groups for block in blocks):
-        return Phrase("If each freeze is overridden, it runs as soon as it has all approvals.")
     return Phrase("An approval given now counts, and takes effect once nothing blocks the request.")
 
 

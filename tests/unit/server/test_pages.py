@@ -122,7 +122,7 @@ async def test_requests_without_a_plan_have_a_short_title(browser: Browser) -> N
     refused = {"plan": None, "conditions": [], "message": "Deployment shop/web was not found."}
     browser.api.put("approvalrequests", item(phase="Failed", spec=spec, status=refused))
     page = await browser.page()
-    assert "<h1>Patch Deployment/web</h1>" in page
+    assert "<h1>Patch Deployment/<wbr>web</h1>" in page
     assert "<p><code>kubectl patch deployment/web " in page
     assert "Deployment shop/web was not found." in page
 

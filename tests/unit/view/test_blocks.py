@@ -35,4 +35,11 @@ def test_only_a_pending_request_with_blocks_has_sentences() -> None:
 
 
 def test_an_approval_that_overrides_every_block_is_not_promised_to_wait() -> None:
-    assert "as soon as it has all approvals" in sentences(blocks=[FREEZE_BLOCK])[-1]
+    assert "once it has all approvals" in sentences(blocks=[FREEZE_BLOCK])[-1]
+
+
+def test_a_later_freeze_is_not_promised_to_stop_a_request_that_overrides_the_present_one() -> None:
+    later = FREEZE_BLOCK | {"upcoming": True, "overrideGroups": []}
+    _, upcoming, outlook = sentences(blocks=[FREEZE_BLOCK, later])
+    assert upcoming.startswith("If it still waits")
+    assert "it runs once it has all approvals" in outlook

@@ -140,5 +140,5 @@ def test_an_entry_that_only_moves_up_follows_the_one_that_is_gone():
     gone, moved = view_of(with_steps(patch(before, after, "Ingress"))).net_change.objects[0].lines
     assert (gone.text, moved.mark) == (
         "paths[0].path a → b",
-        "Another entry has the old value now.",
+        "Moved within the list.",
     )

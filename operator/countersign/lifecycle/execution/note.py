@@ -30,7 +30,10 @@ def note_of(
         plan, _briefly(progress) if errors else progress
     ) or (changes,)
     steps = tuple(result.step_states(plan, progress)) if len(plan.steps) > 1 else (changes,)
-    if progress.kept and {*progress.possibly_applied} - {*progress.rolled_back} <= {*progress.kept}:
+    left = {*progress.possibly_applied} - {*progress.rolled_back}
+    if progress.recovery and not any(plan.steps[index].operation.leaves_a_change for index in left):
+        is_left = False  # Only restarts.
+    if progress.kept and left <= {*progress.kept}:
         is_left, steps = False, () if len(plan.steps) == 1 else steps  # The state has the gain.
     events = (_event(plan, progress, failure), *steps, *workloads)
     cause = failure.diagnosis.cause if failure.diagnosis else failure.message

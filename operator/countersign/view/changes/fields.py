@@ -34,6 +34,7 @@ _NAMES = (
 )
 _KEY = re.compile(r"[^\s:=]+\s*[\s:=]\s*(?=\S+$)")
 _LIST_SEPARATOR = re.compile(r"[,;&] ?| (?=-)")
+_DIGEST = re.compile(r"(sha256:[0-9a-f]{12})[0-9a-f]{52}")
 _SPEC = re.compile(r"^(?:spec\.(?:jobTemplate\.spec\.)?(?:template\.spec\.)?|\.)")
 
 
@@ -200,5 +201,6 @@ def short_value(value: str | None, language: Language, *, is_command: bool = Fal
         return language.word(Phrase("({count} lines)").of(count=len(value.splitlines())))
     if is_command:
         return language.word(UNSHOWN_COMMAND) if len(value) > LONGEST_COMMAND else escape(value)
-    text = escape((unless_hidden(value, language) or "")[: _WIDTH + 1])
-    return clip_words(text if text and text == text.strip() else f'"{text}"', _WIDTH)
+    whole = _DIGEST.sub(r"\1…", unless_hidden(value, language) or "")
+    text = escape(whole[: LONGEST_COMMAND + 1])
+    return clip_words(text if text and text == text.strip() else f'"{text}"', LONGEST_COMMAND)

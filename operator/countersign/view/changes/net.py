@@ -101,7 +101,7 @@ def object_lines(
             lines += (_part_line(*part, language, several=several) for part in parts.items())
             covered = {history.path for members in parts.values() for history in members}
             fields = [h for h in fields if h.is_dangerous or h.path not in covered]
-    moved, note = _moved(fields), language.word(Phrase("Another entry has the old value now."))
+    moved, note = _moved(fields), language.word(Phrase("Moved within the list."))
     for history in fields:
         own = field_lines(history, field_name(history.path, with_container=several), language)
         if history.path in moved:
@@ -111,13 +111,15 @@ def object_lines(
 
 
 def _moved(fields: Sequence[FieldHistory]) -> set[str]:
-    """A plan compares a list without names by position, so a removed entry shifts the others."""
+    """A plan compares a list without names by position, so a new or removed entry shifts others."""
     listed = [(_INDEX.sub("", h.path), h) for h in fields if h.values[0] != h.values[-1]]
-    after = {(field, history.values[-1]) for field, history in listed}
+    before, after = ({(field, h.values[at]) for field, h in listed} for at in (0, -1))
     return {
         history.path
         for field, history in listed
-        if history.values[0] and (field, history.values[0]) in after and not history.is_dangerous
+        if not history.is_dangerous
+        if history.values[0] is None or (field, history.values[0]) in after
+        if history.values[-1] is None or (field, history.values[-1]) in before
     }
 
 
@@ -188,7 +190,11 @@ def _histories(steps: Sequence[PlanStep], old_values: Mapping[str, str]) -> list
             unlisted = FieldHistory(danger.field, [None, None])
             history = fields.setdefault(keys_of(danger.field), unlisted)
             history.dangers.setdefault(len(history.values) - 1, danger)
-    return list(fields.values())
+    paths = {history.path for history in fields.values()}
+    aliases = {
+        path.removesuffix("Name") for path in paths if path.endswith("spec.serviceAccountName")
+    }
+    return [history for history in fields.values() if history.path not in aliases]
 
 
 def _whole_parts(

@@ -75,7 +75,8 @@ async def test_an_approval_overrides_a_freeze_but_not_a_stop() -> None:
 async def test_a_freeze_that_begins_before_another_ends_is_a_block_too() -> None:
     later = [absolute(1, 50), absolute(60, 70) | {"name": "unrelated"}]
     blocks = (await planned(FREEZE, policy("next", freezeWindows=later))).request.blocks
-    assert [block.until for block in blocks] == [START + timedelta(hours=h) for h in (50, 2)]
+    assert [block.until for block in blocks] == [START + timedelta(hours=h) for h in (2, 50)]
+    assert [block.upcoming for block in blocks] == [False, True]
 
 
 @for_each(("decision", "phase"), [("Approve", Phase.APPROVED), ("Deny", Phase.DENIED)])
