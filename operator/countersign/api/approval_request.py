@@ -255,8 +255,9 @@ class ApprovalRequest(Model):
 
     @property
     def has_expired_undo(self) -> bool:
-        """Whether its undo needs saved values that were deleted."""
-        if self.status.old_values is None or self.status.old_values.state == "Kept":
+        """Whether its undo needs saved values that have expired."""
+        saved = self.status.old_values
+        if saved is None or (saved.state == "Kept" and not saved.error):
             return False
         return any(step.saves_old_values for step in self.left_to_undo or self.undoable_steps)
 

@@ -25,6 +25,7 @@ from countersign.schema.resources import (
     GROUP,
     INDEX_KEY,
     INDEX_NAME,
+    INDEX_READER,
     NAMESPACE_VARIABLE,
     PLURAL,
 )
@@ -113,7 +114,10 @@ async def read_permitted(
 
 
 async def read_scope(
-    client: Client, namespace: str | None, read: Callable[[str | None], Awaitable[Read]]
+    client: Client,
+    namespace: str | None,
+    read: Callable[[str | None], Awaitable[Read]],
+    warn: Callable[[str], None],
 ) -> Mapping[str | None, Read]:
     """Read a namespace, or else all that the user can. The keys are as in ``Permitted``.
 
@@ -121,7 +125,13 @@ async def read_scope(
     """
     if namespace is not None:
         return {namespace: await read(namespace)}
-    if results := (await read_permitted(client, read)).results:
+    results = (await read_permitted(client, read)).results
+    if None not in results and not await read_index(client):
+        warn(
+            f"Only namespace {client.namespace} was tried, because you cannot read the namespace "
+            f"index. Use -n for others, or ask for the Role {INDEX_READER}."
+        )
+    if results:
         return results
     raise ClientError(
         f"{NONE_READABLE} Name one with -n, or ask for a role such as countersign-viewer."

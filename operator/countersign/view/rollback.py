@@ -76,7 +76,7 @@ def _old_values(request: ApprovalRequest, plan: Plan, language: Language) -> Ite
     if kept is not None and kept.state == "Deleted":
         text = Phrase("The old values of {names} have expired, and were deleted.")
     elif kept is not None and kept.error:
-        text = Phrase("The old values of {names} have expired, but could not be deleted: {error}")
+        text = Phrase("The old values of {names} have expired, but may still exist: {error}")
         text = text.of(error=language.translate(kept.error))
     elif kept is not None:
         text = Phrase("A ConfigMap keeps the old values of {names} for an undo, until {time}.")

@@ -22,6 +22,7 @@ WHOLE_ROLES = {
 }
 OPERATIONS = ("restart", "scale", "label", "patch", "cordon", "storage", "quotas", *WHOLE_ROLES)
 GRANTS = (*(("", name) for name in OPERATIONS), ("kind", "lease"), ("object", "pv/books"))
+KINDS = {("", "storage"), ("", "quotas"), *GRANTS[-2:]}
 
 
 def granting(option, word):
@@ -65,8 +66,11 @@ def test_only_the_remaining_grants_count(team, seed):
         print("revoke" if revokes else "grant", option, word)
         if revokes:
             said = run(team, "revoke", f"--{option}={word}" if option else word)
-            assert said.status == Exit.DONE or remaining.isdisjoint(parts), said
-            remaining -= parts
+            comes_with_kinds = word in WHOLE_ROLES["objects"] and remaining & KINDS
+            assert said.status == Exit.DONE or remaining.isdisjoint(parts) or comes_with_kinds, said
+            if said.status == Exit.DONE:
+                assert remaining & parts, said
+                remaining -= parts
             assert_has_only(team, remaining)
         else:
             setup(team, granting(option, word))
@@ -100,6 +104,23 @@ def test_the_grants_of_a_deleted_account_and_kind_can_be_revoked(team):
     team.kubectl("delete", f"crd/relics.{GROUP}", f"serviceaccount/{EXECUTOR}")
     run(team, "revoke", f"--object=relics.{GROUP}/a")
     assert_has_only(team, set())
+
+
+def test_an_operation_that_would_stay_allowed_is_not_reported_as_revoked(team):
+    setup(team, "--allow=objects,storage")
+    assert "Patch would stay allowed" in run(team, "revoke", "patch").err
+    assert run(team, "revoke", "patch,storage").status == Exit.DONE
+    assert "Patch" not in powers(team)[0]
+
+
+def test_nothing_is_left_of_a_deleted_namespace(cluster):
+    team = Team.new(cluster, None)
+    assert "namespace-reader" in run(team, "setup", "--allow=cordon", "--proposers=dev").out
+    team.kubectl("delete", "rolebindings,serviceaccounts", "--all")
+    team.kubectl("delete", "namespace", team.namespace, "--wait=false")
+    assert [run(team, "revoke", "--all").status for _ in range(2)] == [Exit.DONE, Exit.REFUSED]
+    bindings = cluster.kubectl("get", "rolebindings,clusterrolebindings", "-n=countersign-system")
+    assert team.namespace not in bindings.stdout
 
 
 SECOND_SUBJECT = '[{"op": "add", "path": "/subjects/-", "value": {"kind": "User", "name": "ci"}}]'

@@ -114,6 +114,8 @@ def test_a_restricted_index_survives_an_upgrade_and_teams_can_read_it(
     assert not can("get", index, "stranger")
     assert not can("patch", index, agent)
     assert not can("get", "knowledge", agent)
+    listed = bare.kubectl("countersign", "history", "-A", "--as=stranger", check=False)
+    assert "you cannot read the namespace index" in listed.stderr
     printed = bare.kubectl("countersign", "setup", "-n=default", "--proposers=dev", "--print")
     assert "countersign-namespace-reader:default:dev" in printed.stdout
 

@@ -67,6 +67,7 @@ async def test_a_copy_that_cannot_be_deleted_is_reported():
     harness.cluster.faults["delete"].append(forbidden())
     await harness.sweep()
     assert harness.has_copy
-    assert "could not be deleted" in harness.shown
+    assert "may still exist" in harness.shown
+    assert harness.request.has_expired_undo
     await harness.sweep()
     assert (harness.has_copy, harness.request.status.old_values.error) == (False, None)

@@ -217,6 +217,7 @@ async def _find(
             client,
             selection.namespace,
             lambda name: latest.add(client.pages(name, in_phases(phases))),
+            Screen().info,
         )
         # After the cluster: what is archived meanwhile is in both.
         try:

@@ -35,7 +35,7 @@ async def holds(scope: NamespaceScope, where: ClusterOptions, output: OutputOpti
 
     async with where.connect() as client:
         namespace = None if scope.all_namespaces else client.namespace
-        covered = await read_scope(client, namespace, client.version)
+        covered = await read_scope(client, namespace, client.version, Screen().info)
         targets = await held_targets(client, *covered)
     screen = Screen()
     if output.for_programs:

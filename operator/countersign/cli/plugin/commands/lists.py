@@ -133,7 +133,7 @@ class _Selection:
             items = await self.client.requests(name, self.matches, phases=self.phases)
             return _List(items, version)
 
-        return await read_scope(self.client, namespace, read_in)
+        return await read_scope(self.client, namespace, read_in, Screen().info)
 
     async def to_show(self, items: list[JsonObject]) -> list[JsonObject]:
         """The matching requests; with --to-sign, those of the user's inbox, in its order."""

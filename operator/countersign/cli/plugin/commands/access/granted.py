@@ -20,6 +20,7 @@ from countersign.errors import ApiError
 from countersign.operations.grants.grants import granted_resource
 from countersign.operations.model.operation import OPERATIONS
 from countersign.operations.model.roles import EXECUTOR, OBJECTS, ROLES_FOR_KINDS, Role
+from countersign.schema.resources import DEFAULT_NAMESPACE, INDEX_READER
 
 INCOMPLETE = (
     "You may not list ClusterRoles and their bindings, so grants of nodes and of cluster-scoped "
@@ -93,6 +94,18 @@ async def read_granted(client: Client) -> Granted:
         ),
         is_complete=roles is not None,
     )
+
+
+async def orphaned_readers(client: Client) -> list[JsonObject]:
+    """Return the team's bindings for the namespace index, if its namespace was deleted."""
+    namespace = await accounts.existing(
+        client, ObjectPath("v1", "namespaces", None, client.namespace)
+    )
+    if namespace is not None and "deletionTimestamp" not in namespace["metadata"]:
+        return []
+    own = tuple(f"{INDEX_READER}:{client.namespace}{separator}" for separator in ":.")
+    bindings = await _list(client, "RoleBinding", DEFAULT_NAMESPACE)
+    return [binding for binding in bindings if binding["metadata"]["name"].startswith(own)]
 
 
 def _binds_executor(binding: JsonObject, namespace: str) -> bool:

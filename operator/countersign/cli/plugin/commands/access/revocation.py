@@ -66,6 +66,11 @@ def _annotated(
     removed = revoked
     if granted.adds_kinds(granted.bound_roles - unbound):
         removed = revoked - on_any_kind
+        if removed != revoked and OBJECTS.cluster_role not in unbound & granted.bound_roles:
+            raise ClientError(
+                f"Nothing was revoked: {', '.join(sorted(revoked - removed))} would stay allowed, "
+                "because of storage, quotas, kinds or objects. Revoke those as well."
+            )
     elif granted.adds_kinds(unbound):
         removed = revoked | on_any_kind.difference(by_name)
     allowed = allowed_operations(granted.account) or []

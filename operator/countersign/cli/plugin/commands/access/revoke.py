@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Annotated
 
 import typer
@@ -58,11 +58,12 @@ async def revoke(what: RevokeOptions, where: ClusterOptions) -> None:
       kubectl countersign revoke -n shop --object pv/books
 
     Removes the operations and the role bindings that no other grant needs, and lists what is left.
-    Requests that need them then fail, and so do their rollbacks.
+    Requests that need them then fail, and so do their rollbacks. Without access to ConfigMaps, the
+    account can no longer delete the old values that earlier requests have saved.
 
     It does not change objects that Helm, Argo CD or Flux manages, or bindings of your own roles.
     """
-    from countersign.cli.plugin.commands.access.granted import read_granted
+    from countersign.cli.plugin.commands.access.granted import orphaned_readers, read_granted
     from countersign.cli.plugin.commands.access.revocation import revocation
 
     names = [word.lower() for word in words_of(what.operations or ())]
@@ -77,23 +78,33 @@ async def revoke(what: RevokeOptions, where: ClusterOptions) -> None:
             _check_is_granted(granted, name)
         if what.everything:
             names, resources = list(meanings()), list(granted.resources)
-        await _carry_out(screen, client, revocation(granted, names, resources))
-        left = grant_lines(await read_granted(client))
-        screen.print_lines([line(), line(f"Left in namespace {client.namespace}:"), *left])
+        changes = revocation(granted, names, resources)
+        if what.everything and granted.is_complete:
+            changes = replace(changes, deleted=(*changes.deleted, *await orphaned_readers(client)))
+        if not (changes.annotated or changes.deleted):
+            raise _not_granted(granted, f"No such grant was found in namespace {client.namespace}.")
+        await _carry_out(screen, client, changes)
+        left = await read_granted(client)
+    screen.print_lines([line(), line(f"Left in namespace {left.namespace}:"), *grant_lines(left)])
+    if not left.is_complete:
+        if what.everything:
+            raise ClientError("Grants may be left. Ask a cluster administrator to repeat this.")
+        if granted.adds_kinds(granted.bound_roles) and not left.adds_kinds(left.bound_roles):
+            screen.info(
+                "If cluster-scoped objects are granted, they may have lost their operations too. "
+                "To restore those, a cluster administrator can repeat setup --allow-object."
+            )
 
 
 def _check_is_granted(granted: Granted, name: str) -> None:
-    """An operation that only comes with granted kinds cannot be revoked by itself."""
     if (meaning := meanings().get(name)) is None:
         raise _not_granted(granted, f"{name!r} is no operation or role. For a kind, use --kind.")
-    if any(role.cluster_role in granted.bound_roles for role in meaning.roles):
-        return
-    allowed = allowed_operations(granted.account) or ()
-    own = [of for of in meaning.operations if of.role in meaning.roles and of.__name__ in allowed]
-    if not own:
+    allowed = allowed_operations(granted.account)
+    own = {of.__name__ for of in meaning.operations if of.role in meaning.roles}
+    bound = [role for role in meaning.roles if role.cluster_role in granted.bound_roles]
+    is_bound = any(allowed is None or not granted.operations_of(role) for role in bound)
+    if not is_bound and own.isdisjoint(allowed or ()):
         raise _not_granted(granted, f"{name} is not granted.")
-    if all(of.kinds is None for of in own) and granted.adds_kinds(granted.bound_roles):
-        raise _not_granted(granted, f"{name} comes with granted kinds or objects. Revoke those.")
 
 
 async def _resource(client: Client, granted: Granted, word: str) -> str:
@@ -111,8 +122,10 @@ async def _resource(client: Client, granted: Granted, word: str) -> str:
 
 
 def _not_granted(granted: Granted, why: str) -> ClientError:
+    from countersign.cli.plugin.commands.access.granted import INCOMPLETE
     from countersign.client.api import connection_options
 
+    why = why if granted.is_complete else f"{why} {INCOMPLETE}"
     listing = f"kubectl countersign grants -n {granted.namespace}{connection_options.get()}"
     return ClientError(f"{why} Nothing was revoked. To list the grants: {listing}")
 

@@ -294,7 +294,7 @@ async def _apply(
             raise
         screen.info(
             f"You cannot bind the Role {INDEX_READER}. If the namespace index is restricted, ask "
-            "a cluster administrator to repeat this command, so that the inbox finds the namespace."
+            "a cluster administrator to repeat this command, so that -A and the inbox work."
         )
 
 
