@@ -19,6 +19,9 @@ from countersign.schema.models import format_seconds
 from countersign.text.untrusted import clip_words, one_line
 
 _MESSAGE_LIMIT = 150
+_PREAMBLE = re.compile(
+    r'^(?:\(combined from similar events\): )?(?:Error creating: pods "[^"]*" is forbidden: )?'
+)
 _WITH_OUTPUT = frozenset({"FailedPostStartHook", "FailedPreStopHook", "ProbeWarning", "Unhealthy"})
 """Events with these reasons contain the output of a program after a colon."""
 _PROBE_RESULT = re.compile(
@@ -160,8 +163,9 @@ def _join(reason: str, message: object) -> str:
 
 
 def _cause(message: object) -> str:
-    """The scheduler appends why preemption does not help, which is not the cause."""
-    return one_line(without_secrets(str(message))).partition(" preemption: ")[0]
+    """Leave out why preemption does not help and, if the rest is long, its usual beginning."""
+    text = one_line(without_secrets(str(message))).partition(" preemption: ")[0]
+    return _PREAMBLE.sub("", text) if len(text) > _MESSAGE_LIMIT else text
 
 
 def shorten(text: str, limit: int) -> str:

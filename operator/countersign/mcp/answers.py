@@ -270,7 +270,7 @@ def _summary(request: ApprovalRequest) -> dict[str, Any]:
     message = message_of(request)
     if message == status.message and (blocks := block_sentences(request)):
         lacks_approvals = ("Waiting for approval.",) if status.missing_signatures else ()
-        message = " ".join((*lacks_approvals, *blocks))
+        message = "\n".join((*lacks_approvals, *blocks))
     return {
         "name": request.key,
         "phase": request.phase,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from countersign.evidence.symptoms import describe_pod, symptom
+from countersign.evidence.symptoms import describe_event, describe_pod, symptom
 from tests.support.for_each import for_each
 
 Json = dict[str, Any]
@@ -174,3 +174,9 @@ def test_the_cause_from_the_scheduler_is_given_once_and_without_preemption() -> 
     unscheduled = {"metadata": {"name": "web"}, "status": {"conditions": [condition]}}
     event = {"involvedObject": {"kind": "Pod", "name": "web"}, "message": message}
     assert describe_pod(unscheduled, [event]) == f"Unschedulable: {cause}"
+
+
+def test_a_long_rejection_of_pods_starts_with_its_cause() -> None:
+    start = '(combined from similar events): Error creating: pods "web-1" is forbidden: '
+    event = {"reason": "FailedCreate", "message": f"{start}violates PodSecurity: {'more ' * 90}"}
+    assert describe_event(event).startswith("FailedCreate: violates PodSecurity")

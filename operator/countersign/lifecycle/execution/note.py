@@ -88,8 +88,11 @@ def _state_of_changes(
         return result.HOLD_ENDS, True
     if is_one_step and not plan.repeatable:
         return "The command has run.", True
-    is_whole = is_one_step and progress.has_applied(1)
-    return "The change is still applied." if is_whole else "Some changes are still applied.", True
+    is_whole = progress.has_applied(len(plan.steps)) and not (
+        progress.rollback or progress.overwritten
+    )
+    whole = "The change is still applied." if is_one_step else "All changes are still applied."
+    return whole if is_whole else "Some changes are still applied.", True
 
 
 def _event(plan: Plan, progress: ExecutionProgress, failure: Failure) -> str:

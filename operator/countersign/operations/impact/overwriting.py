@@ -60,11 +60,16 @@ class Caution:
 async def cautions(api: Api, drafts: Sequence[tuple[Operation, Draft]]) -> list[Caution]:
     """Return a warning for everything that may overwrite a change. Never raises ``ApiError``."""
     warnings: list[Caution] = []
+    changed = {draft.target.described for _, draft in drafts if draft.changes}
     for index, (operation, draft) in enumerate(drafts):
         writes_target = bool(operation.verbs) and not operation.delegates
         if draft.live is None or not draft.changes or not writes_target:
             continue
-        own = await _autoscalers(api, operation, draft.replicas.after) if draft.replicas else []
+        own = (
+            await _autoscalers(api, operation, draft.replicas.after, changed)
+            if draft.replicas
+            else []
+        )
         own += _gitops(operation, draft)
         own += _helm(operation, draft)
         own += _owner(operation, draft.changes, draft.live)
@@ -93,7 +98,9 @@ def _with_owner_step(
     return caution
 
 
-async def _autoscalers(api: Api, operation: Operation, wanted: int) -> list[Caution]:
+async def _autoscalers(
+    api: Api, operation: Operation, wanted: int, changed: set[str]
+) -> list[Caution]:
     """The autoscalers of an object that gets this number of replicas."""
     target = operation.one
     try:
@@ -103,7 +110,7 @@ async def _autoscalers(api: Api, operation: Operation, wanted: int) -> list[Caut
         return [Caution(Notice.of("AutoscalerUnknown", text, target.described), "unknown")]
     return [
         Caution(
-            Notice.of("Autoscaled", _autoscaler(autoscaler, wanted), target.described),
+            Notice.of("Autoscaled", _autoscaler(autoscaler, wanted, changed), target.described),
             f"HorizontalPodAutoscaler {pods.name_of(autoscaler)[1]}",
             owner=pods.workload_of(autoscaler)
             or pods.Workload(
@@ -125,7 +132,8 @@ def _is_disabled(autoscaler: JsonObject, replicas: int) -> bool:
     return replicas == 0 and least > 0 and not pods.controller_of(autoscaler)
 
 
-def _autoscaler(autoscaler: JsonObject, wanted: int) -> str:
+def _autoscaler(autoscaler: JsonObject, wanted: int, changed: set[str]) -> str:
+    """It gives no advice if the plan has ``changed`` the bounds to include these replicas."""
     spec, name = part(autoscaler, "spec"), "/".join(pods.name_of(autoscaler))
     least, most = number(spec, "minReplicas"), number(spec, "maxReplicas")
     owner = pods.controller_of(autoscaler)  # A ScaledObject of KEDA, for example.
@@ -136,9 +144,11 @@ def _autoscaler(autoscaler: JsonObject, wanted: int) -> str:
         )
     instead = f"Change {owner.get('kind')} {owner.get('name')}" if owner else "Set its bounds"
     will = "may" if least <= wanted <= most else "will"
+    is_adjusted = will == "may" and not owner and f"HorizontalPodAutoscaler {name}" in changed
+    advice = "" if is_adjusted else f" {instead} instead."
     return (
         f"HorizontalPodAutoscaler {name} keeps {least} to {most} replicas and {will} change the "
-        f"replica count again. {instead} instead."
+        f"replica count again.{advice}"
     )
 
 

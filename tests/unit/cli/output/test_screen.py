@@ -298,3 +298,11 @@ def test_printable_lines_are_not_checked_character_by_character(
     assert looked_at == []
     assert "\\u202e" in written([value, "\u202e"])
     assert "\\u3164" in written([value, "重启 \u3164"])
+
+
+def test_a_long_path_is_wrapped_between_its_elements(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("TERM", "xterm-256color")
+    monkeypatch.setenv("COLUMNS", "30")
+    out = Terminal()
+    Screen(out, io.StringIO()).print_lines([indented("  ", "env[A].valueFrom.secretKeyRef.name x")])
+    assert out.getvalue() == "  env[A].valueFrom.\n  secretKeyRef.name x\n"

@@ -186,9 +186,19 @@ def _write_wrapped(console: Console, text: Text, hang: int) -> None:
     from rich.text import Text
 
     head, rest = text.divide([hang])
-    for number, part in enumerate(rest.wrap(console, console.width - hang)):
+    for number, part in enumerate(_wrapped(console, rest, console.width - hang)):
         part.rstrip()
         console.print((Text(" " * hang) if number else head) + part, soft_wrap=True)
+
+
+def _wrapped(console: Console, text: Text, width: int) -> Iterator[Text]:
+    """Wrap between words. Break a longer word, such as a field path, after its punctuation."""
+    breaks = []
+    for word in re.finditer(rf"\S{{{width + 1},}}", text.plain):
+        parts = re.finditer(rf".{{1,{width}}}$|.{{0,{width - 1}}}[.,/&]|.{{{width}}}", word[0])
+        breaks += [word.start() + part.start() for part in parts][1:]
+    for part in text.divide(breaks):
+        yield from part.wrap(console, width)
 
 
 def _write_sentences(console: Console, text: Text) -> None:
