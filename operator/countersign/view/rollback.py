@@ -79,7 +79,7 @@ def _old_values(request: ApprovalRequest, plan: Plan, language: Language) -> Ite
         text = Phrase("The old values of {names} have expired, but may still exist: {error}")
         text = text.of(error=language.translate(kept.error))
     elif kept is not None:
-        text = Phrase("A ConfigMap keeps the old values of {names} for an undo, until {time}.")
+        text = Phrase("The old values of {names} were saved for an undo, and expire at {time}.")
         text = text.of(time=language.time(kept.until))
     elif plan.keeps_old_values_seconds and not has_ended:
         text = Phrase(

@@ -106,8 +106,9 @@ def test_the_grants_of_a_deleted_account_and_kind_can_be_revoked(team):
     assert_has_only(team, set())
 
 
-def test_an_operation_that_would_stay_allowed_is_not_reported_as_revoked(team):
-    setup(team, "--allow=objects,storage")
+@pytest.mark.parametrize("name", ["objects", "patch"])
+def test_an_operation_that_would_stay_allowed_is_not_reported_as_revoked(team, name):
+    setup(team, f"--allow={name},storage")
     assert "Patch would stay allowed" in run(team, "revoke", "patch").err
     assert run(team, "revoke", "patch,storage").status == Exit.DONE
     assert "Patch" not in powers(team)[0]

@@ -25,7 +25,8 @@ async def grants(where: ClusterOptions) -> None:
     roles, kinds and objects that it was granted. To take one back, use revoke.
 
     Other bindings that name the account in the namespace or in the whole cluster are listed as
-    Other. Bindings of its groups, and those in other namespaces, are not listed.
+    Other. Bindings of its groups, and those in other namespaces, are not listed. You need
+    permission to list RoleBindings.
     """
     from countersign.cli.plugin.commands.access.granted import read_granted
 

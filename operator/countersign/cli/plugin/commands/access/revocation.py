@@ -66,7 +66,8 @@ def _annotated(
     removed = revoked
     if granted.adds_kinds(granted.bound_roles - unbound):
         removed = revoked - on_any_kind
-        if removed != revoked and OBJECTS.cluster_role not in unbound & granted.bound_roles:
+        is_whole_role = on_any_kind <= revoked and OBJECTS.cluster_role in granted.bound_roles
+        if removed != revoked and not is_whole_role:
             raise ClientError(
                 f"Nothing was revoked: {', '.join(sorted(revoked - removed))} would stay allowed, "
                 "because of storage, quotas, kinds or objects. Revoke those as well."

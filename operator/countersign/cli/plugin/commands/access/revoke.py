@@ -86,6 +86,8 @@ async def revoke(what: RevokeOptions, where: ClusterOptions) -> None:
         await _carry_out(screen, client, changes)
         left = await read_granted(client)
     screen.print_lines([line(), line(f"Left in namespace {left.namespace}:"), *grant_lines(left)])
+    if "objects" in names and left.adds_kinds(left.bound_roles):
+        screen.info("The operations of objects stay allowed on what the remaining grants cover.")
     if not left.is_complete:
         if what.everything:
             raise ClientError("Grants may be left. Ask a cluster administrator to repeat this.")
