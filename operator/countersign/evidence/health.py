@@ -325,7 +325,7 @@ def _harm(pod: JsonObject, period: Period) -> str | None:
             return f"Pod {name} restarted after the change: {pod_state.exit_reason(ended)}."
         reason = part(container, "state", "waiting").get("reason")
         if reason in _STUCK or (reason in _PULLING and not _has_changed_recently(pod, period)):
-            return f"Pod {name} cannot start: {reason}."
+            return f"Pod {name} could not start: {reason}."
     return None
 
 

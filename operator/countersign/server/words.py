@@ -108,7 +108,9 @@ def beginning(text: str, width: int) -> tuple[str, str]:
 
 def breakable(path: str) -> Markup:
     """Escape a field path, and let the browser break it between its elements."""
-    return Markup("<wbr>").join(re.split(r"(?=[.\[])(?<!\d)|(?<=[,/])(?=\w)", visible(path)))
+    return Markup("<wbr>").join(
+        re.split(r"(?=[.\[])(?<!\d)|(?<=[,/])(?=\w)|(?<=\w{12})(?=[A-Z][a-z])", visible(path))
+    )
 
 
 def duration(start: datetime, end: datetime) -> str:

@@ -142,3 +142,8 @@ def test_an_entry_that_only_moves_up_follows_the_one_that_is_gone():
         "paths[0].path a → b",
         "Moved within the list.",
     )
+
+
+def test_a_cut_precedes_growth():
+    growth = patch({"spec": {"replicas": 1}}, {"spec": {"replicas": 4}}, name="mail")
+    assert lines(sequence(growth, scale(8, 4))) == ["replicas 8 → 4", "replicas 1 → 4"]

@@ -14,6 +14,10 @@ _METADATA = re.compile(r"(?:spec\.[\w.]*)?metadata\.(?:labels|annotations)")
 _SETTING = re.compile(r"^(?:data|binaryData|stringData)\b|\.env\[")
 _AMOUNT = re.compile(r"(?:[rR]eplicas|Seconds|Limit|Threshold)$|\.resources\.")
 _CONNECTION = re.compile(r"(?i)host|url|addr|endpoint|dsn|(?<![a-z])port|auth|tls|ssl|://")
+_DEFAULTED = re.compile(
+    r"\.(?:protocol|nodePort|allocateLoadBalancerNodePorts|externalTrafficPolicy|defaultMode)$"
+)
+"""The API server usually fills these in, next to the field that the requester has set."""
 _NUMBER = re.compile(r"(\d{1,15}(?:\.\d{1,15})?)")
 _SWITCH = re.compile(r"""(?i)\b(?:true|false|on|off|none|0)["';,]*$""")
 _LONGEST = 200
@@ -31,8 +35,9 @@ def field_rank(path: str, name: str, before: str | None, after: str | None) -> R
     if _SETTING.search(path) or _METADATA.match(path):
         return setting_rank(name, before, after)
     old, new = amount(before or ""), amount(after)
-    grows_a_little = _AMOUNT.search(path) and old and new and old < new <= 2 * old
-    return Rank.ADDITION if grows_a_little else Rank.BEHAVIOR
+    if _AMOUNT.search(path) and old and new and old < new:
+        return Rank.ADDITION if new <= 2 * old else Rank.CHANGE
+    return Rank.ADDITION if before is None and _DEFAULTED.search(path) else Rank.BEHAVIOR
 
 
 def setting_rank(name: str, before: str | None, after: str) -> Rank:
