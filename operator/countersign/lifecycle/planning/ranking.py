@@ -9,8 +9,9 @@ from countersign.schema.notices import MAX_NOTICES, MERGE_UNSEEN, NOT_HELD, Noti
 from countersign.text.untrusted import clip_words
 
 _REASONS = (
+    "HeldElsewhere",  # It reports success without having its effect.
     *("SideEffect", "RollbackDeletesData"),  # It does more than its changes show.
-    *("WillFail", "DoubtfulCheck", "EndsHold", "HeldElsewhere", "ReplicasNotRestored"),
+    *("WillFail", "DoubtfulCheck", "EndsHold", "ReplicasNotRestored"),
     *("Autoscaled", "GitOps", NOT_HELD, "GitValueUnknown", "Owned"),  # It may not last.
     *("IncompleteRollback", "TakesOverHold", "NotValidated", "AutoscalerUnknown"),
     *("Helm", MERGE_UNSEEN, "HandedBack", "VerifiedTogether"),
