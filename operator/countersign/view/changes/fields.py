@@ -32,7 +32,7 @@ _NAMES = (
     (r"(?:data|binaryData|stringData)[.\[](.*?)\]?", r"\1"),
     (r"(?:securityContext|strategy\.rollingUpdate)\.(.*)", r"\1"),
 )
-_KEY = re.compile(r"[^\s:=]+\s*[\s:=]\s*(?=\S+$)")
+_KEY = re.compile(r"[^\s:=]++(?:\s*+[:=]\s*+|\s++)(?=\S++$)")
 _LIST_SEPARATOR = re.compile(r"[,;&] ?| (?=-)")
 _DIGEST = re.compile(r"(sha256:[0-9a-f]{12})[0-9a-f]{52}")
 _SPEC = re.compile(r"^(?:spec\.(?:jobTemplate\.spec\.)?(?:template\.spec\.)?|\.)")
