@@ -47,6 +47,8 @@ _NAMESPACES = (
     "chat",
     "waits",
     "copies",
+    "checks",
+    "baselines",
 )
 _KINDS = (
     "ServiceAccount",
@@ -96,6 +98,8 @@ def record(release: str, folder: Path, scratch: Path) -> None:
             scenario.chat_links(users, scratch)
             scenario.interrupted_waits(users)
             scenario.copies_of_config_maps(users)
+            scenario.interrupted_checks(users)
+            scenario.interrupted_repairs(users)
             scenario.interrupted_steps(users)
             scenario.interrupted_executions(users)
             operator.kill()

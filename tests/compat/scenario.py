@@ -27,7 +27,7 @@ from tests.support.network.fault_proxy import (
     Happening,
     refused,
 )
-from tests.support.objects.workloads import config_map
+from tests.support.objects.workloads import config_map, workload
 from tests.support.releases import released
 from tests.support.services.chat_services import TOKENS, FakeSlack, FakeTelegram, bots
 
@@ -248,7 +248,7 @@ async def _never_answered(exchange: Exchange) -> Answer:
 
 
 def interrupted_steps(users: Users) -> None:
-    """Plans of format 3: pending, and stopped at each point of the steps and of the rollback.
+    """Plans with steps: pending, and stopped at each point of the steps and of the rollback.
 
     Each request scales its own Deployments NAME-1, NAME-2 and NAME-3, in this order.
     """
@@ -285,7 +285,7 @@ def interrupted_steps(users: Users) -> None:
 
 
 def interrupted_waits(users: Users) -> None:
-    """Plans of format 4: pending, in a wait, and suspended between two steps.
+    """Plans with waits: pending, in a wait, and suspended between two steps.
 
     Each request scales NAME-1, waits until the ConfigMap NAME is deleted, and scales NAME-2.
     """
@@ -306,7 +306,7 @@ def interrupted_waits(users: Users) -> None:
 
 
 def copies_of_config_maps(users: Users) -> None:
-    """Plans of format 4 that have saved a copy: one that has succeeded, and one that rolls back.
+    """Plans that have saved a copy: one that has succeeded, and one that rolls back.
 
     Each request changes the ConfigMap NAME, and restarts the Deployment NAME, which uses it.
     """
@@ -330,6 +330,74 @@ def copies_of_config_maps(users: Users) -> None:
     restoring = users.disturb(team, "rolling-back", _never_sent, resource="configmaps")
     run("rolling-back", _scale("rejected"))
     eventually(lambda: restoring.met, what="the rollback of the ConfigMap")
+
+
+def interrupted_checks(users: Users) -> None:
+    """Plans of format 5: pending, in a check before the first step, and in one between two steps.
+
+    Each request scales its own Deployment NAME, but not before the ConfigMap NAME exists.
+    """
+    names = ("pending", "checking", "between")
+    team = users.namespace("checks", *names, "first")
+    users.run(team, "admin", "setup", "--allow", "objects")
+    apply_policy(team, "two", signatures=2, match=_only("pending"))
+
+    def run(name: str, *runbook: str) -> None:
+        safeguards = ("--rollback-on-failure", "--observe-for=1s")
+        actions = " && ".join((*runbook, _scale(name)))
+        users.propose(team, name, actions, *safeguards, approver="alice")
+
+    def created(name: str) -> str:
+        return f"kubectl wait --for=create configmap/{name} --timeout=14m"
+
+    run("pending", "kubectl get configmap/pending")
+    run("checking", created("checking"))
+    team.when("checking", lambda status: status["phase"] == "Approved")
+    # No field shows that a check before the first step runs, so wait for one of its polls.
+    path = f"/namespaces/{team.namespace}/configmaps/checking"
+    read = users.proxy.inject(Fault(lambda asked: asked.path.endswith(path), Exchange.passed_on))
+    eventually(lambda: read.met, what="the check to read its ConfigMap")
+    run("between", _scale("first"), created("between"))
+    team.when("between", lambda status: "waitingSince" in str(status.get("progress")), "to wait")
+
+
+def interrupted_repairs(users: Users) -> None:
+    """Plans of format 5 with a baseline: one that is observed, and one that has failed.
+
+    Each request repairs the Deployment NAME, whose pod could not be scheduled. The second one first
+    scales ``healthy``, and fails at a third step. It stops before it decides what to roll back.
+    """
+    team = users.namespace("baselines", "healthy", "rejected")
+    users.run(team, "admin", "setup", "--allow", "SetResources")
+
+    def repair_of(name: str) -> str:
+        """Create the broken Deployment, and return the command that repairs it."""
+        broken = workload("Deployment", name)
+        [container] = broken["spec"]["template"]["spec"]["containers"]
+        container["resources"] = {"requests": {"cpu": "9000"}}
+        team.create(broken)
+        eventually(
+            lambda: "Unschedulable" in str(team.every("Pod", f"app={name}")),
+            what=f"the pod of {name} to be unschedulable",
+        )
+        return f"kubectl set resources deployment/{name} --requests=cpu=10m"
+
+    safeguards = ("--rollback-on-failure", "--observe-for=10m")
+    users.propose(team, "observing", repair_of("observing"), *safeguards, approver="alice")
+    team.when("observing", lambda status: status.get("progress", {}).get("observedSince"))
+
+    users.disturb(team, "rejected", refused(403))
+    path = f"/namespaces/{team.namespace}/approvalrequests/weighing/status"
+    users.proxy.inject(  # Hold back the write of the decision.
+        Fault(
+            lambda asked: asked.path.endswith(path) and b"keptSteps" in asked.body,
+            _never_sent,
+            _ALWAYS,
+        )
+    )
+    actions = " && ".join((_scale("healthy"), repair_of("weighing"), _scale("rejected")))
+    users.propose(team, "weighing", actions, *safeguards, approver="alice")
+    team.when("weighing", lambda status: status.get("progress", {}).get("failure"), "to fail")
 
 
 def interrupted_executions(users: Users) -> None:

@@ -27,10 +27,14 @@ from tests.support.cluster.steps import env_of, planned_steps, states
 from tests.support.cluster.team import STAMP, TERMINAL, JsonObject, Team, condition
 from tests.support.eventually import eventually
 from tests.support.for_each import for_each
+from tests.support.objects.workloads import config_map
 from tests.support.releases.promises import missing
-from tests.support.releases.released import BEFORE_FORMAT_4, BEFORE_STEPS, ROOT
+from tests.support.releases.released import BEFORE_FORMAT_4, BEFORE_FORMAT_5, BEFORE_STEPS, ROOT
 from tests.support.releases.stored import FOLDER, RECORDED, key_of, restore, stored
 from tests.support.services import databases
+
+EXPIRING = ("held", "held-client-side", "waits", "checks")
+"""The namespaces with holds or waits."""
 
 
 @dataclass(frozen=True)
@@ -80,8 +84,7 @@ def made_recent(objects: tuple[JsonObject, ...]) -> Iterator[JsonObject]:
         return (datetime.fromisoformat(time[0]) + shift).isoformat()
 
     for item in objects:
-        namespace = item["metadata"].get("namespace")
-        expires = item["kind"] == "ChatLink" or namespace in ("held", "held-client-side", "waits")
+        expires = item["kind"] == "ChatLink" or item["metadata"].get("namespace") in EXPIRING
         text = json.dumps(item)
         yield json.loads(
             re.sub(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d", shifted, text) if expires else text
@@ -93,6 +96,9 @@ with_steps = pytest.mark.parametrize(
 )
 with_format_4 = pytest.mark.parametrize(
     "upgrade", [release for release in RECORDED if release not in BEFORE_FORMAT_4], indirect=True
+)
+with_format_5 = pytest.mark.parametrize(
+    "upgrade", [release for release in RECORDED if release not in BEFORE_FORMAT_5], indirect=True
 )
 
 
@@ -219,9 +225,13 @@ def test_an_interrupted_observation_ends_without_another_change(upgrade: Upgrade
 
 
 def stored_status(upgrade: Upgrade, name: str) -> JsonObject:
-    """The status that the release has left in a request whose plan has format 4."""
+    """The status that the release has left in a request with waits or a rollback.
+
+    0.4.0 has given these plans format 4, and later releases format 5.
+    """
     status: JsonObject = upgrade.written[f"ApprovalRequest {name}"]["status"]
-    assert {step["format"] for step in planned_steps(status)} == {4}
+    expected = 4 if upgrade.release in BEFORE_FORMAT_5 else 5
+    assert {step["format"] for step in planned_steps(status)} == {expected}
     return status
 
 
@@ -300,6 +310,79 @@ def test_the_namespace_index_still_leads_a_team_to_its_requests(upgrade: Upgrade
     finally:
         set_cluster_wide_roles(upgrade.cluster, granted=True)
     assert {"done/scaled", "copies/succeeded"} <= set(listed.out.split()), listed.err
+
+
+# --- Checks and baselines -------------------------------------------------------------------------
+
+
+def ended_with_its_plan(upgrade: Upgrade, name: str, phase: str) -> JsonObject:
+    """Wait until a request has ended with the plan of format 5 that the release has stored."""
+    namespace, _, short = name.partition("/")
+    team, plan = upgrade.team(namespace), stored_status(upgrade, name)["plan"]
+    status = team.ended(short)
+    assert status["phase"] == phase, status["message"]
+    assert list(missing(plan, status["plan"])) == []
+    assert People(team).run("alice", "show", short).status == 0
+    return status
+
+
+def baselines(status: JsonObject) -> dict[str, JsonObject]:
+    """The baseline of each workload, by the name of its Deployment."""
+    return {each["name"].rpartition("/")[2]: each["baseline"] for each in status["workloads"]}
+
+
+@with_format_5
+def test_the_last_approval_executes_the_check_that_the_release_has_planned(
+    upgrade: Upgrade,
+) -> None:
+    team, before = upgrade.team("checks"), stored_status(upgrade, "checks/pending")
+    [check] = planned_steps(before)[0]["waitsBefore"]
+    assert (before["phase"], check["exists"]) == ("Pending", True)
+    team.create(config_map("pending"))
+    team.sign("pending", user="carol", plan=before["plan"]["digest"])
+    status = ended_with_its_plan(upgrade, "checks/pending", "Succeeded")
+    assert set(status["approval"]["signers"]) == {"alice", "carol"}
+    assert baselines(status)["pending"]["ready"] == 1
+    assert upgrade.changes("checks", "pending") == 1
+
+
+@with_format_5
+def test_an_interrupted_check_holds_back_the_first_step_until_it_passes(upgrade: Upgrade) -> None:
+    team, before = upgrade.team("checks"), stored_status(upgrade, "checks/checking")
+    waiting = team.request("checking")["status"]
+    assert (before["phase"], waiting["phase"]) == ("Approved", "Approved")
+    assert upgrade.changes("checks", "checking") == 0
+    team.create(config_map("checking"))
+    status = ended_with_its_plan(upgrade, "checks/checking", "Succeeded")
+    assert status["approvedAt"] == waiting["approvedAt"]
+    assert upgrade.changes("checks", "checking") == 1
+
+
+@with_format_5
+def test_an_interrupted_check_holds_back_the_next_step_until_it_passes(upgrade: Upgrade) -> None:
+    team = upgrade.team("checks")
+    [before] = stored_status(upgrade, "checks/between")["progress"]["steps"]
+    [after] = team.request("between")["status"]["progress"]["steps"]
+    assert after["waitingSince"] == before["waitingSince"]
+    team.create(config_map("between"))
+    ended_with_its_plan(upgrade, "checks/between", "Succeeded")
+    assert [upgrade.changes("checks", target) for target in ("first", "between")] == [0, 1]
+
+
+@with_format_5
+def test_an_interrupted_observation_keeps_the_baseline_from_before_the_repair(
+    upgrade: Upgrade,
+) -> None:
+    """Its period ends ten minutes after the recording."""
+    before = stored_status(upgrade, "baselines/observing")
+    baseline = baselines(before)["observing"]
+    assert (baseline["ready"], baseline["fault"]) == (0, "Unschedulable")
+    assert (before["phase"], before["progress"].get("observation")) == ("Executing", None)
+    status = ended_with_its_plan(upgrade, "baselines/observing", "Succeeded")
+    assert status["progress"]["observedSince"] == before["progress"]["observedSince"]
+    assert status["progress"]["observation"]
+    assert (baselines(status), status["workloads"][0]["ready"]) == (baselines(before), 1)
+    assert upgrade.changes("baselines", "observing") == 0
 
 
 # --- Holds and chat links -------------------------------------------------------------------------
@@ -448,6 +531,23 @@ def test_postgresql_gives_the_same_answers(
 
 
 # --- Last, after all that the operator has done ---------------------------------------------------
+
+
+@with_format_5
+def test_an_interrupted_weighing_keeps_the_repair_and_rolls_back_the_rest(upgrade: Upgrade) -> None:
+    """The repaired pod has to stay ready for 30 seconds, which pass during the other tests."""
+    team, before = upgrade.team("baselines"), stored_status(upgrade, "baselines/weighing")
+    failure = before["progress"]["failure"]
+    assert (failure["step"], failure["rollBack"]) == (2, True)
+    assert (before["progress"].get("improved"), states(before, "rollback")) == (None, [])
+    status = ended_with_its_plan(upgrade, "baselines/weighing", "Failed")
+    assert (status["progress"]["failure"], baselines(status)) == (failure, baselines(before))
+    [improved] = status["progress"]["improved"]
+    assert (improved["readyBefore"], improved["ready"], improved["keptSteps"]) == (0, 1, [1])
+    assert states(status, "rollback") == [(0, "Succeeded")]
+    targets = ("healthy", "weighing", "rejected")
+    assert [upgrade.changes("baselines", target) for target in targets] == [1, 0, 0]
+    assert team.get("Deployment", "healthy")["spec"]["replicas"] == 1
 
 
 def test_what_had_ended_is_shown_and_stays_as_it_was(upgrade: Upgrade) -> None:

@@ -12,6 +12,7 @@ import pytest
 
 from devcluster import Cluster
 from tests.support.cluster.plugin import People
+from tests.support.cluster.steps import planned_steps, steps
 from tests.support.cluster.team import TERMINAL, Team
 from tests.support.eventually import eventually
 from tests.support.releases import released
@@ -105,6 +106,23 @@ def test_its_operator_continues_after_a_downgrade(upgraded: Cluster, release: st
         do_the_main_job(other, release)
         undo_it(other, release)
         assert waiting_requests(upgraded) == waiting - {f"{team.namespace}/scale-web"}
+
+
+@pytest.mark.parametrize(
+    "release", [each for each in released.RELEASES if each not in released.BEFORE_FORMAT_5]
+)
+def test_its_operator_executes_this_versions_plan_of_format_5(
+    upgraded: Cluster, release: str
+) -> None:
+    team = opened(upgraded)
+    team.propose("scale-web", **steps(SCALE, rollbackOnFailure=True, observeFor="1s"))
+    planned = team.planned("scale-web")
+    assert [step["format"] for step in planned_steps(planned)] == [5]
+    with released.operator(upgraded, release):
+        team.approve("scale-web")
+        status = team.ended("scale-web")
+    assert (status["phase"], status["plan"]["digest"]) == ("Succeeded", planned["plan"]["digest"])
+    assert was_scaled_once(team)
 
 
 def sign_by_both(team: Team, name: str) -> None:

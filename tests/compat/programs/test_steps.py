@@ -52,7 +52,7 @@ def assert_shown(team: Team, release: str) -> None:
     assert all(each in shown for each in ("spec.replicas", "QUEUE", "rolls back on failure")), shown
 
 
-@pytest.mark.parametrize("release", released.RELEASES)
+@pytest.mark.parametrize("release", released.BEFORE_FORMAT_5)
 def test_its_operator_executes_no_part_of_a_sequence(upgraded, release):
     team = Team.new(upgraded, "all")
     team.add(workload("Deployment"))

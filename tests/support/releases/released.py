@@ -26,6 +26,7 @@ RELEASES = {
     "0.2.0": "bc8fe1afc322906b500af27b129937086cb47c39",
     "0.3.0": "a811ed479cc94cf279d1e7cdd6a2c8a1723855b8",
     "0.4.0": "32c7c075ff5c30d5f59031e6450ace85119cb34a",
+    "0.5.0": "f90b98265969b5f8cb91921a85092c323ff75504",
 }
 """The commit of each release, oldest first."""
 FIRST, *_, LATEST = RELEASES
@@ -33,6 +34,8 @@ BEFORE_STEPS = ("0.1.0", "0.2.0")
 """The releases without steps, holds and chat links."""
 BEFORE_FORMAT_4 = (*BEFORE_STEPS, "0.3.0")
 """The releases without waits, copies of ConfigMaps and the namespace index."""
+BEFORE_FORMAT_5 = (*BEFORE_FORMAT_4, "0.4.0")
+"""The releases without baselines, and without checks before the first step."""
 ROOT = Path(__file__).parents[3]
 
 
