@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   name: approvalrequests.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
 spec:
   group: countersign.dev
   scope: Namespaced
@@ -6347,7 +6347,7 @@ kind: CustomResourceDefinition
 metadata:
   name: approvalpolicies.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
 spec:
   group: countersign.dev
   scope: Cluster
@@ -7211,7 +7211,7 @@ kind: CustomResourceDefinition
 metadata:
   name: incidents.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
 spec:
   group: countersign.dev
   scope: Namespaced
@@ -7542,7 +7542,7 @@ kind: CustomResourceDefinition
 metadata:
   name: playbooks.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
 spec:
   group: countersign.dev
   scope: Namespaced

@@ -7,7 +7,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
   name: approvalpolicies.countersign.dev
 spec:
   group: countersign.dev
@@ -940,7 +940,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
   name: approvalrequests.countersign.dev
 spec:
   group: countersign.dev
@@ -7742,7 +7742,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
   name: incidents.countersign.dev
 spec:
   group: countersign.dev
@@ -8096,7 +8096,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
   name: playbooks.countersign.dev
 spec:
   group: countersign.dev
