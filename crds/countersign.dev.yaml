@@ -3914,8 +3914,8 @@ spec:
                                 - TooMany
                               podLabels:
                                 type: string
-                                description: A label selector for its pods. It is used in a large namespace,
-                                  if the workload itself cannot be read.
+                                description: A label selector for its pods. It is used if the workload
+                                  itself cannot be read.
                                 maxLength: 1024
                               unreadyPods:
                                 type: array

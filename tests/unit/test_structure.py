@@ -31,6 +31,11 @@ def test_only_the_model_the_planner_and_the_journal_know_where_steps_are_recorde
     assert [name for name in names if not name.startswith(KNOW_THE_FORMAT)] == []
 
 
+def test_one_module_reads_the_statuses_of_containers() -> None:
+    readers = [file for file in FILES if "ontainerStatuses" in file.read_text("utf-8")]
+    assert readers == [SOURCE / "cluster/pods.py"]
+
+
 def test_no_folder_has_many_more_than_twenty_modules() -> None:
     counts = Counter(file.parent for file in FILES if file.name != "__init__.py")
     del counts[SOURCE / "operations"]  # Each new operation adds a module.

@@ -4212,8 +4212,7 @@ spec:
                                 type: string
                               podLabels:
                                 description: A label selector for its pods. It is
-                                  used in a large namespace, if the workload itself
-                                  cannot be read.
+                                  used if the workload itself cannot be read.
                                 maxLength: 1024
                                 type: string
                               unobserved:

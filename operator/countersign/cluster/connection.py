@@ -19,6 +19,7 @@ from typing import Any, Self
 from urllib.parse import quote, urlencode
 
 from countersign.cluster.interface import JsonObject, ServiceAccount
+from countersign.cluster.objects import part
 from countersign.cluster.server_warnings import collect_warnings
 from countersign.errors import ApiError, is_transient
 from countersign.schema.resources import REQUEST_EXTRA
@@ -27,6 +28,8 @@ from countersign.timing.clock import ServerClock
 _MAX_CONCURRENT = 48
 """Limit of concurrent requests, because each TLS connection takes about 300 KB. Watches and
 commands are not counted: they stay open, and their callers limit them."""
+_LARGE_BODY = 256 * 1024
+"""Bytes from which a response is parsed in its own turn of the event loop."""
 _MIN_PAUSE = 1.0
 """Seconds between a request that the API server could not take yet and its repetition."""
 _NEW_CRD = "There can be a delay between when CustomResourceDefinitions are created"
@@ -117,6 +120,7 @@ class Connection(ABC):
         self._impersonated = _impersonation(user, groups)
         self._token = ""
         self._limiter = asyncio.Semaphore(_MAX_CONCURRENT)
+        self._parsing = asyncio.Lock()
 
     @abstractmethod
     def _open(
@@ -141,7 +145,11 @@ class Connection(ABC):
 
     async def request(self, call: Call) -> JsonObject:
         """Send a request and return the JSON object in the response."""
-        return _parse(await self._send_checking_rejections(call))
+        body = await self._send_checking_rejections(call)
+        if len(body) > _LARGE_BODY:  # Many of them in one turn would delay the liveness probe.
+            async with self._parsing:
+                await asyncio.sleep(0)
+        return _parse(body)
 
     async def text(self, call: Call) -> str:
         """Send a request and return the response as text."""
@@ -230,6 +238,17 @@ class Connection(ABC):
             if call.account.request:
                 headers.append((_REQUEST_HEADER, call.account.request))
         return headers
+
+
+async def pages(connection: Connection, call: Call, size: int = 500) -> AsyncIterator[JsonObject]:
+    """Yield each page of a list, with up to ``size`` items. Raises ``ApiError``."""
+    query = first = (("limit", str(size)), *call.query)
+    while True:
+        page = await connection.request(replace(call, query=query))
+        yield page
+        if not (token := part(page, "metadata").get("continue")):
+            return
+        query = (*first, ("continue", str(token)))
 
 
 def _is_too_early(error: ApiError) -> bool:

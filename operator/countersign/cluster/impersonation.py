@@ -8,7 +8,7 @@ from contextlib import asynccontextmanager
 from dataclasses import dataclass
 
 from countersign.cluster.commands import run_in_pod
-from countersign.cluster.connection import Call
+from countersign.cluster.connection import Call, pages
 from countersign.cluster.discovery import Discovery
 from countersign.cluster.interface import (
     FIELD_MANAGER,
@@ -28,6 +28,8 @@ from countersign.text.untrusted import clip, ending
 
 _MAX_WATCHES = 48
 """Each watch has its own connection."""
+_PAGE_SIZE = 100
+"""Objects. A page of pods then has about 1 MB, and many lists can be read at the same time."""
 _LOG_BYTES = 8 * OUTPUT_LIMIT
 _LOG_LINES = (200, 25, 3, 1)
 
@@ -80,14 +82,14 @@ class KubernetesApi:
         return await self._connection.request(Call("GET", path.url, account=self.account))
 
     async def select(
-        self, path: ObjectPath, *, labels: str = "", fields: str = "", limit: int = 500
-    ) -> list[JsonObject]:
-        selectors = (("labelSelector", labels), ("fieldSelector", fields), ("limit", str(limit)))
+        self, path: ObjectPath, *, labels: str = "", fields: str = ""
+    ) -> AsyncIterator[JsonObject]:
+        selectors = (("labelSelector", labels), ("fieldSelector", fields))
         query = tuple((name, value) for name, value in selectors if value)
-        answer = await self._connection.request(
-            Call("GET", path.url, account=self.account, query=query)
-        )
-        return list(answer.get("items") or [])
+        call = Call("GET", path.url, account=self.account, query=query)
+        async for page in pages(self._connection, call, _PAGE_SIZE):
+            for item in page.pop("items", None) or ():  # They are freed before the next page.
+                yield item
 
     async def patch(
         self,

@@ -139,10 +139,13 @@ class Api(Protocol):
         """Read an object."""
         ...
 
-    async def select(
-        self, path: ObjectPath, *, labels: str = "", fields: str = "", limit: int = 500
-    ) -> list[JsonObject]:
-        """Return the first ``limit`` objects of a collection that match both selectors."""
+    def select(
+        self, path: ObjectPath, *, labels: str = "", fields: str = ""
+    ) -> AsyncIterator[JsonObject]:
+        """Yield all objects of a collection that match both selectors.
+
+        They are read page by page. A collection can be large, so keep only what you need.
+        """
         ...
 
     async def patch(

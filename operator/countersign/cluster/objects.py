@@ -45,6 +45,12 @@ def strings(live: JsonObject | None, *path: str) -> dict[str, str]:
     return {key: value for key, value in part(live, *path).items() if isinstance(value, str)}
 
 
+def has_condition(live: JsonObject | None, type_: str) -> bool:
+    """Whether the condition of this type is True in an object's status."""
+    conditions = listed(part(live, "status"), "conditions")
+    return any((c.get("type"), c.get("status")) == (type_, "True") for c in conditions)
+
+
 def allowed_operations(account: JsonObject | None) -> list[str] | None:
     """Return the operations that may use a service account; None if it does not limit them."""
     names = strings(account, "metadata", "annotations").get(ALLOWED_OPERATIONS)

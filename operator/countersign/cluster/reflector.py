@@ -14,12 +14,12 @@ from typing import Protocol
 
 import structlog
 
-from countersign.cluster.connection import Call, Connection
+from countersign.cluster.connection import Call, Connection, pages
 from countersign.cluster.interface import JsonObject, ObjectPath
+from countersign.cluster.objects import listed, part
 from countersign.errors import ApiError
 
 log = structlog.get_logger()
-_PAGE = 500
 _RETRY_DELAY = 1.0
 
 
@@ -72,16 +72,8 @@ class Reflector:
 
     async def pages(self) -> AsyncIterator[tuple[list[JsonObject], str]]:
         """Return all objects in pages, each with the list's version. Raises ``ApiError``."""
-        options = (*self._selector, ("limit", str(_PAGE)))
-        query = options
-        while True:
-            answer = await self._connection.request(Call("GET", self._url, query=query))
-            metadata = answer.get("metadata") or {}
-            yield list(answer.get("items") or []), str(metadata.get("resourceVersion") or "")
-            token = metadata.get("continue")
-            if not token:
-                return
-            query = (*options, ("continue", str(token)))
+        async for page in pages(self._connection, Call("GET", self._url, query=self._selector)):
+            yield listed(page, "items"), str(part(page, "metadata").get("resourceVersion") or "")
 
     async def _list(self) -> tuple[list[JsonObject], str]:
         items, version = [], ""

@@ -14,20 +14,18 @@ from datetime import datetime, timedelta
 from functools import cached_property
 
 from countersign.api.workloads import MAX_PODS, Baseline
-from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
-from countersign.cluster.objects import listed, part
-from countersign.cluster.pods import Workload
+from countersign.cluster.metadata import Workload
+from countersign.cluster.objects import has_condition, listed, part
+from countersign.cluster.pods import Pod
 from countersign.evidence import pod_state
-from countersign.evidence.changed_workloads import is_created_since
-from countersign.evidence.pod_state import RECOVERY, UNSTEADY
+from countersign.evidence.changed_workloads import pod_spec_digest
+from countersign.evidence.pod_state import RECOVERY, UNSTEADY, is_created_since
 from countersign.operations.model.change import digest_of_changes
 from countersign.operations.model.workloads import WorkloadState
 from countersign.operations.objects.differences import differences
 from countersign.operations.objects.rollout_status import available_pods, wanted_pods
 
-LISTED_PODS = 500
-"""The most pods of a workload that are read."""
 _OF_READINESS = ("name", "ports", "readinessProbe", "startupProbe", "livenessProbe")
 
 
@@ -37,41 +35,46 @@ class Snapshot:
 
     workload: Workload
     live: JsonObject | None
-    all_pods: Sequence[JsonObject]
+    all_pods: Sequence[Pod]
     now: datetime
 
     @cached_property
-    def pods(self) -> list[JsonObject]:
+    def pods(self) -> list[Pod]:
         """The pods that count as evidence."""
         return [pod for pod in self.all_pods if pod_state.is_evidence(pod)]
 
     @property
     def desired(self) -> int:
         if self.live is None:
-            return sum(not (pods.is_leaving(pod) or pods.has_ended(pod)) for pod in self.all_pods)
+            return sum(pod.is_active for pod in self.all_pods)
         return wanted_pods(self.workload.kind, self.live)
 
     @property
     def ready(self) -> int:
-        if self.live is not None and not 0 < len(self.all_pods) < LISTED_PODS:
+        if self.live is not None and not self.all_pods:
             return available_pods(self.live)
-        return sum(map(pods.is_ready, self.all_pods))
+        return sum(pod.is_ready for pod in self.all_pods)
 
     @property
     def reliably_ready(self) -> int:
         """The ready pods, without those that are only between two failures."""
-        failing = (pod for pod in self.pods if pods.name_of(pod)[1] in self.faults)
-        return max(0, self.ready - sum(map(pods.is_ready, failing)))
+        failing = (pod for pod in self.pods if pod.name in self.faults)
+        return max(0, self.ready - sum(pod.is_ready for pod in failing))
 
     @cached_property
     def faults(self) -> dict[str, str]:
         """Why each failing pod is failing, by its name."""
-        faults = {pods.name_of(pod)[1]: pod_state.fault_of(pod, self.now) for pod in self.pods}
+        faults = {pod.name: pod_state.fault_of(pod, self.now) for pod in self.pods}
         return {name: fault for name, fault in sorted(faults.items()) if fault}
 
     @property
     def cannot_create_pods(self) -> bool:
-        return pod_state.condition(self.live or {}, "ReplicaFailure").get("status") == "True"
+        return has_condition(self.live, "ReplicaFailure")
+
+    @cached_property
+    def pod_spec(self) -> str | None:
+        """The digest of the workload's pod spec."""
+        return None if self.live is None else pod_spec_digest(self.live)
 
     @property
     def state(self) -> WorkloadState:
@@ -113,39 +116,44 @@ class Snapshot:
         """
         times = []
         for pod in self.pods:
-            is_unsteady = self.faults.get(pods.name_of(pod)[1]) == UNSTEADY
-            if (ran := pod_state.time_to_crash(pod, self.now)) is not None:
-                times.append(pod_state.clearly_longer(ran))
+            is_unsteady = self.faults.get(pod.name) == UNSTEADY
+            if crash := pod_state.last_crash(pod, self.now):
+                times.append(pod_state.clearly_longer(crash.ran))
             elif is_unsteady or pod_state.has_lost_readiness(pod):
                 times.append(RECOVERY)
         return max(times, default=timedelta())
 
 
-def baseline_of(snapshot: Snapshot) -> Baseline:
-    healthy = [pod for pod in snapshot.pods if pods.name_of(pod)[1] not in snapshot.faults]
-    startups = (pod_state.startup_time(pod) for pod in healthy if pods.is_ready(pod))
-    startup = min((time for time in startups if time is not None), default=timedelta())
+def baseline_of(snapshot: Snapshot, longest_start: timedelta) -> Baseline:
+    """Return the baseline of a workload. ``longest_start`` is the time that its rollout gets.
+
+    Kubernetes records only when a pod last became ready. If that was later than ``longest_start``
+    after its start, the pod has probably been unready in between, so its startup time is unknown.
+    """
+    healthy = [pod for pod in snapshot.pods if pod.name not in snapshot.faults]
+    startups = (pod_state.startup_time(pod) for pod in healthy if pod.is_ready)
+    startup = min((t for t in startups if t is not None and t <= longest_start), default=None)
     return Baseline(
         at=snapshot.now,
         ready=snapshot.reliably_ready,
         desired=snapshot.desired,
-        starting=sum(not pods.is_ready(pod) for pod in healthy),
+        starting=sum(not pod.is_ready for pod in healthy),
         fault=snapshot.state.fault,
         failing_pods=tuple(snapshot.faults)[:MAX_PODS],
         stay_up_seconds=math.ceil(snapshot.stay_up.total_seconds()),
-        startup_seconds=max(0, math.ceil(startup.total_seconds())),
+        startup_seconds=max(0, math.ceil(startup.total_seconds())) if startup else 0,
         probes=snapshot.probes,
     )
 
 
-def was_failing(pod: JsonObject, baseline: Baseline | None) -> bool:
+def was_failing(pod: Pod, baseline: Baseline | None) -> bool:
     """Whether a pod was already failing at the baseline."""
     if baseline is None or baseline.fault is None or is_created_since(pod, baseline.at):
         return False
-    if pods.name_of(pod)[1] in baseline.failing_pods or not baseline.ready + baseline.starting:
+    if pod.name in baseline.failing_pods or not baseline.ready + baseline.starting:
         return True
-    changed = pod_state.readiness_changed(pod)
-    is_unready_since = not pods.is_ready(pod) and changed is not None and changed <= baseline.at
+    changed = pod.readiness_changed
+    is_unready_since = not pod.is_ready and changed is not None and changed <= baseline.at
     return is_unready_since and len(baseline.failing_pods) == MAX_PODS
 
 

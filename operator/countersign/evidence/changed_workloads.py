@@ -11,10 +11,12 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from countersign.cluster.interface import JsonObject
+from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import part
-from countersign.cluster.pods import Workload
+from countersign.cluster.pods import Pod
 from countersign.evidence.drift import drift
 from countersign.evidence.net_change import net_steps
+from countersign.evidence.pod_state import is_created_since
 from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.model.affected_pods import USED_BY_PODS
 from countersign.operations.model.change import digest_of_changes
@@ -24,7 +26,6 @@ from countersign.operations.model.workloads import Affected, How
 from countersign.operations.objects.differences import differences
 from countersign.operations.objects.rollout_status import has_only_updated_pods
 from countersign.operations.reverse.dependencies import is_created
-from countersign.schema.models import format_seconds
 
 
 @dataclass(frozen=True, eq=False)
@@ -69,7 +70,7 @@ class ChangedWorkload:
         """Whether the steps scale it to zero."""
         return any(step.scales_to_zero for step in self.writes)
 
-    def runs_change(self, live: JsonObject | None, pod: JsonObject) -> bool:
+    def runs_change(self, live: JsonObject | None, pod: Pod) -> bool:
         """Whether a pod was created from the changed template.
 
         Admission can alter the values of a pod, so it is enough if the controller reports that all
@@ -77,17 +78,13 @@ class ChangedWorkload:
         """
         if live is None or not self.changes_template or has_only_updated_pods(live):
             return True
-        with_pod = {**live, "spec": {**part(live, "spec"), "template": pod}}
+        with_pod = {**live, "spec": {**part(live, "spec"), "template": pod.as_template()}}
         fields = (other.field for step in self.writes for other in drift(step, with_pod))
         return not any(field.startswith("spec.template") for field in fields)
 
-    def has_changed(self, pod: JsonObject, began: datetime) -> bool:
+    def has_changed(self, pod: Pod, began: datetime) -> bool:
         """Whether the request, which ``began`` at that time, can have caused a fault of a pod."""
         return self.affects_all_pods or is_created_since(pod, began)
-
-
-def is_created_since(pod: JsonObject, moment: datetime) -> bool:
-    return str(part(pod, "metadata").get("creationTimestamp")) >= format_seconds(moment)
 
 
 def pod_spec_digest(live: JsonObject) -> str:

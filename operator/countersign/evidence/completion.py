@@ -7,12 +7,13 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 
 from countersign.api.workloads import Baseline
-from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
-from countersign.cluster.objects import listed, number, part
+from countersign.cluster.objects import number, part
+from countersign.cluster.pods import Pod
 from countersign.evidence import pod_state
 from countersign.evidence.baseline import Snapshot, usual_startup
-from countersign.evidence.changed_workloads import is_created_since, workload_of
+from countersign.evidence.changed_workloads import workload_of
+from countersign.evidence.pod_state import is_created_since
 from countersign.operations.model.change import touches
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep
@@ -46,12 +47,12 @@ def completion_of(step: PlanStep, live: JsonObject, written: JsonObject | None) 
     return progress
 
 
-def removal_of(own_pods: Sequence[JsonObject], *, is_needed: bool) -> Progress | None:
+def removal_of(own_pods: Sequence[Pod], *, is_needed: bool) -> Progress | None:
     """The progress of a scale-down whose pods still run; None once they are gone.
 
     ``is_needed`` means that a later step may rely on that.
     """
-    count = sum(pods.is_leaving(pod) and not pods.has_ended(pod) for pod in own_pods)
+    count = sum(pod.is_leaving and not pod.has_ended for pod in own_pods)
     message = f"{count} surplus replicas are pending termination"
     return Progress("underway", message, inconclusive=not is_needed) if count else None
 
@@ -61,8 +62,8 @@ def replacement_of(
 ) -> Progress:
     """Judge whether the ``deleted`` pods of a workload have ready replacements."""
     named = {step.target.uid for step in (*deleted, *following)}
-    ready = [pod for pod in snapshot.all_pods if pods.is_ready(pod)]
-    new = sum(is_created_since(p, began) and p["metadata"].get("uid") not in named for p in ready)
+    ready = [pod for pod in snapshot.all_pods if pod.is_ready]
+    new = sum(is_created_since(p, began) and p.uid not in named for p in ready)
     if new >= len(deleted) or (snapshot.live is not None and _ready(snapshot) >= snapshot.desired):
         return Progress("done", "")
     return Progress("underway", f"{_NOT_REPLACED}: {snapshot.state.described}")
@@ -89,11 +90,8 @@ def relocation_of(snapshot: Snapshot, baseline: Baseline | None) -> Progress:
 def maturity_of(snapshot: Snapshot, began: datetime) -> Progress:
     """Judge whether ready replacements have stayed ready for as long as a rollout would require."""
     least = timedelta(seconds=number(part(snapshot.live, "spec"), "minReadySeconds"))
-    for pod in (
-        pod for pod in snapshot.pods if pods.is_ready(pod) and is_created_since(pod, began)
-    ):
-        is_probed = any("readinessProbe" in own for own in listed(part(pod, "spec"), "containers"))
-        needed = least if is_probed else max(least, _SHORTEST_READINESS)
+    for pod in (pod for pod in snapshot.pods if pod.is_ready and is_created_since(pod, began)):
+        needed = least if pod.spec.has_readiness_probe else max(least, _SHORTEST_READINESS)
         if needed and not pod_state.has_been_ready_for(pod, needed, snapshot.now):
             return Progress("underway", "the replacements have not been ready for long enough")
     return Progress("done", "")

@@ -10,9 +10,10 @@ from collections.abc import Sequence
 
 import structlog
 
-from countersign.cluster import pods
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.objects import number, part, selector_query
+from countersign.cluster.metadata import Workload, name_of
+from countersign.cluster.objects import number, part
+from countersign.cluster.pods import Pod, selected_pods
 from countersign.errors import ApiError
 from countersign.operations.delete_pod import DeletePod
 from countersign.operations.model.operation import MAX_TARGETS, Operation
@@ -32,22 +33,21 @@ async def deletion_of_blocking_pods(api: Api, path: ObjectPath) -> Operation | N
         return None
     try:
         live = await api.get(path)
-        labels = selector_query(part(live, "spec", "selector"))
-        found = await api.select(ObjectPath("v1", "pods", path.namespace), labels=labels)
+        own_pods = await selected_pods(api, live, "StatefulSet")
     except ApiError as error:
         log.info("pods that block a rollout could not be read", error=str(error))
         return None
-    blocking = blocking_pods(live, found)
+    blocking = blocking_pods(live, own_pods)
     return deletion_of(blocking) if blocking else None
 
 
-def blocking_pods(live: JsonObject, own_pods: Sequence[JsonObject]) -> list[JsonObject]:
+def blocking_pods(live: JsonObject, own_pods: Sequence[Pod]) -> list[Pod]:
     """The unready pods of a StatefulSet that do not have its present template."""
     return [pod for pod in own_pods if waits_for_ready_pods(live) and _blocks(pod, live)]
 
 
-def deletion_of(blocking: Sequence[JsonObject]) -> Operation:
-    names = sorted(map(pods.name_of, blocking))[:MAX_TARGETS]
+def deletion_of(blocking: Sequence[Pod]) -> Operation:
+    names = sorted((pod.namespace, pod.name) for pod in blocking)[:MAX_TARGETS]
     return DeletePod(targets=tuple(Target(kind="Pod", name=n, namespace=ns) for ns, n in names))
 
 
@@ -58,23 +58,19 @@ def waits_for_ready_pods(live: JsonObject) -> bool:
     return is_ordered and part(spec, "updateStrategy").get("type") != "OnDelete"
 
 
-def gets_template(pod: JsonObject, live: JsonObject) -> bool:
+def gets_template(pod: Pod, live: JsonObject) -> bool:
     """Whether the replacement of a pod gets the present template, despite a partition."""
-    strategy, ordinal = (
-        part(live, "spec", "updateStrategy"),
-        pods.name_of(pod)[1].rpartition("-")[2],
-    )
-    return ordinal.isdecimal() and int(ordinal) >= number(
-        part(strategy, "rollingUpdate"), "partition"
-    )
+    rolling = part(live, "spec", "updateStrategy", "rollingUpdate")
+    ordinal = pod.name.rpartition("-")[2]
+    return ordinal.isdecimal() and int(ordinal) >= number(rolling, "partition")
 
 
-def _blocks(pod: JsonObject, live: JsonObject) -> bool:
-    status, (namespace, name) = part(live, "status"), pods.name_of(live)
+def _blocks(pod: Pod, live: JsonObject) -> bool:
+    status, (namespace, name) = part(live, "status"), name_of(live)
     return (
         number(status, "observedGeneration") >= number(part(live, "metadata"), "generation")
-        and pods.workload_of(pod) == pods.Workload(namespace, "StatefulSet", name)
-        and pods.labels_of(pod).get(_REVISION) != status.get("updateRevision")
-        and not (pods.is_ready(pod) or pods.is_leaving(pod))
+        and pod.workload == Workload(namespace, "StatefulSet", name)
+        and pod.labels.get(_REVISION) != status.get("updateRevision")
+        and not (pod.is_ready or pod.is_leaving)
         and gets_template(pod, live)
     )

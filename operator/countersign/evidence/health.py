@@ -9,15 +9,14 @@ from typing import Literal
 
 from countersign.api.duration import format_duration
 from countersign.api.workloads import WorkloadRecord
-from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
+from countersign.cluster.pod_spec import references
+from countersign.cluster.pods import Pod
 from countersign.evidence import pod_state
 from countersign.evidence.baseline import Snapshot, stay_up_time, usual_startup, was_failing
 from countersign.evidence.changed_workloads import (
     ChangedWorkload,
-    is_created_since,
-    pod_spec_digest,
 )
 from countersign.evidence.history import Period, has_moved_its_fault
 from countersign.evidence.pod_state import (
@@ -28,6 +27,7 @@ from countersign.evidence.pod_state import (
     UNSCHEDULABLE,
     UNSTEADY,
     is_after,
+    is_created_since,
 )
 from countersign.operations.objects.rollout_status import (
     available_pods,
@@ -108,7 +108,7 @@ def health_of(
     """
     live, name = snapshot.live, change.workload.described
     released = Health("released", f"{name} was changed after this request.")
-    if is_released(live, pod_spec) and not _runs_configuration(change, snapshot):
+    if is_released(snapshot.pod_spec, pod_spec) and not _runs_configuration(change, snapshot):
         return released
     if change.is_only("Unblocking") and snapshot.cannot_create_pods:
         return Health("no-evidence", f"{record.described}.")
@@ -132,7 +132,7 @@ def health_of(
 def _without_new_faults(
     change: ChangedWorkload,
     snapshot: Snapshot,
-    evidence: Sequence[JsonObject],
+    evidence: Sequence[Pod],
     period: Period,
     record: WorkloadRecord,
 ) -> Health:
@@ -143,15 +143,16 @@ def _without_new_faults(
         evidence = [pod for pod in evidence if has_started_since(pod, period)]
     if _is_settling(change, evidence, period, record):
         return Health("settling", f"It is too early to tell whether the pods of {name} stay up.")
-    if any(map(pods.is_ready, evidence)):
+    if any(pod.is_ready for pod in evidence):
         return _with_ready_pods(snapshot, period, record)
     if live is None:
         return Health("no-evidence", f"No pod of {name} runs the change.")
     return _without_pods(change, live, has_pods=bool(snapshot.all_pods))
 
 
-def is_released(live: JsonObject | None, pod_spec: str | None) -> bool:
-    return live is not None and pod_spec not in (None, pod_spec_digest(live))
+def is_released(pod_spec: str | None, of_request: str | None) -> bool:
+    """Whether the digest of a pod spec is known to differ from the one that the request left."""
+    return None not in (pod_spec, of_request) and pod_spec != of_request
 
 
 def _runs_configuration(change: ChangedWorkload, snapshot: Snapshot) -> bool:
@@ -161,19 +162,19 @@ def _runs_configuration(change: ChangedWorkload, snapshot: Snapshot) -> bool:
     a pod from being scheduled, or its image from being pulled.
     """
     spec = part(snapshot.live, "spec", "template", "spec")
-    is_used = any(used.name in pods.references(spec, used.kind) for used in change.configuration)
+    is_used = any(used.name in references(spec, used.kind) for used in change.configuration)
     return is_used and {IMAGE_PULL, UNSCHEDULABLE}.isdisjoint(snapshot.faults.values())
 
 
-def has_started_since(pod: JsonObject, period: Period) -> bool:
+def has_started_since(pod: Pod, period: Period) -> bool:
     """Whether a pod was created, or one of its running containers started, during the request."""
     start = pod_state.last_start(pod)
     return is_created_since(pod, period.began) or (start is not None and start > period.began)
 
 
-def has_crashed_again(pod: JsonObject, period: Period) -> bool:
+def has_crashed_again(pod: Pod, period: Period) -> bool:
     """Whether a container that started with the change has ended."""
-    return any(is_after(ended, "startedAt", period.since) for ended in pod_state.exits(pod))
+    return any(is_after(ended.started, period.since) for ended in pod_state.exits(pod))
 
 
 def _gravity(fault: Health) -> tuple[bool, int]:
@@ -196,7 +197,7 @@ def _lost_availability(record: WorkloadRecord, period: Period) -> Health | None:
 def _old_faults(
     change: ChangedWorkload,
     snapshot: Snapshot,
-    evidence: Sequence[JsonObject],
+    evidence: Sequence[Pod],
     period: Period,
     record: WorkloadRecord,
 ) -> Health | None:
@@ -209,7 +210,7 @@ def _old_faults(
         pod
         for pod in evidence
         if was_failing(pod, record.baseline)
-        if not pods.is_ready(pod) or _keeps_crashing(pod, period)
+        if not pod.is_ready or _keeps_crashing(pod, period)
     ]
     if not failing:
         return None
@@ -226,7 +227,7 @@ def _old_faults(
     return Health("partly-available", as_before)
 
 
-def _may_read(change: ChangedWorkload, pod: JsonObject, period: Period) -> bool:
+def _may_read(change: ChangedWorkload, pod: Pod, period: Period) -> bool:
     """Whether a failing pod may still read a changed configuration in time, without any help."""
     waited = period.now - period.since
     if pod_state.exits(pod) or pod_state.fault_of(pod, period.now) != NOT_READY:
@@ -234,12 +235,12 @@ def _may_read(change: ChangedWorkload, pod: JsonObject, period: Period) -> bool:
     return not change.needs_restart and waited < min(MOUNT_DELAY, period.limit)
 
 
-def _keeps_crashing(pod: JsonObject, period: Period) -> bool:
-    return has_crashed_again(pod, period) and pod_state.time_to_crash(pod, period.now) is not None
+def _keeps_crashing(pod: Pod, period: Period) -> bool:
+    return has_crashed_again(pod, period) and pod_state.last_crash(pod, period.now) is not None
 
 
 def _is_settling(
-    change: ChangedWorkload, evidence: Sequence[JsonObject], period: Period, record: WorkloadRecord
+    change: ChangedWorkload, evidence: Sequence[Pod], period: Period, record: WorkloadRecord
 ) -> bool:
     """Whether a pod is still starting, or has not been ready for long enough after a fault."""
     interrupted = {interruption.pod for interruption in record.interruptions}
@@ -247,8 +248,8 @@ def _is_settling(
     for pod in evidence:
         if change.writes and _came_later(pod, period):
             continue  # An autoscaler has added it, for example.
-        needed = max(stay_up, RECOVERY) if pods.name_of(pod)[1] in interrupted else stay_up
-        if pods.is_ready(pod):
+        needed = max(stay_up, RECOVERY) if pod.name in interrupted else stay_up
+        if pod.is_ready:
             if needed and not pod_state.has_been_ready_for(pod, needed, period.now):
                 return True
         elif not (period.is_verified and change.writes) and not _is_extra(change, pod, period):
@@ -258,10 +259,10 @@ def _is_settling(
 
 def _with_ready_pods(snapshot: Snapshot, period: Period, record: WorkloadRecord) -> Health:
     name, live = snapshot.workload.described, snapshot.live
-    unready = sum(not pods.is_ready(pod) for pod in snapshot.pods)
+    unready = sum(not pod.is_ready for pod in snapshot.pods)
     is_complete = not unready
     if live is not None:
-        ready = max(sum(map(pods.is_ready, snapshot.pods)), available_pods(live) - unready)
+        ready = max(sum(pod.is_ready for pod in snapshot.pods), available_pods(live) - unready)
         is_complete = ready >= snapshot.desired
     if not is_complete:
         message = f"{name} is only partly available, but no pod shows a fault of the change."
@@ -295,13 +296,13 @@ def _without_pods(change: ChangedWorkload, live: JsonObject, *, has_pods: bool) 
 
 
 def _fault(
-    change: ChangedWorkload, pod: JsonObject, period: Period, record: WorkloadRecord
+    change: ChangedWorkload, pod: Pod, period: Period, record: WorkloadRecord
 ) -> Health | None:
-    name, is_own = pods.name_of(pod)[1], change.has_changed(pod, period.began)
+    name, is_own = pod.name, change.has_changed(pod, period.began)
     if harm := _harm(pod, period):
         is_loop = pod_state.crashes(pod) >= CRASH_LOOP_RESTARTS
         return Health("crash-loop" if is_loop else "harm", harm, is_own)
-    if pods.is_ready(pod):
+    if pod.is_ready:
         return None
     was_ready = _was_ready(pod, period)
     is_awaited = period.is_verified and bool(change.writes)
@@ -316,42 +317,40 @@ def _fault(
     return Health("harm" if is_lost else "unready", message, is_own)
 
 
-def _harm(pod: JsonObject, period: Period) -> str | None:
+def _harm(pod: Pod, period: Period) -> str | None:
     """Describe a container that has restarted since the request, or that cannot start."""
-    name = pods.name_of(pod)[1]
-    for container in pod_state.containers(pod):
-        ended = part(container, "lastState", "terminated")
-        if is_after(ended, "finishedAt", period.since):
-            return f"Pod {name} restarted after the change: {pod_state.exit_reason(ended)}."
-        reason = part(container, "state", "waiting").get("reason")
+    for container in pod.containers:
+        ended, reason = container.previous, container.waiting.reason
+        if ended is not None and is_after(ended.finished, period.since):
+            return f"Pod {pod.name} restarted after the change: {pod_state.exit_reason(ended)}."
         if reason in _STUCK or (reason in _PULLING and not _has_changed_recently(pod, period)):
-            return f"Pod {name} could not start: {reason}."
+            return f"Pod {pod.name} could not start: {reason}."
     return None
 
 
-def _has_changed_recently(pod: JsonObject, period: Period) -> bool:
-    return is_after(pod_state.condition(pod, "Ready"), "lastTransitionTime", period.now - RECOVERY)
+def _has_changed_recently(pod: Pod, period: Period) -> bool:
+    return is_after(pod.readiness_changed, period.now - RECOVERY)
 
 
-def _was_ready(pod: JsonObject, period: Period) -> bool:
+def _was_ready(pod: Pod, period: Period) -> bool:
     """Whether a pod that is not ready has been. The kubelet first reports that before it starts."""
-    if not pod_state.condition(pod, "Ready") or part(pod, "status").get("phase") == "Pending":
+    if pod.readiness is None or pod.phase == "Pending":
         return False
     if pod_state.startup_time(pod) is not None:
         return pod_state.has_lost_readiness(pod)
-    return not is_after(pod["metadata"], "creationTimestamp", period.since)
+    return not is_after(pod.created, period.since)
 
 
-def _came_later(pod: JsonObject, period: Period) -> bool:
-    return is_after(pod["metadata"], "creationTimestamp", period.since + _REPLACEMENT)
+def _came_later(pod: Pod, period: Period) -> bool:
+    return is_after(pod.created, period.since + _REPLACEMENT)
 
 
-def _is_extra(change: ChangedWorkload, pod: JsonObject, period: Period) -> bool:
+def _is_extra(change: ChangedWorkload, pod: Pod, period: Period) -> bool:
     """Whether a pod came later, and is not known to start with a changed configuration."""
     is_scheduled = pod_state.fault_of(pod, period.now) != UNSCHEDULABLE
     return _came_later(pod, period) and not (change.configuration and is_scheduled)
 
 
-def is_young(pod: JsonObject, period: Period) -> bool:
+def is_young(pod: Pod, period: Period) -> bool:
     """Whether a pod has not yet had the time that a rollout gets."""
-    return is_after(pod["metadata"], "creationTimestamp", period.now - period.limit)
+    return is_after(pod.created, period.now - period.limit)

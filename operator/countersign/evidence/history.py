@@ -14,12 +14,11 @@ from countersign.api.workloads import (
     ReadyChange,
     WorkloadRecord,
 )
-from countersign.cluster import pods
-from countersign.cluster.interface import JsonObject
+from countersign.cluster.pods import Pod
 from countersign.evidence import pod_state
 from countersign.evidence.baseline import Snapshot, usual_startup, was_failing
-from countersign.evidence.changed_workloads import ChangedWorkload, is_created_since
-from countersign.evidence.pod_state import NOT_READY, UNSCHEDULABLE
+from countersign.evidence.changed_workloads import ChangedWorkload
+from countersign.evidence.pod_state import NOT_READY, UNSCHEDULABLE, is_created_since
 from countersign.operations.model.affected_pods import max_unavailable
 from countersign.operations.model.plan import MAX_NAMES
 
@@ -66,9 +65,9 @@ def with_poll(
         if change.runs_change(snapshot.live, pod)
     ]
     faults = {
-        pods.name_of(pod)[1]: pod_state.fault_of(pod, snapshot.now, usual)
+        pod.name: pod_state.fault_of(pod, snapshot.now, usual)
         for pod in own
-        if not pods.is_ready(pod) or _has_restarted(pod, period.began)
+        if not pod.is_ready or _has_restarted(pod, period.began)
     }
     faults = {} if has_moved_its_fault(change, snapshot, baseline) else faults
     is_short = baseline is not None and _is_short(baseline, snapshot, own)
@@ -107,14 +106,14 @@ def bounded(records: Iterable[WorkloadRecord]) -> tuple[WorkloadRecord, ...]:
     return tuple(kept)
 
 
-def _is_short(baseline: Baseline, snapshot: Snapshot, own: Sequence[JsonObject]) -> bool:
+def _is_short(baseline: Baseline, snapshot: Snapshot, own: Sequence[Pod]) -> bool:
     """Whether the change leaves fewer ready pods than before, and they are not coming back.
 
     A rollout may take down the pods that its strategy allows, but not all of them, and not for
     containers that cannot start.
     """
     before, usual = min(baseline.ready, snapshot.desired), usual_startup(baseline)
-    unready = [pod for pod in own if not pods.is_ready(pod)]
+    unready = [pod for pod in own if not pod.is_ready]
     failing = [pod for pod in unready if not pod_state.is_starting(pod, snapshot.now, usual)]
     may_wait = all(
         pod_state.fault_of(pod, snapshot.now, usual) in (NOT_READY, UNSCHEDULABLE)
@@ -127,42 +126,41 @@ def _is_short(baseline: Baseline, snapshot: Snapshot, own: Sequence[JsonObject])
     if failing:
         stay_up = max(pod_state.RECOVERY, timedelta(seconds=baseline.stay_up_seconds))
         unsteady = sum(  # The baseline has not counted these either.
-            pods.is_ready(pod) and not pod_state.has_been_ready_for(pod, stay_up, snapshot.now)
+            pod.is_ready and not pod_state.has_been_ready_for(pod, stay_up, snapshot.now)
             for pod in snapshot.pods
             if was_failing(pod, baseline)
         )
         return snapshot.ready - unsteady + len(unready) - len(failing) < allowed
-    remaining = [pod for pod in snapshot.all_pods if not pods.has_ended(pod)]
+    remaining = [pod for pod in snapshot.all_pods if not pod.has_ended]
     if unready or any(_is_terminating(pod, snapshot.now) for pod in remaining):
         return False
     # A StatefulSet creates its pods one at a time, so missing pods alone are not a fault.
     is_stuck = snapshot.cannot_create_pods or not snapshot.ready
-    existing = sum(not pods.is_leaving(pod) for pod in remaining)
+    existing = sum(not pod.is_leaving for pod in remaining)
     return is_stuck and max(existing, snapshot.ready) < allowed
 
 
-def _is_terminating(pod: JsonObject, now: datetime) -> bool:
-    """The deletion timestamp of a pod is the end of its grace period."""
-    return pod_state.is_after(pod["metadata"], "deletionTimestamp", now - _LATE_TERMINATION)
+def _is_terminating(pod: Pod, now: datetime) -> bool:
+    return pod_state.is_after(pod.deadline, now - _LATE_TERMINATION)
 
 
-def _has_restarted(pod: JsonObject, moment: datetime) -> bool:
-    return any(pod_state.is_after(ended, "finishedAt", moment) for ended in pod_state.exits(pod))
+def _has_restarted(pod: Pod, moment: datetime) -> bool:
+    return any(pod_state.is_after(ended.finished, moment) for ended in pod_state.exits(pod))
 
 
 def _interruptions(
     known: Sequence[Interruption],
-    own: Sequence[JsonObject],
+    own: Sequence[Pod],
     began: datetime,
     ready_since: datetime | None,
 ) -> tuple[Interruption, ...]:
     """Return the pods that have lost their readiness, also between two polls."""
     by_pod = {interruption.pod: interruption for interruption in known}
     for pod in own:
-        name, changed = pods.name_of(pod)[1], pod_state.readiness_changed(pod)
+        name, changed = pod.name, pod.readiness_changed
         if name in by_pod and is_created_since(pod, by_pod[name].since):
             del by_pod[name]  # A StatefulSet has given the name to a new pod.
-        is_ready, earlier = pods.is_ready(pod), by_pod.get(name)
+        is_ready, earlier = pod.is_ready, by_pod.get(name)
         if changed is None or changed < began or _has_restarted(pod, began):
             continue
         is_lost = pod_state.has_lost_readiness(pod)
@@ -176,9 +174,9 @@ def _interruptions(
     return tuple(by_pod.values())[:MAX_PODS]
 
 
-def _has_returned(pod: JsonObject, changed: datetime, ready_since: datetime | None) -> bool:
+def _has_returned(pod: Pod, changed: datetime, ready_since: datetime | None) -> bool:
     """Whether a ready pod has become ready again, and not for the first time."""
     start = pod_state.last_start(pod)
-    if ready_since is None or start is None or not pods.is_ready(pod):
+    if ready_since is None or start is None or not pod.is_ready:
         return False
-    return start <= ready_since < changed - pod_state.startup_budget(pod)
+    return start <= ready_since < changed - pod.spec.startup_budget

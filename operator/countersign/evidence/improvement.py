@@ -7,15 +7,15 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 
 from countersign.api.workloads import Baseline, WorkloadRecord
-from countersign.cluster import pods
-from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
+from countersign.cluster.pod_spec import references
+from countersign.cluster.pods import Pod
 from countersign.evidence import pod_state
 from countersign.evidence.baseline import Snapshot, stay_up_time, usual_startup, was_failing
-from countersign.evidence.changed_workloads import ChangedWorkload, is_created_since, workload_of
+from countersign.evidence.changed_workloads import ChangedWorkload, workload_of
 from countersign.evidence.health import has_crashed_again, has_started_since, is_young
 from countersign.evidence.history import Period
-from countersign.evidence.pod_state import RECOVERY
+from countersign.evidence.pod_state import RECOVERY, is_created_since
 from countersign.operations.model.affected_pods import USED_BY_PODS
 from countersign.operations.model.plan import Plan
 from countersign.operations.reverse.dependencies import with_needed
@@ -50,7 +50,7 @@ def gain_of(
     is_own = [_owes_to(plan, change, snapshot, pod, period, baseline) for pod in snapshot.pods]
     own = [pod for pod, owes in zip(snapshot.pods, is_own, strict=True) if owes]
     others = [pod for pod, owes in zip(snapshot.pods, is_own, strict=True) if not owes]
-    healthy = sum(pods.is_ready(pod) and not pod_state.fault_of(pod, period.now) for pod in others)
+    healthy = sum(pod.is_ready and not pod_state.fault_of(pod, period.now) for pod in others)
     if healthy > before:
         return Gain()  # The old pods have recovered without the change.
     counts = _reliable_pods(own, snapshot, period, record, baseline)
@@ -79,13 +79,13 @@ def dependencies_of(
     if snapshot is None or snapshot.live is None:
         return with_needed(plan, applied, change.indexes)
     spec, workload = part(snapshot.live, "spec", "template", "spec"), change.workload
-    new = (p for p in snapshot.pods if pods.is_ready(p) and is_created_since(p, plan.planned_at))
-    owners = {workload, *filter(None, map(pods.workload_of, new))}
+    new = (p for p in snapshot.pods if p.is_ready and is_created_since(p, plan.planned_at))
+    owners = {workload, *(pod.workload for pod in new if pod.workload)}
 
     def is_needed(index: int) -> bool:
         step, target = plan.steps[index], plan.steps[index].target
         if target.kind in USED_BY_PODS and target.namespace == workload.namespace:
-            return target.name in pods.references(spec, target.kind)
+            return target.name in references(spec, target.kind)
         return index in change.indexes or workload_of(step) in owners
 
     return with_needed(plan, applied, filter(is_needed, applied))
@@ -97,8 +97,8 @@ def unused_steps(plan: Plan, change: ChangedWorkload, snapshot: Snapshot) -> set
     The pods of an earlier step keep running when the rollout of a later one gets stuck. The result
     includes the changes to ConfigMaps that only those later rollouts were meant to apply.
     """
-    healthy = [pod for pod in snapshot.pods if pods.name_of(pod)[1] not in snapshot.faults]
-    ready = [pod for pod in healthy if pods.is_ready(pod)]
+    healthy = [pod for pod in snapshot.pods if pod.name not in snapshot.faults]
+    ready = [pod for pod in healthy if pod.is_ready]
     if any(change.runs_change(snapshot.live, pod) for pod in ready):
         return set()
     used = (at for pod in ready for at in _templates_of(plan, change, snapshot, pod))
@@ -115,9 +115,7 @@ def _template_steps(plan: Plan, change: ChangedWorkload) -> list[int]:
     ]
 
 
-def _templates_of(
-    plan: Plan, change: ChangedWorkload, snapshot: Snapshot, pod: JsonObject
-) -> list[int]:
+def _templates_of(plan: Plan, change: ChangedWorkload, snapshot: Snapshot, pod: Pod) -> list[int]:
     """Return the steps whose changes to the template a pod has."""
     return [
         index
@@ -130,7 +128,7 @@ def _owes_to(
     plan: Plan,
     change: ChangedWorkload,
     snapshot: Snapshot,
-    pod: JsonObject,
+    pod: Pod,
     period: Period,
     baseline: Baseline,
 ) -> bool:
@@ -140,12 +138,12 @@ def _owes_to(
             _templates_of(plan, change, snapshot, pod)
         )
     has_read = not change.needs_restart or has_started_since(pod, period)
-    will_read = pod_state.time_to_crash(pod, period.now) is not None
+    will_read = pod_state.last_crash(pod, period.now) is not None
     return change.changes_configuration and (has_read or will_read) and was_failing(pod, baseline)
 
 
 def _reliable_pods(
-    own: Sequence[JsonObject],
+    own: Sequence[Pod],
     snapshot: Snapshot,
     period: Period,
     record: WorkloadRecord,
@@ -158,14 +156,14 @@ def _reliable_pods(
     repeated = {interruption.pod: interruption.repeated for interruption in record.interruptions}
     steady = visible = possible = 0
     for pod in own:
-        name = pods.name_of(pod)[1]
+        name = pod.name
         if repeated.get(name):
             continue
         if pod_state.has_been_ready_for(pod, needed, now):
             steady += 1
         elif name in repeated or has_crashed_again(pod, period):
             continue
-        elif pods.is_ready(pod):
+        elif pod.is_ready:
             visible += 1
         elif is_young(pod, period) and pod_state.is_starting(pod, now, usual):
             possible += 1

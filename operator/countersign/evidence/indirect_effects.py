@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field, replace
 
-from countersign.cluster import pods
 from countersign.cluster.interface import Api, JsonObject
 from countersign.cluster.objects import part
+from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, is_transient
 from countersign.evidence.changed_workloads import (
     affected_by,
@@ -51,7 +51,7 @@ class IndirectEffects:
             due = await self._due()
         except ApiError as error:
             return _unread(error)
-        evidence = Evidence(self.api)
+        evidence = Evidence.after(self.position.records, self.api)
         for name, entry in due.items():
             if name not in self._results or self._results[name].state == "underway":
                 try:
@@ -88,7 +88,7 @@ class IndirectEffects:
             return None
         evicted = {e.workload for e in affected_by(self.plan, index) if e.how == "Eviction"}
         left = await leaving_pods(self.api, self.step) if evicted else []
-        if evicted.isdisjoint(map(pods.workload_of, left)):
+        if evicted.isdisjoint(pod.workload for pod in left):
             return None
         return Progress("underway", "its pods are being evicted", inconclusive=True)
 
@@ -128,10 +128,8 @@ class IndirectEffects:
         following = next((step for step in self.position.following if step.changes), None)
         if following is None or not _deletes_pod(following):
             return True
-        return any(
-            pods.is_ready(pod) and pod["metadata"].get("uid") == following.target.uid
-            for pod in await matching(self.api, following.operation.one)
-        )
+        pod = Pod.of(await anext(matching(self.api, following.operation.one), {}))
+        return pod.is_ready and pod.uid == following.target.uid
 
     async def _judge(self, evidence: Evidence, entry: Affected, period: Period) -> Progress:
         unobserved = Progress("unverified", f"{entry.name} is not observed")
@@ -140,7 +138,7 @@ class IndirectEffects:
         started = len(self.plan.steps) - len(self.position.following)
         own = {i: e for i, e in all_affected(self.plan) if e.name == entry.name and i < started}
         snapshot = await evidence.snapshot(entry.workload, list(own.values()), period.now)
-        baseline = self.position.baselines.get(entry.name)
+        baseline = evidence.baseline(entry.workload)
         if snapshot is None:
             return _DONE if entry.removes_pods else unobserved
         if isinstance(snapshot, ServiceSnapshot):

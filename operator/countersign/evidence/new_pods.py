@@ -9,9 +9,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
-from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
-from countersign.evidence.changed_workloads import ChangedWorkload, is_created_since
+from countersign.cluster.pods import Pod
+from countersign.evidence.changed_workloads import ChangedWorkload
+from countersign.evidence.pod_state import is_created_since
 from countersign.evidence.symptoms import cannot_start
 
 _PRESENT = (
@@ -34,33 +35,32 @@ _PAST = (
 class WorkloadPods:
     """The pods of a workload that are not being deleted."""
 
-    new: Sequence[JsonObject] = ()
-    old: Sequence[JsonObject] = ()
+    new: Sequence[Pod] = ()
+    old: Sequence[Pod] = ()
 
     @classmethod
     def of(
         cls,
         change: ChangedWorkload,
         live: JsonObject,
-        own_pods: Sequence[JsonObject],
+        own_pods: Sequence[Pod],
         began: datetime,
     ) -> WorkloadPods:
         """A pod is new if it was created after the request ``began`` and runs the change."""
-        new: list[JsonObject] = []
-        old: list[JsonObject] = []
-        for pod in (pod for pod in own_pods if not pods.is_leaving(pod)):
+        new: list[Pod] = []
+        old: list[Pod] = []
+        for pod in (pod for pod in own_pods if not pod.is_leaving):
             is_new = is_created_since(pod, began) and change.runs_change(live, pod)
             (new if is_new else old).append(pod)
         return cls(new, old)
 
     @property
     def only_old_are_faulty(self) -> bool:
-        is_ready = pods.is_ready
-        return all(map(is_ready, self.new)) and not all(map(is_ready, self.old))
+        return all(pod.is_ready for pod in self.new) and not all(pod.is_ready for pod in self.old)
 
     def state(self, *, past: bool = False) -> str:
         """Sentences without the last full stop; empty unless new pods cannot start."""
-        broken, ready = sum(map(cannot_start, self.new)), sum(map(pods.is_ready, self.old))
+        broken, ready = sum(map(cannot_start, self.new)), sum(pod.is_ready for pod in self.old)
         if not broken:
             return ""
         all_new, some_new, *old = _PAST if past else _PRESENT

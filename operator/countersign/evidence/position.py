@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 
 from countersign.api.progress import ExecutionProgress
-from countersign.api.workloads import Baseline, WorkloadRecord
+from countersign.api.workloads import WorkloadRecord
 from countersign.evidence.net_change import net_steps
 from countersign.operations.model.plan import Plan, PlanStep
 
@@ -21,7 +21,7 @@ class Position:
     applied: tuple[int, ...] = ()
     following: tuple[PlanStep, ...] = ()
     """The steps that have not started."""
-    baselines: Mapping[str, Baseline | None] = field(default_factory=dict)
+    records: tuple[WorkloadRecord, ...] = ()
     is_last_on_target: bool = True
     pod_specs: Mapping[str, str] = field(default_factory=dict)
 
@@ -35,7 +35,7 @@ def position_of(
         net=net_steps(plan, applied)[index],
         applied=applied,
         index=index,
-        baselines={record.name: record.baseline for record in records},
+        records=tuple(records),
         following=tuple(step for at, step in enumerate(plan.steps) if at not in started),
         is_last_on_target=all(plan.steps[at].target.key != own for at in applied if at > index),
         pod_specs=progress.pod_specs,

@@ -3,38 +3,34 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import datetime, timedelta
 from http import HTTPStatus
 
-from countersign.api.workloads import WorkloadRecord
-from countersign.cluster import pods
+from countersign.api.workloads import Baseline, WorkloadRecord
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.objects import part, selector_query
-from countersign.cluster.pods import Workload
+from countersign.cluster.metadata import Workload
+from countersign.cluster.pods import Pod, list_pods, selected_pods
 from countersign.errors import ApiError, RejectedError
-from countersign.evidence.baseline import LISTED_PODS, Snapshot, baseline_of
+from countersign.evidence.baseline import Snapshot, baseline_of
 from countersign.evidence.changed_workloads import (
     ChangedWorkload,
     existing_workloads,
     is_followed_drain,
-    pod_spec_digest,
 )
 from countersign.evidence.effect import Effect, effect_of
+from countersign.evidence.events import events_about
 from countersign.evidence.health import Health, health_of
 from countersign.evidence.history import Period, with_poll
+from countersign.evidence.pod_state import is_after
 from countersign.evidence.services import ServiceSnapshot, service_health
-from countersign.evidence.symptoms import reasons_to_look_up, with_causes
+from countersign.evidence.symptoms import reason_to_look_up, with_causes
 from countersign.evidence.waits import matching
 from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.bases.stamp import path_of
-from countersign.operations.model.affected_pods import runs
 from countersign.operations.model.plan import MAX_NAMES, Plan, PlanStep
 from countersign.operations.model.target import Target
 from countersign.operations.model.workloads import Affected
-
-_EVENTS = 500
 
 
 @dataclass
@@ -53,7 +49,7 @@ class Evidence:
     has_unread_steps: bool = False
     """Whether an error has left an effect unknown, and not only the health of pods."""
     _objects: dict[ObjectPath, JsonObject | None] = field(default_factory=dict)
-    _pods: dict[str, list[JsonObject]] = field(default_factory=dict)
+    _pods: dict[str, list[Pod]] = field(default_factory=dict)
     """The pods of the namespace that was listed last."""
 
     @classmethod
@@ -65,7 +61,13 @@ class Evidence:
         """Use a workload that you have just read, instead of reading it again."""
         self._objects.setdefault(_path_of(workload), live)
 
-    async def add_baselines(self, plan: Plan, now: datetime) -> None:
+    def baseline(self, workload: Workload) -> Baseline | None:
+        record = self.records.get(workload.described)
+        return record.baseline if record else None
+
+    async def add_baselines(
+        self, plan: Plan, now: datetime, longest_start: timedelta = timedelta()
+    ) -> None:
         """Record how the workloads of a plan are doing. Those that cannot be read are left out."""
         for workload, entries in list(existing_workloads(plan).items())[:MAX_NAMES]:
             try:
@@ -74,14 +76,15 @@ class Evidence:
                 self.errors.append(error)
                 continue
             if snapshot is not None:
-                record = WorkloadRecord(**dict(snapshot.state), baseline=baseline_of(snapshot))
+                baseline = baseline_of(snapshot, longest_start)
+                record = WorkloadRecord(**dict(snapshot.state), baseline=baseline)
                 self.records[workload.described] = record
 
     async def workloads_to_evict(self, plan: Plan) -> list[str]:
         """Return the workloads with pods on the nodes that a plan drains. Raises ``ApiError``."""
         workloads: list[Workload | None] = []
         for step in filter(is_followed_drain, plan.steps):
-            workloads += map(pods.replacing_workload, await leaving_pods(self.api, step))
+            workloads += (pod.replacing_workload for pod in await leaving_pods(self.api, step))
         return sorted({workload.described for workload in workloads if workload})
 
     async def add_effects(
@@ -128,8 +131,8 @@ class Evidence:
         if isinstance(snapshot, ServiceSnapshot):
             self.records[name], health = service_health(snapshot, self.records.get(name), period)
             return health
-        if snapshot.live is not None:
-            self.pod_specs[name] = pod_spec_digest(snapshot.live)
+        if snapshot.pod_spec is not None:
+            self.pod_specs[name] = snapshot.pod_spec
         self.records[name] = record = with_poll(self.records.get(name), change, snapshot, period)
         return health_of(change, snapshot, period, record, pod_specs.get(name))
 
@@ -146,7 +149,7 @@ class Evidence:
         self, service: Workload, entries: Sequence[Affected], now: datetime
     ) -> Snapshot | None:
         target = Target(kind=service.kind, name=service.name, namespace=service.namespace)
-        for live in await matching(self.api, target):
+        async for live in matching(self.api, target):
             planned = [entry.endpoints for entry in entries if entry.endpoints]
             return ServiceSnapshot(service, live, await selected_pods(self.api, live), now, planned)
         return None
@@ -165,39 +168,28 @@ class Evidence:
         if live is not None:
             own_pods = await pods_of(self.api, workload, live)
         else:
-            own_pods = [] if is_target else await self._pods_by_owner(workload, entries)
-        if is_gone and not any(map(runs, own_pods)):  # A custom kind can be named like a built-in.
+            own_pods = [] if is_target else await self._pods_by_owner(workload, entries, now)
+        # A custom kind can be named like a built-in one.
+        if is_gone and not any(pod.is_active for pod in own_pods):
             return None
-        return Snapshot(workload, live, await self._with_causes(workload, own_pods, now), now)
+        return Snapshot(workload, live, await _with_causes(self.api, own_pods, now), now)
 
     async def _pods_by_owner(
-        self, workload: Workload, entries: Sequence[Affected]
-    ) -> list[JsonObject]:
-        """Labels are used only if the namespace is too large, because new pods can have others."""
-        path = ObjectPath("v1", "pods", workload.namespace)
-        if workload.namespace not in self._pods:
-            self._pods = {workload.namespace: await self.api.select(path, limit=LISTED_PODS)}
-        listed = self._pods[workload.namespace]
-        if len(listed) >= LISTED_PODS and entries and (labels := entries[-1].pod_labels):
-            listed = listed + await self.api.select(path, labels=labels, limit=LISTED_PODS)
-        return list({pods.name_of(pod): pod for pod in listed if _owns(workload, pod)}.values())
+        self, workload: Workload, entries: Sequence[Affected], now: datetime
+    ) -> list[Pod]:
+        """Return the pods of a workload whose selector is unknown, by the labels that they had.
 
-    async def _with_causes(
-        self, workload: Workload, own_pods: list[JsonObject], now: datetime
-    ) -> list[JsonObject]:
-        """Add what Events report about pods. Events are read only if a pod gives reason to."""
-        reasons = {pod["metadata"].get("uid"): reasons_to_look_up(pod, now) for pod in own_pods}
-        events: dict[str | None, list[JsonObject]] = {}
-        for reason in sorted(set[str]().union(*reasons.values())):
-            path = ObjectPath("v1", "events", workload.namespace)
-            with suppress(ApiError):
-                for event in await self.api.select(path, fields=f"reason={reason}", limit=_EVENTS):
-                    if reason in reasons.get(uid := part(event, "involvedObject").get("uid"), ()):
-                        events.setdefault(uid, []).append(event)
-        return [
-            with_causes(pod, events[uid]) if (uid := pod["metadata"].get("uid")) in events else pod
-            for pod in own_pods
-        ]
+        New pods can have other labels, so the whole namespace is read if some are missing.
+        """
+        namespace, baseline = workload.namespace, self.baseline(workload)
+        if entries and (labels := entries[-1].pod_labels):
+            own = _owned_by(workload, await list_pods(self.api, namespace, labels=labels))
+            count = sum(pod.is_active or is_after(pod.deadline, now) for pod in own)
+            if count >= max(1, baseline.desired if baseline else 0):
+                return own
+        if namespace not in self._pods:
+            self._pods = {namespace: await list_pods(self.api, namespace)}
+        return _owned_by(workload, self._pods[namespace])
 
     async def _read(self, path: ObjectPath) -> JsonObject | None:
         if path not in self._objects:
@@ -210,39 +202,34 @@ class Evidence:
         return self._objects[path]
 
 
-async def pods_of(api: Api, workload: Workload, live: JsonObject) -> list[JsonObject]:
+async def pods_of(api: Api, workload: Workload, live: JsonObject) -> list[Pod]:
     """Return the pods of a workload, by the selector in ``live``. Raises ``ApiError``."""
-    return [pod for pod in await selected_pods(api, live, workload.kind) if _owns(workload, pod)]
+    return _owned_by(workload, await selected_pods(api, live, workload.kind))
 
 
-async def selected_pods(api: Api, live: JsonObject, kind: str = "Service") -> list[JsonObject]:
-    """Return the pods that the selector of an object matches. Raises ``ApiError``."""
-    selector = part(live, "spec", "selector")
-    is_plain = kind in ("ReplicationController", "Service")
-    labels = selector_query({"matchLabels": selector} if is_plain else selector)
-    path = ObjectPath("v1", "pods", pods.name_of(live)[0])
-    return await api.select(path, labels=labels, limit=LISTED_PODS) if labels else []
-
-
-async def leaving_pods(api: Api, step: PlanStep) -> list[JsonObject]:
+async def leaving_pods(api: Api, step: PlanStep) -> list[Pod]:
     """Return the running pods that a step on a node makes leave. Raises ``ApiError``."""
     node = {"metadata": {"name": step.target.name}}
     if (search := step.operation.affected_pods(step.in_full, node).search) is None:
         return []
-    path = ObjectPath("v1", "pods", None)
-    listed = await api.select(path, labels=search.labels, fields=search.fields, limit=LISTED_PODS)
-    return list(filter(search.matches, listed))
+    return await list_pods(
+        api, None, labels=search.labels, fields=search.fields, keep=search.matches
+    )
 
 
-def _owns(workload: Workload, pod: JsonObject) -> bool:
-    return workload in (pods.workload_of(pod), _controller(pod))
+async def _with_causes(api: Api, pods: Sequence[Pod], now: datetime) -> list[Pod]:
+    """Add what Events report about pods. Events are read only if a pod gives reason to."""
+    reasons = {pod.name: reason_to_look_up(pod, now) for pod in pods}
+    events: dict[str, list[JsonObject]] = {}
+    for reason in sorted(set(filter(None, reasons.values()))):
+        unexplained = [pod for pod in pods if reasons[pod.name] == reason]
+        events |= await events_about(api, unexplained, f"reason={reason}")
+    return [with_causes(pod, events[pod.name]) if pod.name in events else pod for pod in pods]
+
+
+def _owned_by(workload: Workload, pods: Iterable[Pod]) -> list[Pod]:
+    return [pod for pod in pods if workload in (pod.workload, pod.controller)]
 
 
 def _path_of(workload: Workload) -> ObjectPath:
     return ObjectPath("apps/v1", f"{workload.kind.lower()}s", workload.namespace, workload.name)
-
-
-def _controller(pod: JsonObject) -> Workload:
-    """For a pod of a Deployment, its ReplicaSet."""
-    owner = pods.controller_of(pod) or {}
-    return Workload(pods.name_of(pod)[0], str(owner.get("kind")), str(owner.get("name")))

@@ -8,19 +8,21 @@ from datetime import datetime, timedelta
 
 from countersign.api.progress import ExecutionProgress, Improvement, Recovery, StepProgress
 from countersign.api.workloads import Baseline
-from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
-from countersign.cluster.objects import part
+from countersign.cluster.pods import Pod
 from countersign.evidence.baseline import Snapshot, usual_startup
 from countersign.evidence.changed_workloads import (
     ChangedWorkload,
-    is_created_since,
-    pod_spec_digest,
 )
 from countersign.evidence.health import CRASH_LOOP_RESTARTS, FAULTS, health_of
 from countersign.evidence.history import Period, with_snapshot
 from countersign.evidence.new_pods import WorkloadPods
-from countersign.evidence.pod_state import crashes, has_been_ready_for, is_starting
+from countersign.evidence.pod_state import (
+    crashes,
+    has_been_ready_for,
+    is_created_since,
+    is_starting,
+)
 from countersign.operations.model.change import touches
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan
@@ -49,7 +51,7 @@ def recovery_of(snapshot: Snapshot, began: datetime, stay_up: timedelta) -> Prog
         return replace(rollout, inconclusive=True)
     period = Period(began, now - _QUIET, now, timedelta(), is_verified=False)
     record = with_snapshot(None, snapshot)
-    health = health_of(change, snapshot, period, record, pod_spec_digest(live))
+    health = health_of(change, snapshot, period, record, snapshot.pod_spec)
     if health.state not in FAULTS:
         is_done = rollout.state == "done"
         if (
@@ -99,13 +101,13 @@ def is_no_worse(snapshot: Snapshot, baseline: Baseline | None, began: datetime) 
     """
     if baseline is None or not baseline.is_unhealthy:
         return False
-    with_change = (p for p in snapshot.pods if pods.is_ready(p) and _has_change(p, baseline, began))
+    with_change = (p for p in snapshot.pods if p.is_ready and _has_change(p, baseline, began))
     stay_up = snapshot.stay_up
     unproven = sum(not has_been_ready_for(pod, stay_up, snapshot.now) for pod in with_change)
     return snapshot.ready - unproven >= baseline.ready
 
 
-def _has_change(pod: JsonObject, baseline: Baseline, began: datetime) -> bool:
+def _has_change(pod: Pod, baseline: Baseline, began: datetime) -> bool:
     return is_created_since(pod, baseline.at) and not is_created_since(pod, began)
 
 
@@ -120,33 +122,33 @@ def has_old_fault(snapshot: Snapshot, baseline: Baseline | None, began: datetime
     if _rollout(snapshot) is NOT_SEEN:
         return False
     usual = usual_startup(baseline)
-    if any(pods.is_leaving(p) or is_starting(p, snapshot.now, usual) for p in snapshot.all_pods):
+    if any(p.is_leaving or is_starting(p, snapshot.now, usual) for p in snapshot.all_pods):
         return False
     if snapshot.desired <= snapshot.ready < len(snapshot.pods):
         return False  # The failing pods are surplus, and about to be removed.
     if snapshot.cannot_create_pods and baseline.fault == snapshot.state.fault:
         return True
     return any(
-        pods.name_of(pod)[1] in snapshot.faults
+        pod.name in snapshot.faults
         for pod in snapshot.pods
         if not _has_change(pod, baseline, began)
     )
 
 
 def pods_with_the_change(
-    kind: str, live: JsonObject, own_pods: Sequence[JsonObject], approved_at: datetime
+    kind: str, live: JsonObject, own_pods: Sequence[Pod], approved_at: datetime
 ) -> Progress | None:
     """The failure if the request has started pods that Kubernetes does not replace by itself."""
     kept = keeps_pods(kind, live)
     if kept is None or kind == "ReplicaSet" or has_only_updated_pods(live):
         return None
-    if not any(is_created_since(pod, approved_at) and not pods.is_leaving(pod) for pod in own_pods):
+    if not any(is_created_since(pod, approved_at) and not pod.is_leaving for pod in own_pods):
         return None
     return Progress("degraded", "; ".join(("pods with the change still run", *kept)))
 
 
 def outdated_pods(
-    plan: Plan, progress: ExecutionProgress, own_pods: Sequence[JsonObject]
+    plan: Plan, progress: ExecutionProgress, own_pods: Sequence[Pod]
 ) -> Progress | None:
     """The result if pods started while a ConfigMap had the values that are now rolled back."""
     for restore in (entry for entry in progress.rollback if entry.changed):
@@ -161,8 +163,8 @@ def outdated_pods(
         start = change.started_at + timedelta(seconds=1)
         if any(
             is_created_since(pod, start)
-            and not (is_created_since(pod, restore.started_at) or pods.is_leaving(pod))
-            and step.target.name in pods.references(part(pod, "spec"), "ConfigMap")
+            and not (is_created_since(pod, restore.started_at) or pod.is_leaving)
+            and step.target.name in pod.spec.references("ConfigMap")
             for pod in own_pods
         ):
             message = f"pods that started with the new values of {step.described} still run"

@@ -10,19 +10,16 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from countersign.api.workloads import Baseline, WorkloadRecord
-from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, part, selects
+from countersign.cluster.pods import Pod
 from countersign.evidence import pod_state
 from countersign.evidence.baseline import Snapshot
-from countersign.evidence.changed_workloads import is_created_since
 from countersign.evidence.health import OUTAGE, Health
 from countersign.evidence.history import Period, with_snapshot
-from countersign.operations.model.affected_pods import runs
+from countersign.evidence.pod_state import is_created_since
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.workloads import Endpoints, WorkloadState
-
-_PROBES = ("readinessProbe", "startupProbe", "livenessProbe")
 
 
 def has_selector(service: JsonObject | None) -> bool:
@@ -38,30 +35,17 @@ def target_ports(service: JsonObject | None) -> dict[str, str]:
     }
 
 
-def probed_ports(pod: JsonObject) -> set[str]:
-    """Return the names and numbers of the ports on which a ready pod is known to listen."""
-    probed = {
-        str(handler["port"])
-        for container in _containers(pod)
-        for probe in _PROBES
-        for kind in ("httpGet", "tcpSocket", "grpc")
-        if "port" in (handler := part(container, probe, kind))
-    }
-    return probed.union(*(names for names in _declared_ports(pod) if names & probed))
-
-
-def undeclared_ports(targets: Iterable[str], selected: Sequence[JsonObject]) -> list[str]:
+def undeclared_ports(targets: Iterable[str], selected: Sequence[Pod]) -> list[str]:
     """Return the target ports that none of the pods declares or probes."""
-    known = (probed_ports(pod).union(*_declared_ports(pod)) for pod in selected)
-    return sorted(set(targets).difference(*known))
+    return sorted(set(targets).difference(*(pod.spec.known_ports for pod in selected)))
 
 
-def reaches(service: JsonObject, pod: JsonObject, required: Collection[str] = ()) -> bool:
+def reaches(service: JsonObject, pod: Pod, required: Collection[str] = ()) -> bool:
     """Whether a Service sends traffic to a pod once it is ready. ``pod`` can be a template.
 
     A pod can listen on a port without declaring it, so a number counts unless it is ``required``.
     """
-    if not selects(service, pods.labels_of(pod)):
+    if not selects(service, pod.labels):
         return False
     targets = set(target_ports(service).values())
     missing = undeclared_ports(targets, [pod])
@@ -70,11 +54,11 @@ def reaches(service: JsonObject, pod: JsonObject, required: Collection[str] = ()
 
 
 def serving_pods(
-    service: JsonObject, candidates: Iterable[JsonObject], required: Collection[str] = ()
-) -> list[JsonObject]:
+    service: JsonObject, candidates: Iterable[Pod], required: Collection[str] = ()
+) -> list[Pod]:
     publishes_all = part(service, "spec").get("publishNotReadyAddresses")
-    is_served = _has_address if publishes_all else pods.is_ready
-    return [pod for pod in candidates if is_served(pod) and reaches(service, pod, required)]
+    served = (pod for pod in candidates if (_has_address(pod) if publishes_all else pod.is_ready))
+    return [pod for pod in served if reaches(service, pod, required)]
 
 
 @dataclass(frozen=True)
@@ -89,7 +73,7 @@ class ServiceSnapshot(Snapshot):
 
     @property
     def desired(self) -> int:
-        return sum(map(runs, self.all_pods))
+        return sum(pod.is_active for pod in self.all_pods)
 
     @property
     def ready(self) -> int:
@@ -100,7 +84,7 @@ class ServiceSnapshot(Snapshot):
         fault = super().state.fault
         if not self.desired and has_selector(self.live):
             fault = "its selector matches no pod"
-        elif not self.ready and any(map(pods.is_ready, self.pods)) and self._undeclared:
+        elif not self.ready and any(pod.is_ready for pod in self.pods) and self._undeclared:
             port = max(self._undeclared, key=lambda port: port in self.required_ports)
             fault = f"no pod declares port {port}"
         return super().state.model_copy(update={"fault": fault})
@@ -161,25 +145,13 @@ def service_health(
     return record.model_copy(update={"short_since": None, "trouble": None}), health
 
 
-def _is_on_its_way(snapshot: ServiceSnapshot, pod: JsonObject, period: Period) -> bool:
+def _is_on_its_way(snapshot: ServiceSnapshot, pod: Pod, period: Period) -> bool:
     """Whether a pod of the Service is being replaced, or has been starting since the approval."""
     is_starting = is_created_since(pod, period.began) and pod_state.is_starting(pod, period.now)
-    is_stopping = pod_state.is_after(pod["metadata"], "deletionTimestamp", period.now)
+    is_stopping = pod_state.is_after(pod.deadline, period.now)
     is_reached = reaches(snapshot.live or {}, pod, snapshot.required_ports)
-    return is_reached and (is_stopping or (is_starting and runs(pod)))
+    return is_reached and (is_stopping or (is_starting and pod.is_active))
 
 
-def _has_address(pod: JsonObject) -> bool:
-    return pods.is_ready(pod) or (runs(pod) and bool(part(pod, "status").get("podIP")))
-
-
-def _containers(pod: JsonObject) -> list[JsonObject]:
-    spec = part(pod, "spec")
-    sidecars = (c for c in listed(spec, "initContainers") if c.get("restartPolicy") == "Always")
-    return [*listed(spec, "containers"), *sidecars]
-
-
-def _declared_ports(pod: JsonObject) -> list[set[str]]:
-    """Return the number of each port, together with its name."""
-    ports = (port for container in _containers(pod) for port in listed(container, "ports"))
-    return [{str(port[key]) for key in ("name", "containerPort") if key in port} for port in ports]
+def _has_address(pod: Pod) -> bool:
+    return pod.is_ready or (pod.is_active and pod.has_address)

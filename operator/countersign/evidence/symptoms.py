@@ -5,14 +5,14 @@ Texts that a program has written are left out, because they may contain secrets.
 
 from __future__ import annotations
 
-import copy
 import re
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
 
-from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
-from countersign.cluster.objects import listed, number, part
+from countersign.cluster.objects import part
+from countersign.cluster.pods import Container, Exit, Pod, Problem
 from countersign.evidence import pod_state
 from countersign.operations.objects.secrets import without_secrets
 from countersign.schema.models import format_seconds
@@ -31,16 +31,16 @@ _PROBE_RESULT = re.compile(
 """What the kubelet reports about HTTP, TCP and gRPC probes. Only these words are kept."""
 _REPEATS_STATUS = re.compile(r"Back-off (?:restarting|pulling) .*|Error: \w+", re.DOTALL)
 _FAILED_MOUNT, _KILLING = "FailedMount", "Killing"
-_CREATING = {"ContainerCreating", "PodInitializing"}
 _USUAL_MOUNT = timedelta(seconds=3)
 _MISSING_SOURCE = re.compile(r'(?:configmap|secret) "[^"]*" not found|non-existent \w+ key')
-_KILLED_BY_PROBE = re.compile(r"Container (?P<name>\S+) failed (?P<probe>liveness|startup) probe")
+_KILLED_BY_PROBE = re.compile(
+    r"(?:Init container|Container) (?P<name>\S+) failed (?P<probe>liveness|startup) probe"
+)
 
 
-def describe_pod(pod: JsonObject, warnings: Iterable[JsonObject]) -> str:
-    """Why a pod is not ready: its status, and its latest Event if that adds something."""
-    name, status = pods.name_of(pod)[1], symptom(pod)
-    about = (each for each in warnings if _is_about(each, "Pod", name))
+def describe_pod(pod: Pod, warnings: Iterable[JsonObject]) -> str:
+    """Why a pod is not ready: its status, and the latest of its Events if that adds something."""
+    status, about = symptom(pod), sorted(warnings, key=last_seen, reverse=True)
     latest = next(
         (e for e in about if not (status and _REPEATS_STATUS.fullmatch(str(e.get("message"))))),
         None,
@@ -50,109 +50,85 @@ def describe_pod(pod: JsonObject, warnings: Iterable[JsonObject]) -> str:
     return ", ".join(filter(None, (status, describe_event(latest))))
 
 
-def reasons_to_look_up(pod: JsonObject, now: datetime) -> set[str]:
-    """Return the reasons of the Events that can explain more than the status of a pod does."""
+def reason_to_look_up(pod: Pod, now: datetime) -> str | None:
+    """Return the reason of the Events that can explain more than the status of a pod does."""
     if not pod_state.is_evidence(pod):
-        return set()
-    sandbox = pod_state.condition(pod, "PodReadyToStartContainers").get("status")
-    waits = (part(c, "state", "waiting").get("reason") for c in pod_state.containers(pod))
-    is_new = pod_state.is_after(pod["metadata"], "creationTimestamp", now - _USUAL_MOUNT)
-    if sandbox == "False" and not is_new and {*waits} <= _CREATING:
-        return {_FAILED_MOUNT}
-    probes = {name for container in listed(part(pod, "spec"), "containers") for name in container}
-    may_be_killed = not probes.isdisjoint(("livenessProbe", "startupProbe"))
-    return {_KILLING} if may_be_killed and pod_state.time_to_crash(pod, now) is not None else set()
+        return None
+    is_new = pod_state.is_after(pod.created, now - _USUAL_MOUNT)
+    if pod.lacks_sandbox and not is_new and all(c.is_being_created for c in pod.containers):
+        return _FAILED_MOUNT
+    return _KILLING if pod.spec.has_killing_probe and pod_state.last_crash(pod, now) else None
 
 
-def with_causes(pod: JsonObject, events: Sequence[JsonObject]) -> JsonObject:
-    """Return a pod whose container statuses have the causes that only its Events report.
+def with_causes(pod: Pod, events: Sequence[JsonObject]) -> Pod:
+    """Return a pod whose containers have the causes that only its Events report.
 
     A pod that refers to a missing ConfigMap or Secret looks as if it were starting, and a container
     that a probe has stopped looks as if it had exited.
     """
-    pod = copy.deepcopy(pod)
+    containers = pod.containers
     for event in events:
-        message = str(event.get("message"))
-        killed = _KILLED_BY_PROBE.match(message) if event.get("reason") == _KILLING else None
-        is_missing = event.get("reason") == _FAILED_MOUNT and _MISSING_SOURCE.search(message)
-        for container in pod_state.containers(pod):
-            state = part(container, "state")
-            ended = part(state, "terminated") or part(container, "lastState", "terminated")
-            if is_missing and part(state, "waiting").get("reason") in _CREATING:
-                state["waiting"]["reason"] = _FAILED_MOUNT
-            is_last_run = ended and last_seen(event) >= str(ended.get("startedAt"))
-            if killed and killed["name"] == container.get("name") and is_last_run:
-                ended["reason"] = f"{killed['probe']} probe failed"
-    return pod
+        if part(event, "involvedObject").get("uid") == pod.uid:
+            containers = tuple(_with_cause(container, event) for container in containers)
+    return replace(pod, containers=containers)
 
 
-def cannot_start(pod: JsonObject) -> bool:
+def _with_cause(container: Container, event: JsonObject) -> Container:
+    message, ended = str(event.get("message")), container.last_exit
+    if event.get("reason") == _FAILED_MOUNT:
+        is_missing = container.is_being_created and _MISSING_SOURCE.search(message)
+        return container._replace(waiting=Problem(_FAILED_MOUNT)) if is_missing else container
+    killed = _KILLED_BY_PROBE.match(message)
+    if not (killed and killed["name"] == container.name and ended and ended.started):
+        return container
+    if last_seen(event) < format_seconds(ended.started):  # It is about an earlier run.
+        return container
+    ended = ended._replace(reason=f"{killed['probe']} probe failed")
+    return (
+        container._replace(ended=ended) if container.ended else container._replace(previous=ended)
+    )
+
+
+def cannot_start(pod: Pod) -> bool:
     """Whether the status of a pod that is not ready shows a failure, rather than a slow start."""
-    status = part(pod, "status")
-    containers = pod_state.containers(pod)
-    has_problem = any(map(_container_problem, containers)) or bool(_scheduling_problem(status))
-    return has_problem and not pods.is_ready(pod)
+    has_problem = any(map(_container_problem, pod.containers)) or pod.unscheduled is not None
+    return has_problem and not pod.is_ready
 
 
-def symptom(pod: JsonObject) -> str:
+def symptom(pod: Pod) -> str:
     """What its status reports about a pod that is not ready; may be empty."""
-    if pods.is_leaving(pod):
-        metadata = part(pod, "metadata")
-        start = metadata.get("deletionTimestamp")  # It is the end of the grace period.
-        if grace := number(metadata, "deletionGracePeriodSeconds"):
-            start = format_seconds(datetime.fromisoformat(str(start)) - timedelta(seconds=grace))
-        since = f"it has been terminating since {start}"
-        finalizers = ", ".join(map(str, metadata.get("finalizers") or ()))
+    if pod.deadline is not None:
+        start = format_seconds(pod.deadline - timedelta(seconds=pod.grace_seconds))
+        since, finalizers = f"it has been terminating since {start}", ", ".join(pod.finalizers)
         return f"{since}, held by finalizers {finalizers}" if finalizers else since
-    status = part(pod, "status")
-    if status.get("phase") == "Failed" and status.get("reason"):
-        return _join(str(status["reason"]), status.get("message"))  # Evicted, for example.
-    containers = pod_state.containers(pod)
-    problems = filter(None, map(_container_problem, containers))
-    return next(problems, "") or _scheduling_problem(status) or _not_ready(containers)
+    if pod.failure is not None:
+        return _join(*pod.failure)
+    if problem := next(filter(None, map(_container_problem, pod.containers)), ""):
+        return problem
+    if pod.unscheduled is not None:
+        return _join(*pod.unscheduled)
+    unready = (c.name for c in pod.containers if c.state == "running" and not c.is_ready)
+    return next((f"container {name} is running but not ready" for name in unready), "")
 
 
-def _container_problem(container: JsonObject) -> str:
+def _container_problem(container: Container) -> str:
     """Why a container does not run, or an empty text."""
-    name = f"container {container.get('name')}"
-    waiting = part(container, "state", "waiting")
-    ended = part(container, "state", "terminated")
-    last = part(container, "lastState", "terminated")
-    reason = str(waiting.get("reason") or "")
-    if reason == "CrashLoopBackOff" or (last and not container.get("ready") and not ended):
-        restarts = number(container, "restartCount")
-        times = "once" if restarts == 1 else f"{restarts} times"
-        return f"{name}: {reason or 'it restarts'}, restarted {times}, last {_exit(last)}"
-    if reason and reason not in ("ContainerCreating", "PodInitializing"):
-        return _join(f"{name}: {reason}", waiting.get("message"))
-    if ended and number(ended, "exitCode") != 0:
-        return f"{name}: {_exit(ended)}"
-    return ""
+    name, (reason, message) = f"container {container.name}", container.waiting
+    is_restarting = container.previous and not (container.is_ready or container.ended)
+    if reason == pod_state.CRASH_LOOP or is_restarting:
+        times = "once" if container.restarts == 1 else f"{container.restarts} times"
+        last = _exit(container.previous)
+        return f"{name}: {reason or 'it restarts'}, restarted {times}, last {last}"
+    if container.is_blocked:
+        return _join(f"{name}: {reason}", message)
+    return f"{name}: {_exit(container.ended)}" if container.has_failed else ""
 
 
-def _exit(terminated: JsonObject) -> str:
-    """Exit code and reason. The message may be the end of a log, which may contain secrets."""
-    if not terminated:
+def _exit(ended: Exit | None) -> str:
+    if ended is None:
         return "end unknown"
-    reason = terminated.get("reason")
-    if reason == "StartError":  # The program has not run, so the message is the runtime's.
-        reason = _join(reason, terminated.get("message"))
-    code = f"exit code {number(terminated, 'exitCode')}"
-    return f"{code} ({reason})" if reason else code
-
-
-def _scheduling_problem(status: JsonObject) -> str:
-    for condition in listed(status, "conditions"):
-        if condition.get("type") == "PodScheduled" and condition.get("status") == "False":
-            return _join(str(condition.get("reason")), condition.get("message"))
-    return ""
-
-
-def _not_ready(containers: list[JsonObject]) -> str:
-    for container in containers:
-        if part(container, "state", "running") and not container.get("ready"):
-            return f"container {container.get('name')} is running but not ready"
-    return ""
+    code = f"exit code {ended.code}"
+    return f"{code} ({_join(ended.reason, ended.message)})" if ended.reason else code
 
 
 def _join(reason: str, message: object) -> str:
@@ -187,16 +163,12 @@ def describe_event(event: JsonObject) -> str:
     return _join(reason, message)
 
 
-def _is_about(event: JsonObject, kind: str, name: str) -> bool:
-    about = part(event, "involvedObject")
-    return (about.get("kind"), about.get("name")) == (kind, name)
-
-
 def is_about_workload(event: JsonObject, kind: str, name: str) -> bool:
     """Whether an Event is about a workload, or about a ReplicaSet of a Deployment."""
-    about = str(part(event, "involvedObject").get("name"))
-    is_replica_set = _is_about(event, "ReplicaSet", about) and about.rpartition("-")[0] == name
-    return _is_about(event, kind, name) or (kind == "Deployment" and is_replica_set)
+    about = part(event, "involvedObject")
+    if (kind, about.get("kind")) == ("Deployment", "ReplicaSet"):
+        return str(about.get("name")).rpartition("-")[0] == name
+    return (about.get("kind"), about.get("name")) == (kind, name)
 
 
 def last_seen(event: JsonObject) -> str:

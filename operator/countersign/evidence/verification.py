@@ -10,9 +10,15 @@ import structlog
 
 from countersign.api.metadata import Metadata
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.pods import Workload
+from countersign.cluster.metadata import Workload
+from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, RejectedError
-from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads, workload_of
+from countersign.evidence.changed_workloads import (
+    ChangedWorkload,
+    changed_workloads,
+    pod_spec_digest,
+    workload_of,
+)
 from countersign.evidence.completion import completion_of, interruption_of
 from countersign.evidence.diagnosis.causes import diagnose, readable_pods
 from countersign.evidence.diagnosis.next_step import NextStep, continuation, deleting_pods
@@ -115,7 +121,8 @@ class Verifier:
         if self._live is None or (change := self._change) is None:
             return failure
         pod_spec = self.position.pod_specs.get(change.workload.described)
-        if is_released(self._live, pod_spec) and not change.changes_configuration:
+        is_changed = is_released(pod_spec_digest(self._live), pod_spec)
+        if is_changed and not change.changes_configuration:
             message = "a later release changed its pods before its rollout was complete"
             return Progress("superseded", message, rolls_back=False)
         if await self._has_not_started(self._live):
@@ -304,7 +311,7 @@ class Verifier:
         if self.step.target.kind != "Pod" or self.step.is_deletion:
             return None
         # A change of the image restarts the container once by itself.
-        keeps_crashing = crashes(live, outcome.live) > CRASH_LOOP_RESTARTS
+        keeps_crashing = crashes(Pod.of(live), Pod.of(outcome.live or {})) > CRASH_LOOP_RESTARTS
         return Progress("degraded", "the pod keeps crashing") if keeps_crashing else None
 
     async def _watch(self, outcome: Outcome, path: ObjectPath, version: str) -> Progress | None:

@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import AsyncIterator, Sequence
 from dataclasses import replace
 from datetime import datetime
 from http import HTTPStatus
 
-from countersign.cluster import pods
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
+from countersign.cluster.metadata import Workload, is_leaving, name_of, owner_of
 from countersign.cluster.objects import listed, number, part
-from countersign.cluster.pods import Workload, is_leaving, name_of
+from countersign.cluster.pods import Pod
 from countersign.errors import ApiError
-from countersign.evidence.changed_workloads import is_created_since, scales_down, workload_of
+from countersign.evidence.changed_workloads import scales_down, workload_of
+from countersign.evidence.pod_state import is_created_since
 from countersign.operations.model.affected_pods import POD_CONTROLLERS
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import Target
@@ -21,7 +22,6 @@ from countersign.operations.objects.json_path import has_value
 from countersign.operations.objects.rollout_status import rollout_progress
 from countersign.text.untrusted import clip
 
-_MAX_OBJECTS = 500
 _READINESS = ("ready=true", "available=true", "containersready=true")
 _READY_PODS = (".status.readyReplicas", ".status.availableReplicas", ".status.numberReady")
 StartedSteps = Sequence[tuple[PlanStep, datetime]]
@@ -31,23 +31,28 @@ StartedSteps = Sequence[tuple[PlanStep, datetime]]
 async def why_waiting(api: Api, wait: Wait, steps: StartedSteps) -> str | None:
     """The first thing that a wait after these steps is still waiting for. Raises ``ApiError``."""
     for target in wait.targets:
-        objects = await matching(api, target)
-        if len(objects) > _MAX_OBJECTS:
-            return f"more than {_MAX_OBJECTS} objects match {awaited(target)}"
-        if wait.exists:  # As for kubectl, an object exists until its finalizers are gone.
-            if objects:
-                continue
-            return f"{awaited(target)} does not exist"
-        objects = _without_ended_pods(wait, target, objects)
-        if wait.until == "deleted":
-            reasons = (_why_not_deleted(target, live, steps) for live in objects)
-        elif objects := [live for live in objects if not is_leaving(live)]:
-            reasons = (_why_not_reached(wait, target, live) for live in objects)
-        else:
-            return f"nothing matches {awaited(target)}"
-        if reason := next(filter(None, reasons), None):
+        if reason := await _why_waiting_for(api, wait, target, steps):
             return reason
     return None
+
+
+async def _why_waiting_for(api: Api, wait: Wait, target: Target, steps: StartedSteps) -> str | None:
+    has_match = False
+    async for live in matching(api, target):
+        if wait.exists:  # As for kubectl, an object exists until its finalizers are gone.
+            return None
+        if _is_ignored(wait, target, live):
+            continue
+        has_match = True
+        if wait.until == "deleted":
+            reason = _why_not_deleted(target, live, steps)
+        else:
+            reason = _why_not_reached(wait, target, live)
+        if reason:
+            return reason
+    if wait.exists:
+        return f"{awaited(target)} does not exist"
+    return None if has_match or wait.until == "deleted" else f"nothing matches {awaited(target)}"
 
 
 async def awaited_workloads(api: Api, wait: Wait) -> set[Workload | None]:
@@ -57,43 +62,47 @@ async def awaited_workloads(api: Api, wait: Wait) -> set[Workload | None]:
         return {None}
     workloads: set[Workload | None] = set()
     for target in wait.targets:
-        objects = await matching(api, target)
-        workloads |= {None} if not objects else set()
-        for live in objects:
-            namespace, name = name_of(live)
-            own = Workload(namespace, target.kind, name)
-            workloads.add(pods.workload_of(live) if target.kind == "Pod" else own)
+        workloads |= {_workload(target, live) async for live in matching(api, target)} or {None}
     return workloads
 
 
-async def matching(api: Api, target: Target) -> list[JsonObject]:
-    """The objects that a target names or selects now. Raises ``ApiError``."""
+def _workload(target: Target, live: JsonObject) -> Workload | None:
+    namespace, name = name_of(live)
+    return owner_of(live) if target.kind == "Pod" else Workload(namespace, target.kind, name)
+
+
+async def matching(api: Api, target: Target) -> AsyncIterator[JsonObject]:
+    """Yield the objects that a target names or selects now. Raises ``ApiError``."""
     resource = await api.resource(target.kind, target.api_version)
-    path = ObjectPath(resource.api_version, resource.plural, target.namespace, target.name or "")
-    if target.selector is not None:
-        return await api.select(path, labels=target.selector, limit=_MAX_OBJECTS + 1)
-    try:
-        return [await api.get(path)]
-    except ApiError as error:
-        if error.not_found:
-            return []
-        if error.code != HTTPStatus.FORBIDDEN:
-            raise
-    # Every built-in role can list pods and Services, but not get them.
-    return await api.select(replace(path, name=""), fields=f"metadata.name={target.name}")
+    path, fields = ObjectPath(resource.api_version, resource.plural, target.namespace), ""
+    if target.selector is None:
+        try:
+            named = await api.get(replace(path, name=target.name or ""))
+        except ApiError as error:
+            if error.not_found:
+                return
+            if error.code != HTTPStatus.FORBIDDEN:
+                raise
+        else:
+            yield named
+            return
+        # Every built-in role can list pods and Services, but not get them.
+        fields = f"metadata.name={target.name}"
+    async for live in api.select(path, labels=target.selector or "", fields=fields):
+        yield live
 
 
-def _without_ended_pods(wait: Wait, target: Target, objects: list[JsonObject]) -> list[JsonObject]:
-    """Ignore selected pods that have ended, such as evicted ones, unless the wait is for that."""
+def _is_ignored(wait: Wait, target: Target, live: JsonObject) -> bool:
+    """Whether a wait skips an object, because it is being deleted or is a pod that has ended.
+
+    It does not if it waits for exactly that, or names the pod.
+    """
+    if is_leaving(live):
+        return wait.until != "deleted"
     if target.kind != "Pod" or target.selector is None or wait.value in ("Succeeded", "Failed"):
-        return objects
-    return [
-        pod
-        for pod in objects
-        if not pods.has_ended(pod)
-        or is_leaving(pod)
-        or (wait.condition and not _why_not_reached(wait, target, pod))
-    ]
+        return False
+    is_reached = bool(wait.condition) and not _why_not_reached(wait, target, live)
+    return not is_reached and Pod.of(live).has_ended
 
 
 def _why_not_deleted(target: Target, live: JsonObject, steps: StartedSteps) -> str | None:
@@ -139,12 +148,12 @@ def is_replacement(steps: StartedSteps, target: Target, live: JsonObject) -> boo
     """
     if is_leaving(live):
         return False
-    workload = pods.workload_of(live) if target.kind == "Pod" else None
+    workload = owner_of(live) if target.kind == "Pod" else None
     for step, started in reversed(steps):
         if step.described == target.described:
             return step.is_deletion and step.target.uid != live["metadata"]["uid"]
         if workload is not None and _removes_pods_of(step, workload):
-            if is_created_since(live, started) and not scales_down(step):
+            if is_created_since(Pod.of(live), started) and not scales_down(step):
                 return True
             if workload_of(step) is not None:  # It has removed earlier replacements as well.
                 return False

@@ -7,9 +7,9 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import built_in
+from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import number, part
 from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
@@ -25,7 +25,6 @@ from countersign.operations.model.affected_pods import (
     POD_CONTROLLERS,
     AffectedPods,
     PodSearch,
-    runs,
 )
 from countersign.operations.model.change import DELETED_OBJECT, Change, digest_of
 from countersign.operations.model.command import Command
@@ -120,12 +119,13 @@ class DeleteResource(DeleteOperation):
         elif kind == "Pod":
             found = affected_pods.single_pod(live)
         elif kind == "Service":
-            found = AffectedPods(services=("/".join(pods.name_of(live)),))
+            found = AffectedPods(services=("/".join(name_of(live)),))
         elif kind == "Node":
-            found = affected_pods.on_node(live, runs)
+            found = affected_pods.on_node(live, lambda pod: pod.is_active)
         elif kind == "Namespace":
-            name = pods.name_of(live)[1]
-            found = AffectedPods(search=PodSearch(name, matches=runs, whole_namespace=True))
+            name = name_of(live)[1]
+            search = PodSearch(name, lambda pod: pod.is_active, whole_namespace=True)
+            found = AffectedPods(search=search)
         else:
             found = affected_pods.that_use(self.one, changes)
         return found

@@ -17,7 +17,7 @@ from pydantic import Field
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import escape_field_value, part
-from countersign.cluster.pods import controller_of, has_empty_dir, has_ended, is_static, name_of
+from countersign.cluster.pods import Pod, list_pods
 from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.eviction import dry_run_evictions, evict_all
@@ -25,7 +25,7 @@ from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.bases.stamp import check_not_reverted, is_stamped, path_of, reference
 from countersign.operations.cordon_node import UncordonNode
 from countersign.operations.model import phrases, risk
-from countersign.operations.model.affected_pods import AffectedPods, on_node, runs
+from countersign.operations.model.affected_pods import AffectedPods, on_node
 from countersign.operations.model.change import Change, digest_of_changes
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Draft, Operation, register
@@ -36,7 +36,6 @@ from countersign.operations.model.risk import Reason, Risk
 from countersign.operations.model.roles import NODES
 from countersign.text.untrusted import clip
 
-_MOST_PODS = 1000
 _UNCORDONED = "the drain stopped because the node was uncordoned"
 
 
@@ -105,12 +104,12 @@ class DrainNode(PatchOperation):
     def affected_pods(self, changes: Sequence[Change], live: JsonObject) -> AffectedPods:
         flags = self.parameters
 
-        def is_evicted(pod: JsonObject) -> bool:
-            if not runs(pod) or is_static(pod) or _is_of_daemon_set(pod):
+        def is_evicted(pod: Pod) -> bool:
+            if not pod.is_active or pod.is_static or _is_of_daemon_set(pod):
                 return False
             if _has_no_controller(pod) and not flags.force:
                 return False
-            return flags.delete_empty_dir_data or not has_empty_dir(pod)
+            return flags.delete_empty_dir_data or not pod.spec.has_empty_dir
 
         return on_node(live, is_evicted, labels=flags.pod_selector or "")
 
@@ -242,18 +241,9 @@ class DrainNode(PatchOperation):
 
     async def _pods(self, api: Api) -> NodePods:
         where, flags = self.one, self.parameters
-        found = await api.select(
-            ObjectPath("v1", "pods", None),
-            labels=flags.pod_selector or "",
-            fields=f"spec.nodeName={escape_field_value(where.name or '')}",
-            limit=_MOST_PODS,
-        )
-        if len(found) >= _MOST_PODS:
-            message = (
-                f"{where.described} has {_MOST_PODS} pods or more. Drain it with a podSelector."
-            )
-            raise RejectedError("Unsupported", message)
-        return _classify(found, flags, where.described)
+        fields = f"spec.nodeName={escape_field_value(where.name or '')}"
+        pods = await list_pods(api, None, labels=flags.pod_selector or "", fields=fields)
+        return _classify(pods, flags, where.described)
 
     def effect(self, steps: Sequence[PlannedChange], pods: int) -> tuple[Phrase, ...]:
         return phrases.unless_zero(Phrase("Evicts {count} pod.", "Evicts {count} pods."), pods)
@@ -292,23 +282,23 @@ class NodePods:
     ``with_data`` and ``without_controller`` count evicted pods.
     """
 
-    evicted: list[JsonObject]
+    evicted: list[Pod]
     left: int
     with_data: int
     without_controller: int
 
 
-def _classify(pods: Iterable[JsonObject], flags: DrainNodeParameters, where: str) -> NodePods:
+def _classify(pods: Iterable[Pod], flags: DrainNodeParameters, where: str) -> NodePods:
     """Raise ``RejectedError`` if there are pods that the flags do not allow, like kubectl."""
     left, of_daemon_sets, evicted = [], [], []
     for pod in pods:
-        if is_static(pod):
+        if pod.is_static:
             left.append(pod)
         elif _is_of_daemon_set(pod):
             of_daemon_sets.append(pod)
         else:
             evicted.append(pod)
-    with_data = [pod for pod in evicted if has_empty_dir(pod) and not has_ended(pod)]
+    with_data = [pod for pod in evicted if pod.spec.has_empty_dir and not pod.has_ended]
     without_controller = [pod for pod in evicted if _has_no_controller(pod)]
     refusals = []
     if of_daemon_sets and not flags.ignore_daemon_sets:
@@ -336,17 +326,16 @@ def _classify(pods: Iterable[JsonObject], flags: DrainNodeParameters, where: str
     )
 
 
-def _is_of_daemon_set(pod: JsonObject) -> bool:
-    owner = controller_of(pod)
-    return owner is not None and owner.get("kind") == "DaemonSet" and not has_ended(pod)
+def _is_of_daemon_set(pod: Pod) -> bool:
+    return pod.controller is not None and pod.controller.kind == "DaemonSet" and not pod.has_ended
 
 
-def _has_no_controller(pod: JsonObject) -> bool:
-    return controller_of(pod) is None and not has_ended(pod)
+def _has_no_controller(pod: Pod) -> bool:
+    return pod.controller is None and not pod.has_ended
 
 
-def _names(pods: Iterable[JsonObject]) -> str:
+def _names(pods: Iterable[Pod]) -> str:
     """The names of the first pods, and the number of the others."""
-    found = sorted("/".join(name_of(pod)) for pod in pods)
+    found = sorted(pod.key for pod in pods)
     more = f" and {len(found) - _PODS_NAMED} more" if len(found) > _PODS_NAMED else ""
     return clip(", ".join(found[:_PODS_NAMED]), 600) + more

@@ -7,7 +7,7 @@ from http import HTTPStatus
 from pydantic import Field
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.pods import is_static
+from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.delete_operation import PodOperation, not_replaced
@@ -43,7 +43,7 @@ class EvictPod(PodOperation):
         return risk.FORCED if self.parameters.grace_period_seconds == 0 else None
 
     def check(self, live: JsonObject) -> None:
-        if is_static(live):
+        if Pod.of(live).is_static:
             raise RejectedError(
                 "Invalid",
                 f"{self.one.described} is a static pod: the kubelet recreates it immediately. "
@@ -76,5 +76,5 @@ class EvictPod(PodOperation):
         except ApiError as error:
             if dry_run and error.code == HTTPStatus.TOO_MANY_REQUESTS:
                 return live
-            raise await with_budgets(api, error, live) from error
+            raise await with_budgets(api, error, Pod.of(live)) from error
         return live

@@ -17,6 +17,7 @@ from countersign.cluster.access import account_may
 from countersign.cluster.interface import Api, CommandResult, JsonObject, ObjectPath
 from countersign.cluster.kinds import resource_name
 from countersign.cluster.objects import listed, part, strings
+from countersign.cluster.pods import containers_of
 from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.stamp import path_of, reference
@@ -45,7 +46,6 @@ _SHELLS = frozenset({"sh", "bash", "ash", "zsh", "dash", "fish", "ksh", "csh", "
 _COMMAND = re.compile(r"-\w*c|--command")
 """The flag of a shell or of ``su`` that a command follows: ``bash -lc``, ``su --command=date``."""
 _DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container"
-_STATUSES = ("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses")
 _VERBS = ("get", "create")
 """The WebSocket is opened with GET. Since Kubernetes 1.35, this also requires the create verb."""
 _LINE_LIMIT, _TAIL_LIMIT = 200, 700
@@ -243,19 +243,18 @@ def _changes(operation: Exec, container: str) -> tuple[Change, ...]:
 def _container(operation: Exec, live: JsonObject) -> str:
     """Return the chosen or default container. Raises ``RejectedError`` if it does not run."""
     where, wanted = operation.one.described, operation.parameters.container
-    statuses = [each for field in _STATUSES for each in listed(part(live, "status"), field)]
     names = [str(each.get("name")) for each in listed(part(live, "spec"), "containers")]
     name = wanted or strings(live, "metadata", "annotations").get(_DEFAULT_CONTAINER)
     if not name:
         name = names[0] if names else ""
-    status = next((each for each in statuses if each.get("name") == name), None)
+    status = next((c for c in containers_of(live, ephemeral=True) if c.name == name), None)
     if status is None:
         there = clip(", ".join(names), _NAMES_SHOWN) or "none"
         raise RejectedError(
             "Invalid", f"{where} has no container {clip(name, 63)} yet. Its containers: {there}."
         )
-    if "running" not in part(status, "state"):
-        state = clip(", ".join(part(status, "state")) or "unknown", _NAMES_SHOWN)
+    if status.state != "running":
+        state = clip(status.state or "unknown", _NAMES_SHOWN)
         raise RejectedError(
             "Invalid",
             f"Container {name} of {where} is not running (it is {state}). Specify a running pod.",

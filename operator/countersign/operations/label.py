@@ -12,8 +12,8 @@ from typing import Any, ClassVar
 
 from pydantic import Field, ValidationError, field_validator
 
-from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject, PatchType
+from countersign.cluster.metadata import controller_of, labels_of
 from countersign.cluster.objects import part
 from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
@@ -253,7 +253,7 @@ class Label(_MetadataOperation):
         if self.one.kind == "Pod":
             return Risk.MEDIUM, "a Service may no longer select the pod"
         own = super().risk(live)
-        if live is None or pods.controller_of(live) is None:
+        if live is None or controller_of(live) is None:
             return own
         return highest(own, (Risk.MEDIUM, "its controller may no longer select it"))
 
@@ -261,7 +261,7 @@ class Label(_MetadataOperation):
         """A pod is only affected if it loses a label, because a selector may need that."""
         if self.one.kind != "Pod":
             return NO_PODS
-        has, parameters = pods.labels_of(live), self.parameters
+        has, parameters = labels_of(live), self.parameters
         changed = any(key in has and has[key] != value for key, value in parameters.put.items())
         removed = any(key in has for key in parameters.remove)
         return single_pod(live) if changed or removed else NO_PODS

@@ -13,8 +13,8 @@ from typing import Annotated
 from pydantic import Field
 
 from countersign.cluster.interface import JsonObject
+from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import number, part
-from countersign.cluster.pods import name_of
 from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.patch_operation import PatchOperation

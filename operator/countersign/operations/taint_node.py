@@ -10,13 +10,13 @@ from typing import Any, Literal, get_args
 
 from pydantic import Field, ValidationError
 
-from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject, PatchType
 from countersign.cluster.objects import listed, part
+from countersign.cluster.pods import Pod
 from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.patch_operation import PatchOperation
-from countersign.operations.model.affected_pods import NO_PODS, AffectedPods, on_node, runs
+from countersign.operations.model.affected_pods import NO_PODS, AffectedPods, on_node
 from countersign.operations.model.change import Change
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Operation, register
@@ -115,9 +115,9 @@ class TaintNode(PatchOperation):
         """Pods that do not tolerate a new taint with the effect NoExecute."""
         evicting = _evicting(self) if changes else []
 
-        def is_evicted(pod: JsonObject) -> bool:
-            tolerated = all(pods.tolerates(pod, taint.key, taint.value) for taint in evicting)
-            return runs(pod) and not tolerated
+        def is_evicted(pod: Pod) -> bool:
+            tolerated = all(pod.spec.tolerates(taint.key, taint.value) for taint in evicting)
+            return pod.is_active and not tolerated
 
         return on_node(live, is_evicted) if evicting else NO_PODS
 

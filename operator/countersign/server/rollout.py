@@ -8,18 +8,18 @@ from dataclasses import dataclass
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import Phase
 from countersign.client.api import Client, gather
-from countersign.cluster import pods
+from countersign.client.transport.listing import pages
 from countersign.cluster.connection import Call
-from countersign.cluster.interface import JsonObject, ObjectPath
+from countersign.cluster.interface import ObjectPath
 from countersign.cluster.kinds import built_in
-from countersign.cluster.objects import listed, number, part, selector_query
+from countersign.cluster.objects import number, part, selector_query
+from countersign.cluster.pods import Pod
 from countersign.errors import ApiError
 from countersign.evidence.symptoms import symptom
 from countersign.operations.model.target import ObjectReference
 from countersign.text.untrusted import clip
 
 _KINDS_WITH_REPLICAS = ("Deployment", "StatefulSet")
-_MAX_PODS = 500
 
 
 @dataclass(frozen=True)
@@ -55,20 +55,16 @@ async def _read(client: Client, target: ObjectReference) -> Rollout | None:
     try:
         live = await client.connection.request(Call("GET", path.url))
         labels = selector_query(part(live, "spec", "selector"))
-        query = (("labelSelector", labels), ("limit", str(_MAX_PODS)))
-        own = Call("GET", ObjectPath("v1", "pods", target.namespace).url, query=query)
-        items = listed(await client.connection.request(own), "items") if labels else []
+        url = ObjectPath("v1", "pods", target.namespace).url
+        listing = pages(client.connection, Call("GET", url, query=(("labelSelector", labels),)))
+        pods = [Pod.of(item) async for page in listing for item in page] if labels else []
     except ApiError:  # They may not read it, or it was deleted. The request shows the progress.
         return None
     status, total = part(live, "status"), number(part(live, "spec"), "replicas")
-    return Rollout(
-        target.name, min(number(status, "updatedReplicas"), total), total, _causes(items)
-    )
+    return Rollout(target.name, min(number(status, "updatedReplicas"), total), total, _causes(pods))
 
 
-def _causes(items: list[JsonObject]) -> tuple[tuple[str, int], ...]:
+def _causes(pods: list[Pod]) -> tuple[tuple[str, int], ...]:
     """Why pods are not ready, each reason once, the most frequent first."""
-    waiting = (each for each in items if not pods.is_ready(each) and not pods.is_leaving(each))
-    return tuple(
-        Counter(clip(found, 300) for each in waiting if (found := symptom(each))).most_common(5)
-    )
+    symptoms = (symptom(pod) for pod in pods if not (pod.is_ready or pod.is_leaving))
+    return tuple(Counter(clip(text, 300) for text in symptoms if text).most_common(5))

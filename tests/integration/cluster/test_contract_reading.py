@@ -73,18 +73,21 @@ async def test_a_missing_object_is_404_and_named(api_server: ApiServer, what: st
 
 
 async def names(api_server: ApiServer, path: ObjectPath, **query: Any) -> list[str]:
-    found = await api_server.api.select(path, **query)
-    return [each["metadata"]["name"] for each in found]
+    return [live["metadata"]["name"] async for live in api_server.api.select(path, **query)]
 
 
-async def test_a_collection_comes_in_the_order_of_its_names_and_no_further_than_its_limit(
-    api_server: ApiServer,
-) -> None:
+async def test_a_collection_of_several_pages_is_read_whole(api_server: ApiServer) -> None:
+    wanted = [f"map-{number:03}" for number in range(102)]
+    for name in wanted:
+        api_server.put(config_map(name, {"of": "others" if name == wanted[0] else "ours"}))
+    assert await names(api_server, config_maps(api_server), labels="of=ours") == wanted[1:]
+
+
+async def test_a_collection_comes_in_the_order_of_its_names(api_server: ApiServer) -> None:
     for name in ("b", "a.b", "a", "a-b", "c"):
         api_server.put(config_map(name, {"of": "ours"}))
     where = config_maps(api_server)
     assert await names(api_server, where, labels="of=ours") == ["a", "a-b", "a.b", "b", "c"]
-    assert await names(api_server, where, labels="of=ours", limit=3) == ["a", "a-b", "a.b"]
     assert await names(api_server, where, labels="of=others") == []
 
 
@@ -92,11 +95,11 @@ async def test_list_items_of_a_built_in_kind_have_no_kind_field(
     api_server: ApiServer,
 ) -> None:
     api_server.put(config_map(labels={"of": "ours"}))
-    [found] = await api_server.api.select(config_maps(api_server), labels="of=ours")
+    found = await anext(api_server.api.select(config_maps(api_server), labels="of=ours"))
     assert ("kind" in found, "apiVersion" in found) == (False, False)
     api_server.put(gizmo())
     where = ObjectPath(GIZMO.api_version, "gizmos", api_server.namespace)
-    [other] = await api_server.api.select(where)
+    other = await anext(api_server.api.select(where))
     assert (other["kind"], other["apiVersion"]) == ("Gizmo", GIZMO.api_version)
 
 
@@ -149,7 +152,7 @@ async def test_label_selectors_are_read_alike(api_server: ApiServer) -> None:
 )
 async def test_an_invalid_label_selector_is_400(api_server: ApiServer, selector: str) -> None:
     api_server.put(config_map(labels={"tier": "1"}))
-    error = await rejection(api_server.api.select(config_maps(api_server), labels=selector))
+    error = await rejection(anext(api_server.api.select(config_maps(api_server), labels=selector)))
     assert (error.code, error.reason) == (400, "BadRequest")
 
 
@@ -174,13 +177,13 @@ async def test_field_selectors_are_read_alike(api_server: ApiServer) -> None:
     assert {each: await names(api_server, where, fields=each) for each in wanted} == wanted
 
 
-async def test_fields_and_labels_select_together_and_the_limit_counts_what_fits(
+async def test_fields_and_labels_select_together(
     api_server: ApiServer,
 ) -> None:
     for name in ("a", "b", "c"):
         api_server.put(pod(name, node=NOWHERE if name != "a" else None))
     where, on_node = ObjectPath("v1", "pods", api_server.namespace), f"spec.nodeName={NOWHERE}"
-    assert await names(api_server, where, fields=on_node, limit=1) == ["b"]
+    assert await names(api_server, where, fields=on_node) == ["b", "c"]
     assert await names(api_server, where, fields=on_node, labels="app in (a, c)") == ["c"]
 
 
@@ -215,12 +218,14 @@ async def test_an_unsupported_field_in_a_selector_is_400(
         if each is not None:
             api_server.put(each)
         of = api_server.api.select(where, fields="spec.colour=red")
-        assert await said(of) == (400, "BadRequest", words)
+        assert await said(anext(of)) == (400, "BadRequest", words)
 
 
 async def test_a_field_selector_without_an_operator_is_400(api_server: ApiServer) -> None:
     api_server.put(config_map())
-    error = await rejection(api_server.api.select(config_maps(api_server), fields="metadata.name"))
+    error = await rejection(
+        anext(api_server.api.select(config_maps(api_server), fields="metadata.name"))
+    )
     assert (error.code, error.reason) == (400, "BadRequest")
 
 

@@ -184,16 +184,16 @@ async def test_a_collection_is_asked_for_with_its_selectors(
 ) -> None:
     kmock[f"get {DEPLOYMENTS}"] << {"items": [{"kind": "Deployment"}]}
     collection = ObjectPath("apps/v1", "deployments", "shop")
-    found = await api.select(collection, labels="app=web", fields="x=y", limit=7)
+    found = [live async for live in api.select(collection, labels="app=web", fields="x=y")]
     assert found == [{"kind": "Deployment"}]
     [sent] = list(kmock)
-    assert sent.params == {"labelSelector": "app=web", "fieldSelector": "x=y", "limit": "7"}
+    assert sent.params == {"labelSelector": "app=web", "fieldSelector": "x=y", "limit": "100"}
     assert sent.headers["Impersonate-User"] == IMPERSONATED
 
 
 async def test_a_collection_without_objects_is_empty(kmock: RawHandler, api: KubernetesApi) -> None:
     kmock[f"get {DEPLOYMENTS}"] << {"items": None}
-    assert await api.select(ObjectPath("apps/v1", "deployments", "shop")) == []
+    assert await anext(api.select(ObjectPath("apps/v1", "deployments", "shop")), None) is None
 
 
 @pytest.mark.parametrize("dry_run", [True, False])

@@ -15,6 +15,7 @@ from countersign.evidence.diagnosis import causes
 from countersign.evidence.diagnosis.causes import REASONS_LIMIT, diagnose
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import ObjectReference, PlanStep
+from tests.support.fakes.api_server.selectors import fields_match
 from tests.support.for_each import for_each
 
 Json = dict[str, Any]
@@ -28,16 +29,12 @@ class Readings:
         self.asked: list[tuple[ObjectPath, str, str]] = []
         self.hangs = False
 
-    async def select(
-        self,
-        path: ObjectPath,
-        *,
-        labels: str = "",
-        fields: str = "",
-        limit: int = 500,
-    ) -> list[Json]:
-        found = await self._answer(path, labels, fields)
-        return cast("list[Json]", found)[:limit]
+    async def select(self, path: ObjectPath, *, labels: str = "", fields: str = ""):
+        for live in await self._answer(path, labels, fields):
+            if path.plural != "events" or fields_match(
+                fields, "events", {"type": "Warning"} | live, custom=False
+            ):
+                yield live
 
     async def get(self, path: ObjectPath) -> Json:
         return cast("Json", await self._answer(path, "", ""))
@@ -134,20 +131,31 @@ async def test_unready_pods_are_described_with_their_latest_warning() -> None:
     )
 
 
-async def test_a_diagnosis_takes_two_lists() -> None:
-    cluster = Readings(pods=[pod(f"web-{number}", "Err") for number in range(9)])
+@for_each(("count", "names"), [(2, ["web-0", "web-1"]), (9, [None])])
+async def test_the_api_server_selects_the_events_of_a_few_pods_by_name(count, names) -> None:
+    cluster = Readings(pods=[pod(f"web-{number}", "Err") for number in range(count)])
     await diagnosis_of(cluster)
-    assert cluster.asked == [
-        (ObjectPath("v1", "events", "shop"), "", "type=Warning"),
-        (ObjectPath("v1", "pods", "shop"), "app=web", ""),
+    of_pods = "type=Warning,involvedObject.kind=Pod"
+    assert [(labels, fields) for _, labels, fields in cluster.asked] == [
+        ("app=web", ""),
+        *(("", f"{of_pods},involvedObject.name={name}" if name else of_pods) for name in names),
+        ("", "type=Warning,involvedObject.kind!=Pod"),
     ]
+
+
+@for_each("count", [1, 9])
+async def test_the_cause_is_found_among_many_events(count: int) -> None:
+    others = [event(f"api-{number}", "Readiness probe failed") for number in range(1000)]
+    pods = [pod(f"web-{number}") for number in range(count)]
+    cluster = Readings(pods=pods, events=[*others, event("web-0", 'secret "tls" not found')])
+    assert 'secret "tls" not found' in await diagnosis_of(cluster)
 
 
 async def test_selectors_with_expressions_are_used() -> None:
     cluster = Readings()
     expression = {"key": "tier", "operator": "NotIn", "values": ["db"]}
     await diagnosis_of(cluster, live=workload(selector={"matchExpressions": [expression]}))
-    assert cluster.asked[1][1] == "tier notin (db)"
+    assert cluster.asked[0][1] == "tier notin (db)"
 
 
 @for_each("selector", [{}, {"matchLabels": {}}])
@@ -269,14 +277,14 @@ async def test_events_are_sorted_by_any_of_their_times() -> None:
 
 async def test_a_drain_names_the_pods_that_are_left() -> None:
     held = pod("web-1")
-    held["metadata"] |= {"deletionTimestamp": "T", "finalizers": ["a.b/c"]}
+    held["metadata"] |= {"deletionTimestamp": "2025-01-01T00:00:00Z", "finalizers": ["a.b/c"]}
     daemon, static = pod("log-1"), pod("etcd-1")
     daemon["metadata"]["ownerReferences"] = [{"kind": "DaemonSet", "controller": True}]
     static["metadata"]["annotations"] = {"kubernetes.io/config.mirror": "x"}
     cluster = Readings(pods=[held, daemon, static, pod("web-2")])
     drain = step("DrainNode", "Node", drainNode={"podSelector": "a=b"})
     assert await diagnosis_of(cluster, drain, {"kind": "Node", "metadata": {"name": "web"}}) == (
-        "shop/web-1 still exists: it has been terminating since T, held by finalizers a.b/c; "
+        "shop/web-1 still exists: it has been terminating since 2025-01-01T00:00:00Z, held by finalizers a.b/c; "
         "shop/web-2 still exists"
     )
     assert cluster.asked == [(ObjectPath("v1", "pods", None), "a=b", "spec.nodeName=web")]
@@ -336,7 +344,7 @@ async def test_lists_that_cannot_be_read_are_left_out() -> None:
     assert await diagnosis_of(Readings(pods=forbidden, events=[warning])) == "Failed: quota"
     with capture_logs() as logs:
         assert await diagnosis_of(Readings(pods=forbidden, events=forbidden)) == ""
-    assert [line["what"] for line in logs] == ["events", "pods"]
+    assert [line["what"] for line in logs] == ["pods", "events"]
 
 
 @for_each(

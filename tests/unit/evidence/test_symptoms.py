@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from countersign.cluster.pods import Pod
 from countersign.evidence.symptoms import describe_event, describe_pod, symptom
 from tests.support.for_each import for_each
 
@@ -109,8 +110,8 @@ CASES: dict[str, tuple[Json, str]] = {
         "container app: exit code 1",
     ),
     "a pod that is leaving": (
-        {"metadata": {"deletionTimestamp": "T"}},
-        "it has been terminating since T",
+        {"metadata": {"deletionTimestamp": "2025-01-01T00:00:00Z"}},
+        "it has been terminating since 2025-01-01T00:00:00Z",
     ),
     "an init container comes first": (
         pod(
@@ -142,11 +143,11 @@ CASES: dict[str, tuple[Json, str]] = {
     "a pod that is held": (
         {
             "metadata": {
-                "deletionTimestamp": "T",
+                "deletionTimestamp": "2025-01-01T00:00:00Z",
                 "finalizers": ["example.org/a", "example.org/b"],
             }
         },
-        "it has been terminating since T, held by finalizers example.org/a, example.org/b",
+        "it has been terminating since 2025-01-01T00:00:00Z, held by finalizers example.org/a, example.org/b",
     ),
     "a pod that nobody has looked at": ({}, ""),
     "a pod whose fields are of other types": (
@@ -159,7 +160,7 @@ CASES: dict[str, tuple[Json, str]] = {
 @for_each("what", CASES)
 def test_the_symptom_of_a_pod_is_derived_from_its_status(what: str) -> None:
     live, said = CASES[what]
-    assert symptom(live) == said
+    assert symptom(Pod.of(live)) == said
 
 
 def test_the_cause_from_the_scheduler_is_given_once_and_without_preemption() -> None:
@@ -173,7 +174,7 @@ def test_the_cause_from_the_scheduler_is_given_once_and_without_preemption() -> 
     }
     unscheduled = {"metadata": {"name": "web"}, "status": {"conditions": [condition]}}
     event = {"involvedObject": {"kind": "Pod", "name": "web"}, "message": message}
-    assert describe_pod(unscheduled, [event]) == f"Unschedulable: {cause}"
+    assert describe_pod(Pod.of(unscheduled), [event]) == f"Unschedulable: {cause}"
 
 
 def test_a_long_rejection_of_pods_starts_with_its_cause() -> None:

@@ -9,11 +9,11 @@ from datetime import datetime, timedelta
 from countersign.client.api import gather
 from countersign.client.permitted import PermittedReader
 from countersign.cluster.interface import JsonObject, ObjectPath
-from countersign.cluster.objects import listed, matches, number, part, strings
+from countersign.cluster.objects import listed, matches, number, part
+from countersign.cluster.pods import Pod, Problem
 from countersign.text.untrusted import ending, one_line
 
 _OURS = "app.kubernetes.io/name=countersign,app.kubernetes.io/component in (operator,server,relay)"
-_STARTING = ("ContainerCreating", "PodInitializing")
 _TIME_TO_START = timedelta(minutes=2)
 _DETAIL = 200
 """Characters of the kubelet's message. Its end is kept, because the cause comes last."""
@@ -54,17 +54,16 @@ async def read_workloads(
         return None
     now = reader.client.now()
     return tuple(
-        _workload(each, listed(pods, "items"), now) for each in listed(deployments, "items")
+        _workload(live, [*map(Pod.of, listed(pods, "items"))], now)
+        for live in listed(deployments, "items")
     )
 
 
-def _workload(
-    deployment: JsonObject, pods: Sequence[JsonObject], now: datetime
-) -> InstalledDeployment:
+def _workload(deployment: JsonObject, pods: Sequence[Pod], now: datetime) -> InstalledDeployment:
     status, selector = part(deployment, "status"), part(deployment, "spec", "selector")
-    own = [each for each in pods if matches(selector, strings(each, "metadata", "labels"))]
+    own = [pod for pod in pods if matches(selector, pod.labels)]
     failures = (
-        _described(each)
+        _described(Problem.of(each))
         for each in listed(status, "conditions")
         if (each.get("type"), each.get("status"))
         in (("ReplicaFailure", "True"), ("Progressing", "False"))
@@ -79,33 +78,25 @@ def _workload(
     )
 
 
-def _broken(pod: JsonObject, now: datetime) -> Iterator[BrokenPod]:
+def _broken(pod: Pod, now: datetime) -> Iterator[BrokenPod]:
     """The pod, unless it is ready, still starting, or has been replaced."""
-    metadata, status = part(pod, "metadata"), part(pod, "status")
-    conditions = {each.get("type"): each for each in listed(status, "conditions")}
-    ready = conditions.get("Ready", {})
-    has_ended = metadata.get("deletionTimestamp") or status.get("phase") in ("Succeeded", "Failed")
-    if has_ended or ready.get("status") == "True":
+    if pod.is_ready or not pod.is_active:
         return
-    name = str(metadata.get("name"))
-    for each in (*listed(status, "initContainerStatuses"), *listed(status, "containerStatuses")):
-        waiting, ended = part(each, "state", "waiting"), part(each, "state", "terminated")
-        if waiting.get("reason") == "CrashLoopBackOff" or number(ended, "exitCode"):
-            last = ended or part(each, "lastState", "terminated")
-            how = f": {last.get('reason')}, exit code {last.get('exitCode')}" if last else ""
-            yield BrokenPod(name, f"its container crashes{how}", crashed=True)
+    for container in pod.containers:
+        if container.waiting.reason == "CrashLoopBackOff" or container.has_failed:
+            last = container.last_exit
+            how = f": {last.reason}, exit code {last.code}" if last else ""
+            yield BrokenPod(pod.name, f"its container crashes{how}", crashed=True)
             return
-        if waiting.get("reason") not in (None, *_STARTING):
-            yield BrokenPod(name, _described(waiting))
+        if container.is_blocked:
+            yield BrokenPod(pod.name, _described(container.waiting))
             return
-    since = ready.get("lastTransitionTime") or metadata.get("creationTimestamp")
-    if since and now - datetime.fromisoformat(since) > _TIME_TO_START:
-        scheduled = conditions.get("PodScheduled", {})
-        is_pending = scheduled.get("status") == "False"
-        yield BrokenPod(name, _described(scheduled) if is_pending else "not ready for over 2m")
+    since = pod.readiness_changed or pod.created
+    if since and now - since > _TIME_TO_START:
+        reason = _described(pod.unscheduled) if pod.unscheduled else "not ready for over 2m"
+        yield BrokenPod(pod.name, reason)
 
 
-def _described(state: JsonObject) -> str:
-    """The reason and the message of a condition or a container's state."""
-    message = ending(one_line(str(state.get("message") or "")), _DETAIL).rstrip(".")
-    return f"{state.get('reason')}: {message}" if message else str(state.get("reason"))
+def _described(problem: Problem) -> str:
+    message = ending(one_line(problem.message), _DETAIL).rstrip(".")
+    return f"{problem.reason}: {message}" if message else problem.reason

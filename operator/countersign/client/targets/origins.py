@@ -13,9 +13,9 @@ from typing import Any, NamedTuple
 from countersign.api.approval_request import ApprovalRequest
 from countersign.client.api import Client, gather
 from countersign.client.targets import live_objects
-from countersign.cluster import pods
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
+from countersign.cluster.metadata import controller_of, name_of
 from countersign.cluster.objects import listed, part, strings
 from countersign.errors import ApiError
 from countersign.operations.impact.overwriting import GITOPS_MANAGERS
@@ -122,7 +122,7 @@ async def _get(client: Client, named: _Named) -> JsonObject | None:
 def _owner_of(live: JsonObject) -> _Named | None:
     """The object that applies or generates ``live``, according to its metadata."""
     metadata, labels = part(live, "metadata"), strings(live, "metadata", "labels")
-    controller = pods.controller_of(live) or {}
+    controller = controller_of(live) or {}
     if controller.get("kind") == "ApplicationSet":
         return _Named("ApplicationSet", metadata.get("namespace", ""), controller.get("name", ""))
     tracking = strings(metadata, "annotations").get("argocd.argoproj.io/tracking-id", "")
@@ -156,7 +156,7 @@ def _of_application(live: JsonObject) -> GitOpsOwner:
     sources = (dry,) if dry else release.sources[:_MAX_ITEMS]
     field = "spec.sources[{}]" if release.is_list else "spec.source"
     return GitOpsOwner(
-        name=str(_Named("Application", *pods.name_of(live))),
+        name=str(_Named("Application", *name_of(live))),
         sources=tuple(
             GitOpsSource(
                 repository=_url(each.get("repoURL")),

@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import AsyncIterator, Callable, Coroutine, Iterable
-from dataclasses import replace
 from difflib import get_close_matches
 from typing import Any
 
 from countersign.client.errors import NotFoundError
 from countersign.client.transport.gather import gather
 from countersign.cluster.connection import Call, Connection
+from countersign.cluster.connection import pages as connection_pages
 from countersign.cluster.interface import JsonObject, ObjectPath
+from countersign.cluster.objects import listed
 from countersign.errors import ApiError
 from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL, PLAYBOOK_PLURAL, PLURAL
 
@@ -24,17 +25,11 @@ async def pages(
     connection: Connection, call: Call, *, managed_fields: bool = False
 ) -> AsyncIterator[list[JsonObject]]:
     """The objects that a call lists, without ``managedFields`` unless they are asked for."""
-    query = _LIMIT + call.query
-    while True:
-        answer = await connection.request(replace(call, query=query))
-        items = list(answer.get("items") or [])
-        for each in items if not managed_fields else ():  # Saves a quarter of the memory.
-            each["metadata"].pop("managedFields", None)
+    async for page in connection_pages(connection, call):
+        items = listed(page, "items")
+        for item in items if not managed_fields else ():  # Saves a quarter of the memory.
+            item["metadata"].pop("managedFields", None)
         yield items
-        token = (answer.get("metadata") or {}).get("continue") or ""
-        if not token:
-            return
-        query = (*_LIMIT, *call.query, ("continue", token))
 
 
 async def newest(

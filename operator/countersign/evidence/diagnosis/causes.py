@@ -11,11 +11,12 @@ from collections.abc import Sequence
 
 import structlog
 
-from countersign.cluster import pods
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
+from countersign.cluster.metadata import Workload, name_of
 from countersign.cluster.objects import listed, part
-from countersign.cluster.pods import Workload
+from countersign.cluster.pods import Pod, list_pods
 from countersign.errors import ApiError, RejectedError
+from countersign.evidence.events import events_about, readable_events
 from countersign.evidence.reading import pods_of
 from countersign.evidence.symptoms import (
     describe_event,
@@ -33,7 +34,6 @@ log = structlog.get_logger()
 _MAX_REASONS = 3
 REASONS_LIMIT = 600
 """Characters, which the reasons share."""
-_PAGE_SIZE = 500
 _TIMEOUT = 10.0
 """Seconds."""
 _WITH_PODS = frozenset(
@@ -49,16 +49,14 @@ _JOB_FAILURES = (
 """Reasons of Events that repeat a Job's condition Failed, which its state already reports."""
 
 
-async def diagnose(
-    api: Api, step: PlanStep, live: JsonObject, only: Sequence[JsonObject] = ()
-) -> str:
+async def diagnose(api: Api, step: PlanStep, live: JsonObject, only: Sequence[Pod] = ()) -> str:
     """The reasons in one line, or an empty text. Never raises ``ApiError``.
 
     ``live`` is the object that was watched. ``only`` limits the diagnosis to some of its pods.
     """
     try:
         async with asyncio.timeout(_TIMEOUT):
-            reasons = await (_diagnose_pods(api, only) if only else _reasons(api, step, live))
+            reasons = await _reasons(api, step, live, only)
     except (ApiError, RejectedError, TimeoutError) as error:
         log.info("no diagnosis", error=str(error))
         return ""
@@ -67,7 +65,9 @@ async def diagnose(
     return "; ".join(shorten(each, limit) for each in reasons)
 
 
-async def _reasons(api: Api, step: PlanStep, live: JsonObject) -> list[str]:
+async def _reasons(api: Api, step: PlanStep, live: JsonObject, only: Sequence[Pod]) -> list[str]:
+    if only:
+        return (await _describe_pods(api, sorted(only, key=lambda pod: pod.name)))[:_MAX_REASONS]
     kind = str(live.get("kind") or step.target.kind)
     if step.is_deletion and not step.operation.removes_pod:
         return await _diagnose_deletion(api, step)
@@ -75,57 +75,44 @@ async def _reasons(api: Api, step: PlanStep, live: JsonObject) -> list[str]:
         search = step.operation.affected_pods(step.in_full, live).search
         return await _diagnose_drain(api, search) if search else []
     if kind == "Pod":
-        return await _diagnose_pod(api, live)
+        pod = await api.get(ObjectPath("v1", "pods", *name_of(live)))
+        return await _describe_pods(api, [Pod.of(pod)])
     return await _diagnose_workload(api, kind, live) if kind in _WITH_PODS else []
 
 
-async def _diagnose_pod(api: Api, live: JsonObject) -> list[str]:
-    namespace, name = pods.name_of(live)
-    warnings, pod = await asyncio.gather(
-        _warnings(api, namespace), api.get(ObjectPath("v1", "pods", namespace, name))
-    )
-    return _describe_pods([pod], warnings)
-
-
-async def _diagnose_pods(api: Api, found: Sequence[JsonObject]) -> list[str]:
-    warnings = await _warnings(api, pods.name_of(found[0])[0])
-    return _describe_pods(sorted(found, key=pods.name_of), warnings)[:_MAX_REASONS]
-
-
 async def _diagnose_workload(api: Api, kind: str, live: JsonObject) -> list[str]:
-    namespace, name = pods.name_of(live)
-    warnings, found = await asyncio.gather(
-        _warnings(api, namespace), readable_pods(api, kind, live)
-    )
-    unready = [
-        pod
-        for pod in found
-        if not pods.is_ready(pod) and part(pod, "status").get("phase") != "Succeeded"
-    ]
-    unready.sort(key=lambda pod: (not symptom(pod), pods.is_leaving(pod), pods.name_of(pod)))
-    reasons = _describe_pods(unready, warnings)
+    own_pods = await readable_pods(api, kind, live)
+    unready = [pod for pod in own_pods if not pod.is_ready and pod.phase != "Succeeded"]
+    unready.sort(key=lambda pod: (not symptom(pod), pod.is_leaving, pod.name))
+    reasons = await _describe_pods(api, unready)
     if len(reasons) > _MAX_REASONS:
         return [*reasons[:_MAX_REASONS], f"{len(reasons) - _MAX_REASONS} more"]
-    warnings = [event for event in warnings if event.get("reason") not in _JOB_FAILURES]
     # If pods cannot be created, the Events are about the workload or its ReplicaSet.
-    own = [describe_event(each) for each in warnings if is_about_workload(each, kind, name)]
-    return [*reasons, *own[:1]][:_MAX_REASONS]
+    namespace, name = name_of(live)
+    warnings = [
+        event
+        async for event in readable_events(api, namespace, "type=Warning,involvedObject.kind!=Pod")
+        if is_about_workload(event, kind, name) and event.get("reason") not in _JOB_FAILURES
+    ]
+    latest = [describe_event(max(warnings, key=last_seen))] if warnings else []
+    return [*reasons, *latest][:_MAX_REASONS]
 
 
-def _describe_pods(unready: list[JsonObject], warnings: list[JsonObject]) -> list[str]:
+async def _describe_pods(api: Api, unready: Sequence[Pod]) -> list[str]:
     """One reason for all pods that have the same problem."""
+    warnings = await events_about(api, unready, "type=Warning")
     names: dict[str, list[str]] = {}
     for pod in unready:
-        names.setdefault(describe_pod(pod, warnings), []).append(pods.name_of(pod)[1])
+        names.setdefault(describe_pod(pod, warnings[pod.name]), []).append(pod.name)
     return [
         f"pod {first} and {len(others)} more: {problem}" if others else f"pod {first}: {problem}"
         for problem, (first, *others) in names.items()
     ]
 
 
-async def readable_pods(api: Api, kind: str, live: JsonObject) -> list[JsonObject]:
+async def readable_pods(api: Api, kind: str, live: JsonObject) -> list[Pod]:
     """The pods of a workload; empty if they cannot be listed."""
-    namespace, name = pods.name_of(live)
+    namespace, name = name_of(live)
     try:
         return await pods_of(api, Workload(namespace, kind, name), live)
     except ApiError as error:
@@ -135,15 +122,13 @@ async def readable_pods(api: Api, kind: str, live: JsonObject) -> list[JsonObjec
 
 async def _diagnose_drain(api: Api, search: PodSearch) -> list[str]:
     """Name the pods that are still on the node."""
-    path = ObjectPath("v1", "pods", None)
     left = [
         pod
-        for pod in await _read(api, path, labels=search.labels, fields=search.fields)
-        if (pods.controller_of(pod) or {}).get("kind") != "DaemonSet" and not pods.is_static(pod)
+        for pod in await list_pods(api, None, labels=search.labels, fields=search.fields)
+        if not (pod.is_static or (pod.controller and pod.controller.kind == "DaemonSet"))
     ]
     reasons = [
-        f"{'/'.join(pods.name_of(pod))} still exists"
-        + (f": {symptom(pod)}" if pods.is_leaving(pod) else "")
+        f"{pod.key} still exists" + (f": {symptom(pod)}" if pod.is_leaving else "")
         for pod in left[:_MAX_REASONS]
     ]
     if len(left) > _MAX_REASONS:
@@ -169,21 +154,3 @@ async def _diagnose_deletion(api: Api, step: PlanStep) -> list[str]:
             if each.get("status") == "True"
         ]
     return reasons[:_MAX_REASONS]
-
-
-async def _warnings(api: Api, namespace: str) -> list[JsonObject]:
-    """The namespace's Warning Events, latest first."""
-    path = ObjectPath("v1", "events", namespace)
-    found = await _read(api, path, fields="type=Warning")
-    return sorted(found, key=last_seen, reverse=True)
-
-
-async def _read(
-    api: Api, path: ObjectPath, *, labels: str = "", fields: str = ""
-) -> list[JsonObject]:
-    """List objects; empty if that fails, so that the other list can still be used."""
-    try:
-        return await api.select(path, labels=labels, fields=fields, limit=_PAGE_SIZE)
-    except ApiError as error:
-        log.info("failed to read an object for the diagnosis", what=path.plural, error=str(error))
-        return []

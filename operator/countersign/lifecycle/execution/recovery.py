@@ -8,13 +8,14 @@ from datetime import timedelta
 
 from countersign.api.progress import Recovery
 from countersign.api.workloads import Baseline, WorkloadRecord
-from countersign.cluster.interface import JsonObject
-from countersign.cluster.pods import Workload, name_of
+from countersign.cluster.metadata import Workload
+from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.baseline import Snapshot, stay_up_time
-from countersign.evidence.changed_workloads import existing_workloads, is_created_since
+from countersign.evidence.changed_workloads import existing_workloads
 from countersign.evidence.forced_rollback import blocking_pods, deletion_of
 from countersign.evidence.history import with_snapshot
+from countersign.evidence.pod_state import is_created_since
 from countersign.evidence.recovery import (
     has_old_fault,
     is_no_worse,
@@ -149,7 +150,7 @@ class _Wait:
         journal.note_workloads(records.values())
         return record
 
-    async def _delete(self, pod: JsonObject) -> bool:
+    async def _delete(self, pod: Pod) -> bool:
         """Delete a stuck pod if the request has created it, and its plan includes that."""
         journal = self.execution.journal
         steps = (journal.plan.steps[index] for index in journal.progress.possibly_applied)
@@ -160,7 +161,7 @@ class _Wait:
             return False
         try:
             if await delete_stuck_pod(self.execution.cluster, journal, pod):
-                self.deleted.append(name_of(pod)[1])
+                self.deleted.append(pod.name)
         except (ApiError, RejectedError):
             return False
         return True

@@ -9,7 +9,7 @@
 from __future__ import annotations
 
 from countersign.api.progress import ExecutionProgress
-from countersign.cluster.pods import Workload
+from countersign.cluster.metadata import Workload
 from countersign.evidence.changed_workloads import (
     changed_workloads,
     existing_workloads,

@@ -197,7 +197,8 @@ class StepRunner:
         if has_outgrown(journal.plan, evicted):
             raise StaleError("The node now has more workloads than can be observed.")
         journal.plan = with_arrivals(journal.plan, evicted)
-        await evidence.add_baselines(journal.plan, journal.clock.now())
+        timeout = max(map(journal.request.verification.timeout_of, journal.plan.steps))
+        await evidence.add_baselines(journal.plan, journal.clock.now(), timeout)
         journal.note_workloads(evidence.records.values())
         return True
 

@@ -10,10 +10,10 @@ from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from dataclasses import replace
 
-from countersign.cluster import pods
-from countersign.cluster.interface import Cluster, JsonObject, ObjectPath
+from countersign.cluster.interface import Cluster, ObjectPath
+from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import part
-from countersign.cluster.pods import Workload
+from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, RejectedError
 from countersign.evidence.forced_rollback import blocking_pods
 from countersign.evidence.pod_state import is_starting
@@ -24,14 +24,14 @@ from countersign.lifecycle.execution.journal import Journal
 _INTERVAL_SECONDS = 2.0
 
 
-async def delete_stuck_pod(cluster: Cluster, journal: Journal, pod: JsonObject) -> bool:
+async def delete_stuck_pod(cluster: Cluster, journal: Journal, pod: Pod) -> bool:
     """Delete a pod as the executor service account. Raises ``ApiError`` and ``RejectedError``.
 
     Returns False if the pod has changed since it was read, because it may be ready by now.
     """
     account = replace(journal.request.service_account, operation="DeletePod", undone_operation=None)
-    preconditions = {key: pod["metadata"][key] for key in ("uid", "resourceVersion")}
-    path = ObjectPath("v1", "pods", *pods.name_of(pod))
+    preconditions = {"uid": pod.uid, "resourceVersion": pod.version}
+    path = ObjectPath("v1", "pods", pod.namespace, pod.name)
     try:
         await cluster.acting_as(account).delete(path, {"preconditions": preconditions})
     except ApiError as error:
@@ -55,12 +55,12 @@ async def replace_stuck_pods(
             with suppress(ApiError, RejectedError):
                 for pod in await _stuck_pods(cluster, journal, at):
                     if await may_write() and await delete_stuck_pod(cluster, journal, pod):
-                        deleted = (*_deleted(journal, at), pods.name_of(pod)[1])
+                        deleted = (*_deleted(journal, at), pod.name)
                         journal.note(StepRef(at), deleted_pods=deleted)
         await asyncio.sleep(_INTERVAL_SECONDS)
 
 
-async def _stuck_pods(cluster: Cluster, journal: Journal, index: int) -> list[JsonObject]:
+async def _stuck_pods(cluster: Cluster, journal: Journal, index: int) -> list[Pod]:
     """Return the approved pods that still block. A running one gets the time of its probes."""
     step, now = journal.plan.steps[index], journal.clock.now()
     if not (names := {*(step.replaces_stuck_pods or ())}.difference(_deleted(journal, index))):
@@ -73,8 +73,8 @@ async def _stuck_pods(cluster: Cluster, journal: Journal, index: int) -> list[Js
     return [
         pod
         for pod in blocking_pods(snapshot.live or {}, snapshot.pods)
-        if pods.name_of(pod)[1] in names
-        if part(pod, "status").get("phase") == "Pending" or not is_starting(pod, now)
+        if pod.name in names
+        if pod.phase == "Pending" or not is_starting(pod, now)
     ]
 
 

@@ -3,17 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from contextlib import suppress
 
-from countersign.cluster import pods
-from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.objects import selector_query
-from countersign.cluster.pods import Workload
+from countersign.cluster.interface import Api, ObjectPath
+from countersign.cluster.metadata import Workload, name_of
+from countersign.cluster.objects import has_condition
+from countersign.cluster.pods import Pod, shared_selector
 from countersign.errors import ApiError, is_transient
 from countersign.evidence.baseline import Snapshot
 from countersign.evidence.changed_workloads import changes_workload, workload_of
 from countersign.evidence.forced_rollback import gets_template, waits_for_ready_pods
-from countersign.evidence.pod_state import condition
 from countersign.evidence.reading import Evidence
 from countersign.lifecycle.planning.endpoints import affected_services
 from countersign.lifecycle.planning.plan_builder import PlanBuilder
@@ -84,33 +82,31 @@ def _workloads(step: PlanStep, found: FoundPods) -> Iterator[Affected]:
         yield from (entry for entry in using if entry.workload.kind in WORKLOADS)
 
 
-def _of_pods(affected: Iterable[JsonObject], how: How) -> Iterator[Affected]:
-    by_workload: dict[Workload, list[JsonObject]] = {}
+def _of_pods(affected: Iterable[Pod], how: How) -> Iterator[Affected]:
+    by_workload: dict[Workload, list[Pod]] = {}
     for pod in affected:
-        if (workload := pods.replacing_workload(pod)) is not None:
+        if (workload := pod.replacing_workload) is not None:
             by_workload.setdefault(workload, []).append(pod)
     for workload, own in sorted(by_workload.items()):
-        labels = selector_query({"matchLabels": pods.shared_labels(own)})
-        unready = (pod for pod in own if how == "Deletion" and not pods.is_ready(pod))
-        yield Affected(
-            name=workload.described,
-            how=how,
-            pod_labels=labels if len(labels) <= LABELS_LIMIT else "",
-            unready_pods=tuple(pods.name_of(pod)[1] for pod in unready),
-        )
+        unready = tuple(pod.name for pod in own if how == "Deletion" and not pod.is_ready)
+        yield Affected(name=workload.described, how=how, unready_pods=unready)
 
 
 async def _blocked_by_quota(api: Api, step: PlanStep) -> list[Affected]:
     """Return the Deployments that cannot create pods. The plan calls any other impact unknown."""
-    target, deployments = step.target, []
-    if target.kind in ("ResourceQuota", "LimitRange") and step.changes and not is_created(step):
-        with suppress(ApiError):
-            deployments = await api.select(ObjectPath("apps/v1", "deployments", target.namespace))
-    return [
-        Affected(name=f"Deployment {'/'.join(pods.name_of(live))}", how="Unblocking")
-        for live in deployments
-        if condition(live, "ReplicaFailure").get("status") == "True"
-    ]
+    target = step.target
+    if target.kind not in ("ResourceQuota", "LimitRange") or not step.changes or is_created(step):
+        return []
+    try:
+        return [
+            Affected(name=f"Deployment {'/'.join(name_of(live))}", how="Unblocking")
+            async for live in api.select(ObjectPath("apps/v1", "deployments", target.namespace))
+            if has_condition(live, "ReplicaFailure")
+        ]
+    except ApiError as error:
+        if is_transient(error):
+            raise
+        return []
 
 
 def _within_limit(plan: Plan, lists: Sequence[list[Affected]]) -> Iterator[PlanStep]:
@@ -132,13 +128,22 @@ def _within_limit(plan: Plan, lists: Sequence[list[Affected]]) -> Iterator[PlanS
 def _as_read(
     entry: Affected, step: PlanStep, draft: Draft, snapshots: Mapping[Workload, Snapshot]
 ) -> Affected:
-    """Complete an entry with what reading its workload has shown."""
+    """Return an entry with the pods that block its rollout, or with a way to find its pods.
+
+    If the workload cannot be read, its selector is unknown. The labels that its pods share then
+    take its place.
+    """
     snapshot = snapshots.get(entry.workload)
-    if snapshot is None or snapshot.live is None:
-        is_needed = entry.how == "Eviction" and not entry.unobserved
-        return entry.model_copy(update={"unobserved": "Unreadable"}) if is_needed else entry
-    stuck = _stuck_pods(step, draft, snapshot) if entry.how == "Spec" else entry.unready_pods
-    return entry.model_copy(update={"pod_labels": "", "unready_pods": stuck})
+    if snapshot is not None and snapshot.live is not None:
+        stuck = _stuck_pods(step, draft, snapshot) if entry.how == "Spec" else entry.unready_pods
+        return entry.model_copy(update={"unready_pods": stuck})
+    labels = shared_selector(snapshot.all_pods) if snapshot and snapshot.all_pods else ""
+    return entry.model_copy(
+        update={
+            "pod_labels": labels if len(labels) <= LABELS_LIMIT else "",
+            "unobserved": entry.unobserved or ("Unreadable" if entry.how == "Eviction" else None),
+        }
+    )
 
 
 def _stuck_pods(step: PlanStep, draft: Draft, snapshot: Snapshot) -> tuple[str, ...]:
@@ -148,8 +153,6 @@ def _stuck_pods(step: PlanStep, draft: Draft, snapshot: Snapshot) -> tuple[str, 
         return ()
     if not (step.changes_template or continued_rollout(kind, draft.changes, draft.live or {}).pods):
         return ()
-    by_name = {pods.name_of(pod)[1]: pod for pod in snapshot.pods if gets_template(pod, after)}
-    stuck = (
-        name for name, pod in by_name.items() if name in snapshot.faults or not pods.is_ready(pod)
-    )
+    failing = (pod for pod in snapshot.pods if pod.name in snapshot.faults or not pod.is_ready)
+    stuck = (pod.name for pod in failing if gets_template(pod, after))
     return tuple(sorted(stuck))[:MAX_LISTED]

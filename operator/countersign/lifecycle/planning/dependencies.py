@@ -9,9 +9,10 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Sequence
 
-from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
+from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import listed, part
+from countersign.cluster.pod_spec import references
 from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.model.affected_pods import USED_BY_PODS
 from countersign.operations.model.change import changes_template
@@ -71,7 +72,7 @@ def _is_part_of_repair(step: Drafted, later_step: Drafted) -> bool:
         return False
     target = later.target
     if target.namespace == draft.target.namespace and target.kind in USED_BY_PODS:
-        return target.name in pods.references(pod_spec_of(draft.after), target.kind)
+        return target.name in references(pod_spec_of(draft.after), target.kind)
     return target.key == draft.target.key and not all(
         change.field.startswith("metadata.") for change in later.changes
     )
@@ -94,15 +95,15 @@ def _waits(step: Drafted, later_step: Drafted) -> bool:
     kind = later.target.kind
     rolls_out = changes_template(draft.changes)
     is_missing = (rolls_out or draft.live is None) and later.live is None and kind in USED_BY_PODS
-    return is_missing and later.target.name in pods.references(pod_spec_of(draft.after), kind)
+    return is_missing and later.target.name in references(pod_spec_of(draft.after), kind)
 
 
 def _mounts(draft: Draft, claim: str) -> bool:
     """Whether a pod, or the pods of a workload, use a claim."""
     templates = listed(part(draft.live, "spec"), "volumeClaimTemplates")
-    prefixes = (f"{pods.name_of(each)[1]}-{draft.target.name}-" for each in templates)
+    prefixes = (f"{name_of(each)[1]}-{draft.target.name}-" for each in templates)
     is_own = any(re.fullmatch(f"{re.escape(each)}[0-9]+", claim) for each in prefixes)
-    return is_own or claim in pods.references(pod_spec_of(draft.live), _CLAIM)
+    return is_own or claim in references(pod_spec_of(draft.live), _CLAIM)
 
 
 def pod_spec_of(live: JsonObject | None) -> JsonObject:

@@ -8,6 +8,7 @@ from dataclasses import replace
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.kinds import Resource, built_in
+from countersign.cluster.metadata import name_of
 from countersign.cluster.server_warnings import collected_warnings
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.lifecycle.api_errors import explanation
@@ -69,13 +70,13 @@ async def _resolve(
             yield target
             return
         where = ObjectPath(resource.api_version, resource.plural, target.namespace)
-        found = await api.select(where, labels=target.selector, limit=MAX_STEPS + 1)
+        names = [name_of(live)[1] async for live in api.select(where, labels=target.selector)]
     except (ApiError, RejectedError) as error:
         raise explained(request, operation.on(target), error) from error
-    if not found:
+    if not names:
         message = f"There is no {target.described}. Check the labels and the namespace."
         raise RejectedError("TargetNotFound", message)
-    for name in sorted(live["metadata"]["name"] for live in found):
+    for name in sorted(names):
         _check_not_protected(resource, name)
         yield target.model_copy(update={"name": name, "selector": None})
 

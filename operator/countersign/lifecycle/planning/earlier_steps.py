@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from countersign.cluster import pods
+from countersign.cluster.metadata import Workload
+from countersign.cluster.pods import Pod
 from countersign.evidence.pod_state import exits
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.operations.bases.patch_operation import DRY_RUN
@@ -50,12 +51,12 @@ def check_draft(earlier: Sequence[Drafted], operation: Operation, draft: Draft) 
     if draft.target.kind != "Pod" or draft.live is None:
         return
     targets = (step[1].target for step in earlier if replaced_pods(*step))
-    replaced = {pods.Workload(t.namespace or "", t.kind, t.name) for t in targets}
-    workload = pods.workload_of(draft.live)
+    replaced = {Workload(t.namespace or "", t.kind, t.name) for t in targets}
+    pod = Pod.of(draft.live)
     # Runbooks delete the broken pod of a StatefulSet after a repair, because Kubernetes does not.
-    is_broken = not pods.is_ready(draft.live) or bool(exits(draft.live))
-    is_stuck = workload is not None and workload.kind == "StatefulSet" and is_broken
-    if workload in replaced and not (is_stuck and operation.is_deletion):
+    is_broken = not pod.is_ready or bool(exits(pod))
+    is_stuck = pod.workload is not None and pod.workload.kind == "StatefulSet" and is_broken
+    if pod.workload in replaced and not (is_stuck and operation.is_deletion):
         raise unplannable("an earlier step replaces or removes the pod")
 
 

@@ -4,20 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 
-from countersign.cluster import pods
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
+from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import part, selects
+from countersign.cluster.pods import Pod, selected_pods
 from countersign.errors import ApiError, is_transient
-from countersign.evidence.reading import selected_pods
 from countersign.evidence.services import (
     has_selector,
-    probed_ports,
     reaches,
     serving_pods,
     target_ports,
     undeclared_ports,
 )
-from countersign.operations.model.affected_pods import runs, workload_name
 from countersign.operations.model.change import keys_of, touches
 from countersign.operations.model.operation import Draft
 from countersign.operations.model.workloads import MAX_LISTED, Affected, Endpoints
@@ -51,10 +49,10 @@ def _changes_routing(draft: Draft) -> bool:
 
 async def _endpoints(api: Api, drafts: Sequence[Draft], index: int) -> Endpoints:
     live, after = drafts[index].live or {}, drafts[index].after or {}
-    old_pods = new_pods = list(filter(runs, await selected_pods(api, live)))
+    old_pods = new_pods = [pod for pod in await selected_pods(api, live) if pod.is_active]
     if part(live, "spec", "selector") != part(after, "spec", "selector"):
-        new_pods = list(filter(runs, await selected_pods(api, after)))
-    staying = [pod for pod in new_pods if selects(live, pods.labels_of(pod))]
+        new_pods = [pod for pod in await selected_pods(api, after) if pod.is_active]
+    staying = [pod for pod in new_pods if selects(live, pod.labels)]
     required = sorted({*_required_ports(live, after, staying)})
     before = len(serving_pods(live, old_pods, required)) if has_selector(live) else None
     if not has_selector(after):
@@ -77,16 +75,14 @@ async def _endpoints(api: Api, drafts: Sequence[Draft], index: int) -> Endpoints
     )
 
 
-def _required_ports(
-    live: JsonObject, after: JsonObject, staying: Sequence[JsonObject]
-) -> Iterator[str]:
+def _required_ports(live: JsonObject, after: JsonObject, staying: Sequence[Pod]) -> Iterator[str]:
     """Yield the old and new targets of changed ports that a pod has to declare in order to count.
 
     Kubernetes requires that of a name. A number is held to it only if a probe shows that the pods
     listen on the other one of the two.
     """
     old, new = target_ports(live), target_ports(after)
-    probed = set[str]().union(*(probed_ports(pod) for pod in staying if pods.is_ready(pod)))
+    probed = set[str]().union(*(pod.spec.probed_ports for pod in staying if pod.is_ready))
     for targets in (
         {old[port], new[port]} for port in old if new.get(port, old[port]) != old[port]
     ):
@@ -107,7 +103,7 @@ def _steps_on_pods(drafts: Sequence[Draft], index: int, required: Collection[str
         if draft.target.key == own.target.key:
             is_related = at > index and _changes_routing(draft)
         else:
-            is_related = any(reaches(own.after or {}, pod, required) for pod in templates)
+            is_related = any(reaches(own.after or {}, Pod.of(t), required) for t in templates)
         if is_related and (
             is_pod or any(keys_of(c.field)[:1] != ("metadata",) for c in draft.changes)
         ):
@@ -116,16 +112,16 @@ def _steps_on_pods(drafts: Sequence[Draft], index: int, required: Collection[str
 
 async def _abandoned_services(api: Api, view: Api, draft: Draft) -> list[Affected]:
     """Return the Services that lose all their pods because of new labels or port names."""
-    old, new = (part(version, "spec", "template") for version in (draft.live, draft.after))
+    old, new = (Pod.of(part(v, "spec", "template")) for v in (draft.live, draft.after))
     lost = (keys_of(change.field) for change in draft.changes if change.before is not None)
     if not any("template" in keys and {"labels", "ports"} & {*keys} for keys in lost):
         return []
     abandoned = []
-    for service in await view.select(ObjectPath("v1", "services", draft.target.namespace)):
+    async for service in view.select(ObjectPath("v1", "services", draft.target.namespace)):
         if reaches(service, old) and not reaches(service, new):
             serving = serving_pods(service, await selected_pods(api, service))
-            if {*map(workload_name, serving)} == {draft.target.described}:
-                name = f"Service {'/'.join(pods.name_of(service))}"
+            if {pod.workload_name for pod in serving} == {draft.target.described}:
+                name = f"Service {'/'.join(name_of(service))}"
                 endpoints = Endpoints(before=len(serving), after=0)
                 abandoned.append(Affected(name=name, how="Traffic", endpoints=endpoints))
     return abandoned

@@ -7,8 +7,8 @@ digest see the object that is acted on.
 from __future__ import annotations
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.objects import listed, number, part, selector_query
+from countersign.cluster.interface import Api
+from countersign.cluster.pods import Pod, selected_pods
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.lifecycle.api_errors import explanation
 from countersign.operations.bases.stamp import path_of
@@ -73,38 +73,19 @@ async def _exists(target: Target, api: Api) -> bool:
 
 async def _pod_of(target: Target, api: Api) -> Target:
     """The best running pod among those that the target's selector matches."""
-    selector = part(await api.get(await path_of(api, target)), "spec", "selector")
-    labels = selector_query({"matchLabels": selector} if target.kind == "Service" else selector)
-    pods = ObjectPath("v1", "pods", target.namespace)
-    selected = await api.select(pods, labels=labels) if labels else []
-    running = [
-        each
-        for each in selected
-        if part(each, "status").get("phase") == "Running"
-        and "deletionTimestamp" not in each["metadata"]
-    ]
+    selected = await selected_pods(api, await api.get(await path_of(api, target)), target.kind)
+    running = [pod for pod in selected if pod.phase == "Running" and not pod.is_leaving]
     if not running:
         raise RejectedError(
             "TargetNotFound",
             f"{target.described} has no running pod. Propose the command again when it has one.",
         )
-    name = min(running, key=_preference)["metadata"]["name"]
+    name = min(running, key=_preference).name
     return Target(kind="Pod", name=name, namespace=target.namespace)
 
 
-def _preference(pod: JsonObject) -> tuple[bool, str, int, str, str]:
+def _preference(pod: Pod) -> tuple[bool, str, int, str, str]:
     """Sorts pods as kubectl does: ready, ready for longest, fewest restarts, oldest."""
-    status, metadata = part(pod, "status"), pod["metadata"]
-    ready_since = [
-        str(each.get("lastTransitionTime") or "")
-        for each in listed(status, "conditions")
-        if each.get("type") == "Ready" and each.get("status") == "True"
-    ]
-    restarts = (number(each, "restartCount") for each in listed(status, "containerStatuses"))
-    return (
-        not ready_since,
-        min(ready_since, default=""),
-        max(restarts, default=0),
-        metadata.get("creationTimestamp", ""),
-        metadata["name"],
-    )
+    ready_since = pod.readiness_changed if pod.is_ready else None
+    restarts = max((c.restarts for c in pod.containers if not c.is_init), default=0)
+    return not pod.is_ready, str(ready_since or ""), restarts, str(pod.created or ""), pod.name

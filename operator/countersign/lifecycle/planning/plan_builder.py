@@ -6,8 +6,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.cluster import pods
 from countersign.cluster.interface import Api
+from countersign.cluster.metadata import owner_of
+from countersign.cluster.pods import Pod
 from countersign.errors import RejectedError
 from countersign.lifecycle.planning.dependencies import (
     Drafted,
@@ -245,6 +246,6 @@ def _workload(operation: Operation, draft: Draft) -> str | None:
     live = draft.live
     if not (operation.is_deletion and draft.changes and live):
         return None
-    owner = pods.workload_of(live) if draft.target.kind == "Pod" else None
-    is_replaced = owner is not None and owner.kind in POD_CONTROLLERS and not pods.has_ended(live)
+    owner = owner_of(live) if draft.target.kind == "Pod" else None
+    is_replaced = owner is not None and owner.kind in POD_CONTROLLERS and not Pod.of(live).has_ended
     return owner.described if owner and is_replaced else None

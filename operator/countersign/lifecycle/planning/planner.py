@@ -48,7 +48,7 @@ from countersign.schema.notices import Notice
 from countersign.text.untrusted import clip, clip_before, code_point
 
 _MAX_MEASUREMENTS = 4
-"""Measuring a blast radius loads all pods of a namespace. Without a limit, any requester could make
+"""Measuring a blast radius reads all pods of a namespace. Without a limit, any requester could make
 the operator run out of memory."""
 _RISK_IS_CURRENT = timedelta(minutes=1)
 """How long after planning the risk is not assessed again, which takes several requests."""
@@ -267,7 +267,7 @@ class Planner:
         """Look up what the assessment needs in addition to the measured impact."""
         accounts = filter(None, {account_of_new_code(*drafted) for drafted in builder.assessed})
         writers = [sa for sa in accounts if self._is_writer and await self._is_writer(sa)]
-        return Assessor(impact.radius, impact.using, writers)
+        return Assessor(impact.radius, impact.using, writers, impact.has_all_pods)
 
 
 def _with_owner_steps(

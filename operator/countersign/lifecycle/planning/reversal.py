@@ -7,12 +7,14 @@ and it runs only if they restore what the request has changed, and nothing else.
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable
+from datetime import datetime
 
-from countersign.cluster import pods
-from countersign.cluster.interface import FIELD_MANAGER, Api, JsonObject, ObjectPath
+from countersign.cluster.interface import FIELD_MANAGER, Api, JsonObject
 from countersign.cluster.objects import listed, part
+from countersign.cluster.pods import Pod, list_pods
 from countersign.errors import ApiError, RejectedError, StaleError, is_transient
 from countersign.evidence.drift import drift
+from countersign.evidence.pod_state import is_created_since
 from countersign.operations.bases.stamp import is_stamped
 from countersign.operations.impact.data_loss import with_data_loss
 from countersign.operations.model.affected_pods import USED_BY_PODS
@@ -113,23 +115,21 @@ async def _new_user(api: Api, plan: Plan, step: PlanStep, live: JsonObject) -> s
     target = step.target
     if target.kind not in USED_BY_PODS or target.api_version != "v1":
         return None
+    planned = {other.workload or other.described for other in plan.steps if other.changes}
+    created = datetime.fromisoformat(live["metadata"]["creationTimestamp"])
+
+    def is_new_user(pod: Pod) -> bool:
+        is_new = pod.is_active and is_created_since(pod, created)
+        is_outside = pod.workload_name not in planned
+        return is_new and is_outside and target.name in pod.spec.references(target.kind)
+
     try:
-        candidates = await api.select(ObjectPath("v1", "pods", target.namespace))
+        users = await list_pods(api, target.namespace, keep=is_new_user)
     except ApiError as error:
         if is_transient(error):
             raise
         return None
-    planned = {other.workload or other.described for other in plan.steps if other.changes}
-    created = str(live["metadata"].get("creationTimestamp"))
-    for pod in candidates:
-        is_new = str(pod["metadata"].get("creationTimestamp")) >= created
-        is_running = not (pods.is_leaving(pod) or pods.has_ended(pod))
-        owner = pods.workload_of(pod)
-        name = owner.described if owner else f"Pod {'/'.join(pods.name_of(pod))}"
-        is_user = target.name in pods.references(part(pod, "spec"), target.kind)
-        if is_new and is_running and is_user and name not in planned:
-            return name
-    return None
+    return users[0].workload_name if users else None
 
 
 def _set_by_others(live: JsonObject) -> str | None:

@@ -7,10 +7,10 @@ from dataclasses import dataclass, field, replace
 from http import HTTPStatus
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.cluster import pods
 from countersign.cluster.interface import Api, Cluster, ObjectPath
+from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import part
-from countersign.cluster.pods import Workload
+from countersign.cluster.pod_spec import references
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.forced_rollback import waits_for_ready_pods
 from countersign.lifecycle.planning.dependencies import Drafted, pod_spec_of
@@ -212,7 +212,7 @@ def _changed_configuration(earlier: Sequence[Drafted], draft: Draft) -> list[int
     If the workload had no pods at that time, it has none when the ConfigMap is restored.
     """
     first = next(iter(changing(earlier, draft)), draft)
-    used = pods.references(pod_spec_of(first.live), "ConfigMap")
+    used = references(pod_spec_of(first.live), "ConfigMap")
     indexes = []
     for index, (operation, other) in enumerate(earlier):
         is_used = other.target.name in used and other.target.namespace == draft.target.namespace

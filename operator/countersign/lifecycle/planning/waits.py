@@ -148,7 +148,7 @@ class WaitPlanner:
         resource = await self._api.resource(target.kind, target.api_version)
         target = as_named(target, resource)
         try:
-            await matching(self._api, target)
+            await anext(matching(self._api, target), None)
         except ApiError as error:
             if is_transient(error):
                 raise

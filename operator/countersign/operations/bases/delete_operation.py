@@ -13,7 +13,7 @@ from typing import ClassVar
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import part
-from countersign.cluster.pods import controller_of, has_empty_dir, is_static
+from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.stamp import path_of, reference
@@ -222,26 +222,27 @@ class PodOperation(DeleteOperation):
 
 def pod_change(live: JsonObject) -> Change:
     """The pod's state, and whether it will be replaced."""
-    phase = clip(str(part(live, "status").get("phase") or "Pending"), 32)
-    has_data, owner = has_empty_dir(live), controller_of(live) or {}
+    pod = Pod.of(live)
+    phase, has_data = clip(pod.phase or "Pending", 32), pod.spec.has_empty_dir
     lost = "; its emptyDir data is lost" if has_data else ""
-    words = f"{phase}, {_replacement(live)}{lost}"
-    signed = (phase, is_static(live), owner.get("kind"), owner.get("name"), has_data)
+    words = f"{phase}, {_replacement(pod)}{lost}"
+    owner = (pod.controller.kind, pod.controller.name) if pod.controller else (None, None)
+    signed = (phase, pod.is_static, *owner, has_data)
     return Change(field="pod", before=clip(words, VALUE_LIMIT), signed=signed)
 
 
-def _replacement(live: JsonObject) -> str:
-    if is_static(live):
+def _replacement(pod: Pod) -> str:
+    if pod.is_static:
         return "static pod of its node: only its mirror image goes, and the node makes it again"
-    owner = controller_of(live)
-    if owner is None:
+    if pod.controller is None:
         return "no controller: it does not come back"
-    name = clip(f"{owner.get('kind')} {owner.get('name')}", 253)
-    if owner.get("kind") == "Job":
+    name = clip(f"{pod.controller.kind} {pod.controller.name}", 253)
+    if pod.controller.kind == "Job":
         return f"of {name}, which decides whether a new one is made"
     return f"of {name}: a new one is made"
 
 
 def not_replaced(live: JsonObject) -> str:
     """A warning for the summary if no controller replaces the pod."""
-    return "" if controller_of(live) or is_static(live) else " (no controller recreates it)"
+    pod = Pod.of(live)
+    return "" if pod.controller or pod.is_static else " (no controller recreates it)"

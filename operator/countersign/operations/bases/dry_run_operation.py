@@ -16,9 +16,9 @@ from abc import abstractmethod
 from collections.abc import Sequence
 from typing import ClassVar
 
-from countersign.cluster import pods
 from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
 from countersign.cluster.kinds import built_in
+from countersign.cluster.metadata import name_of
 from countersign.errors import ApiError, RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.dry_run_changes import (
@@ -132,9 +132,9 @@ class DryRunOperation(Operation):
         elif kind == "Job" and touches(changes, "spec.suspend", "spec.parallelism"):
             found = AffectedPods(disruption=affected.deleted(kind, live))
         elif kind == "Node" and any("NoExecute" in (each.after or "") for each in changes):
-            found = affected.on_node(live, affected.runs)
+            found = affected.on_node(live, lambda pod: pod.is_active)
         elif kind == "Service" and touches(changes, "spec"):
-            found = AffectedPods(services=("/".join(pods.name_of(live)),))
+            found = AffectedPods(services=("/".join(name_of(live)),))
         else:
             found = affected.that_use(self.one, changes)
         return found

@@ -8,13 +8,13 @@ from dataclasses import replace
 from http import HTTPStatus
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
+from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import matches, number, part
-from countersign.cluster.pods import is_leaving, labels_of, name_of
+from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, RejectedError
 from countersign.operations.model.outcome import Progress
 from countersign.text.untrusted import clip
 
-_BUDGETS_READ = 200
 _BUDGETS_NAMED = 3
 _CONCURRENT_EVICTIONS = 8
 _DRY_RUN_EVICTIONS = 16
@@ -56,16 +56,15 @@ def is_terminating(error: ApiError | RejectedError) -> bool:
     return isinstance(error, ApiError) and "because it is being terminated" in str(error)
 
 
-async def with_budgets(api: Api, error: ApiError, pod: JsonObject) -> ApiError:
+async def with_budgets(api: Api, error: ApiError, pod: Pod) -> ApiError:
     """Add the names of the budgets that prevent an eviction to a 429; return other errors as is."""
     if error.code != HTTPStatus.TOO_MANY_REQUESTS:
         return error
-    namespace, name = name_of(pod)
-    names = exhausted(await budgets(api, namespace), pod)
+    names = exhausted(await budgets(api, pod.namespace), pod)
     if not names:
         return error
     return ApiError(
-        f"Pod {namespace}/{name} is blocked by {names}: {clip(str(error), 300)}",
+        f"Pod {pod.key} is blocked by {names}: {clip(str(error), 300)}",
         code=error.code,
         reason=error.reason,
         retry_after=error.retry_after,
@@ -76,14 +75,14 @@ async def budgets(api: Api, namespace: str) -> list[JsonObject]:
     """List the budgets of a namespace; empty if they cannot be read, as they only add details."""
     path = ObjectPath("policy/v1", "poddisruptionbudgets", namespace)
     try:
-        return await api.select(path, limit=_BUDGETS_READ)
+        return [budget async for budget in api.select(path)]
     except ApiError:
         return []
 
 
-def exhausted(found: Iterable[JsonObject], pod: JsonObject) -> str:
+def exhausted(found: Iterable[JsonObject], pod: Pod) -> str:
     """The names of the budgets that select this pod and allow no disruption; may be empty."""
-    labels, namespace = labels_of(pod), name_of(pod)[0]
+    labels, namespace = pod.labels, pod.namespace
     names = [
         f"PodDisruptionBudget {namespace}/{clip(name_of(each)[1], 253)} (0 disruptions allowed)"
         for each in found
@@ -94,16 +93,16 @@ def exhausted(found: Iterable[JsonObject], pod: JsonObject) -> str:
     return ", ".join(names[:_BUDGETS_NAMED]) + more
 
 
-async def dry_run_evictions(api: Api, pods: Iterable[JsonObject]) -> set[str]:
+async def dry_run_evictions(api: Api, pods: Iterable[Pod]) -> set[str]:
     """Check that the account may evict pods, with a dry run for one pod of each namespace.
 
     A disruption budget that prevents an eviction now may allow it later. Returns the namespaces
     that are being deleted.
     """
-    first: dict[str, JsonObject] = {}
+    first: dict[str, Pod] = {}
     terminating = set()
     for pod in pods:
-        first.setdefault(name_of(pod)[0], pod)
+        first.setdefault(pod.namespace, pod)
     for namespace, pod in sorted(first.items())[:_DRY_RUN_EVICTIONS]:
         try:
             await _evict(api, pod, None, dry_run=True)
@@ -115,11 +114,11 @@ async def dry_run_evictions(api: Api, pods: Iterable[JsonObject]) -> set[str]:
     return terminating
 
 
-async def evict_all(api: Api, pods: list[JsonObject], grace: int | None) -> Progress:
+async def evict_all(api: Api, pods: list[Pod], grace: int | None) -> Progress:
     """Evict all pods that are not being deleted. Raises ``ApiError`` if that is forbidden."""
     slots = asyncio.Semaphore(_CONCURRENT_EVICTIONS)
 
-    async def try_to_evict(pod: JsonObject) -> ApiError | RejectedError | None:
+    async def try_to_evict(pod: Pod) -> ApiError | RejectedError | None:
         async with slots:
             try:
                 await _evict(api, pod, grace)
@@ -129,11 +128,11 @@ async def evict_all(api: Api, pods: list[JsonObject], grace: int | None) -> Prog
 
     if not pods:
         return Progress("done", "no pods remain to be evicted")
-    staying = [pod for pod in pods if not is_leaving(pod)]
+    staying = [pod for pod in pods if not pod.is_leaving]
     if not staying:
         # Like kubectl, do not wait for pods that keep a namespace from being deleted.
         terminating = await dry_run_evictions(api, pods)
-        if terminating.issuperset(name_of(pod)[0] for pod in pods):
+        if terminating.issuperset(pod.namespace for pod in pods):
             return Progress("done", "the pods that are left belong to namespaces being deleted")
     errors = await asyncio.gather(*map(try_to_evict, staying))
     held = [
@@ -149,12 +148,11 @@ async def evict_all(api: Api, pods: list[JsonObject], grace: int | None) -> Prog
     return Progress("underway", left + reasons, held=bool(held))
 
 
-async def _evict(api: Api, pod: JsonObject, grace: int | None, *, dry_run: bool = False) -> None:
-    namespace, name = name_of(pod)
-    options: JsonObject = {"preconditions": {"uid": pod["metadata"]["uid"]}}
+async def _evict(api: Api, pod: Pod, grace: int | None, *, dry_run: bool = False) -> None:
+    options: JsonObject = {"preconditions": {"uid": pod.uid}}
     if grace is not None:
         options["gracePeriodSeconds"] = grace
-    path = ObjectPath("v1", "pods", namespace, name)
+    path = ObjectPath("v1", "pods", pod.namespace, pod.name)
     await evict(api, path, options, dry_run=dry_run)
 
 
@@ -163,15 +161,14 @@ def _is_gone(error: ApiError | RejectedError) -> bool:
     return isinstance(error, ApiError) and (error.not_found or error.conflict)
 
 
-async def _reasons(api: Api, held: list[tuple[JsonObject, ApiError | RejectedError]]) -> str:
+async def _reasons(api: Api, held: list[tuple[Pod, ApiError | RejectedError]]) -> str:
     """Explain why the first of these pods could not be evicted."""
     reasons, known = [], {}
     for pod, error in held[:_REASONS_SHOWN]:
-        namespace, name = name_of(pod)
-        if namespace not in known:
-            known[namespace] = await budgets(api, namespace)
-        reason = exhausted(known[namespace], pod) or clip(str(error), _MESSAGE_LIMIT)
-        reasons.append(f"{namespace}/{name} is blocked by {reason}")
+        if pod.namespace not in known:
+            known[pod.namespace] = await budgets(api, pod.namespace)
+        reason = exhausted(known[pod.namespace], pod) or clip(str(error), _MESSAGE_LIMIT)
+        reasons.append(f"{pod.key} is blocked by {reason}")
     if len(held) > _REASONS_SHOWN:
         reasons.append(f"{len(held) - _REASONS_SHOWN} more are blocked")
     return "".join(f"; {each}" for each in reasons)

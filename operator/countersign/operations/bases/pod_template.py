@@ -9,8 +9,8 @@ from typing import Annotated
 from pydantic import Field
 
 from countersign.cluster.interface import JsonObject
+from countersign.cluster.metadata import controller_of
 from countersign.cluster.objects import part
-from countersign.cluster.pods import controller_of
 from countersign.errors import RejectedError
 from countersign.operations.bases.patch_operation import PatchOperation
 from countersign.operations.model.operation import Operation

@@ -7,7 +7,6 @@ from contextlib import AbstractAsyncContextManager, suppress
 from dataclasses import dataclass, replace
 from typing import Any, cast
 
-from countersign.cluster import pods
 from countersign.cluster.interface import (
     Api,
     CommandResult,
@@ -18,6 +17,7 @@ from countersign.cluster.interface import (
     ServiceAccount,
 )
 from countersign.cluster.kinds import Resource, built_in
+from countersign.cluster.metadata import controller_of, labels_of
 from countersign.cluster.objects import matches, parse_selector, part, strings
 from countersign.errors import ApiError, RejectedError
 from countersign.operations.bases.stamp import STAMP
@@ -115,21 +115,24 @@ class Simulation:
         return self._as_left(path, self._read[path])
 
     async def select(
-        self, path: ObjectPath, *, labels: str = "", fields: str = "", limit: int = 500
-    ) -> list[JsonObject]:
+        self, path: ObjectPath, *, labels: str = "", fields: str = ""
+    ) -> AsyncIterator[JsonObject]:
         """The objects that match after the earlier steps, without those that cannot be used."""
-        stored = await self._api.select(path, labels=labels, fields=fields, limit=limit)
-        objects = {_path_in(path, live): live for live in stored}
+        changed: dict[ObjectPath, JsonObject] = {}
+        async for stored in self._api.select(path, labels=labels, fields=fields):
+            if (own := _path_in(path, stored)) in self._earlier:
+                changed[own] = stored
+            else:
+                yield stored
         for own, earlier in self._earlier.items():
             is_same_kind = (own.api_version, own.plural) == (path.api_version, path.plural)
             if not is_same_kind or path.namespace not in (None, own.namespace):
                 continue
-            live = objects.pop(own, None)
+            live = changed.get(own)
             if earlier.changed is None or earlier.unpredictable or (fields and live is None):
                 continue
-            if matches(parse_selector(labels), pods.labels_of(earlier.changed)):
-                objects[own] = self._as_left(own, live) if live else earlier.changed
-        return list(objects.values())
+            if matches(parse_selector(labels), labels_of(earlier.changed)):
+                yield self._as_left(own, live) if live else earlier.changed
 
     async def patch(
         self,
@@ -264,7 +267,7 @@ class Simulation:
 
     def _record_deletion(self, path: ObjectPath) -> None:
         """A controller may create another object with the same name, as a StatefulSet does."""
-        is_owned = pods.controller_of(self._read.get(path, {})) is not None
+        is_owned = controller_of(self._read.get(path, {})) is not None
         why = "an earlier step deletes the object" if is_owned else ""
         self._deleted[path] = self._as_left(path, self._read.get(path, {}))
         self._current[path] = _Simulated(self._read.get(path), None, why)

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from countersign.cluster import pods
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
+from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import int_or_percent, number, part, strings
 from countersign.errors import ApiError
 from countersign.operations.model.affected_pods import Disruption
@@ -14,7 +14,7 @@ from countersign.operations.objects.argo_rollout import API_VERSION, ArgoRollout
 
 def replaced(rollout: ArgoRollout, count: int) -> Disruption:
     """``count`` pods are replaced by those of another revision."""
-    namespace, name = pods.name_of(rollout.live)
+    namespace, name = name_of(rollout.live)
     labels = strings(rollout.live, "spec", "selector", "matchLabels")
     labels = {**labels, **strings(rollout.live, "spec", "template", "metadata", "labels")}
     return Disruption(f"Rollout {namespace}/{name}", namespace, labels, pods=count)
@@ -46,17 +46,17 @@ def _evicted_at_once(rollout: ArgoRollout) -> int | None:
 
 async def using_template(api: Api, deployment: JsonObject) -> list[Disruption]:
     """The Rollouts whose ``workloadRef`` is this Deployment; empty if they cannot be listed."""
-    namespace, name = pods.name_of(deployment)
+    namespace, name = name_of(deployment)
+    labels = strings(deployment, "spec", "template", "metadata", "labels")
     try:
-        found = await api.select(ObjectPath(API_VERSION, "rollouts", namespace))
+        rollouts = [
+            ArgoRollout(live)
+            async for live in api.select(ObjectPath(API_VERSION, "rollouts", namespace))
+            if _refers_to(part(live, "spec", "workloadRef"), name)
+        ]
     except ApiError:
         return []
-    labels = strings(deployment, "spec", "template", "metadata", "labels")
-    return [
-        replace(replaced(each, each.replicas), labels=labels)
-        for each in map(ArgoRollout, found)
-        if _refers_to(part(each.live, "spec", "workloadRef"), name)
-    ]
+    return [replace(replaced(rollout, rollout.replicas), labels=labels) for rollout in rollouts]
 
 
 def _refers_to(reference: JsonObject, deployment: str) -> bool:

@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 from countersign.cluster.interface import JsonObject, ServiceAccount
 from countersign.cluster.objects import strings
+from countersign.cluster.pods import Pod
 from countersign.operations.impact.dangerous_changes import (
     DangerousChange,
     dangers_of_draft,
@@ -20,7 +21,7 @@ from countersign.operations.impact.dangerous_changes import (
 )
 from countersign.operations.impact.data_loss import deletion_risk
 from countersign.operations.impact.pod_code import account_of_new_code
-from countersign.operations.impact.restarts import removed_keys_in_use
+from countersign.operations.impact.restarts import removed_keys, removed_keys_in_use
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.plan import MeasuredRadius
 from countersign.operations.model.risk import Reason, Risk, highest
@@ -49,8 +50,9 @@ class Assessor:
     """
 
     radius: MeasuredRadius = field(default_factory=MeasuredRadius)
-    using: Sequence[JsonObject] = ()
+    using: Sequence[Pod] = ()
     writers: Collection[ServiceAccount] = ()
+    has_all_pods: bool = True
 
     def dangers(self, operation: Operation, draft: Draft) -> list[DangerousChange]:
         return dangers_of_draft(operation, draft, removed_keys_in_use(draft, self.using))
@@ -91,6 +93,8 @@ class Assessor:
         yield operation.risk(draft.live)
         if self.radius.all_replicas:
             yield Risk.HIGH, "a workload loses all its ready replicas"
+        if not self.has_all_pods and removed_keys(draft):
+            yield Risk.HIGH, "a key is removed, and the pods that may use it cannot be listed"
 
     def _aggravations(
         self, operation: Operation, draft: Draft, dangers: Sequence[DangerousChange]

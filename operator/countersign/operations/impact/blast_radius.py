@@ -9,17 +9,18 @@ from __future__ import annotations
 
 import asyncio
 from collections import Counter
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Awaitable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from http import HTTPStatus
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
 
 import structlog
 
-from countersign.cluster import pods
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
+from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import matches, number, part, selects
-from countersign.errors import ApiError
+from countersign.cluster.pods import Pod, list_pods, shared_selector
+from countersign.errors import ApiError, is_transient
 from countersign.operations.impact.argo_rollout_pods import using_template
 from countersign.operations.impact.disruption_budgets import is_violated
 from countersign.operations.impact.restarts import outdated_workloads
@@ -27,8 +28,8 @@ from countersign.operations.impact.unmeasured import is_only_a_template, unmeasu
 from countersign.operations.model.affected_pods import (
     AffectedPods,
     Disruption,
+    PodSearch,
     waiting_for,
-    workload_name,
 )
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.plan import (
@@ -41,52 +42,61 @@ from countersign.text.untrusted import clip
 
 log = structlog.get_logger()
 
-LISTED = 500
-"""The maximum number of objects that are read from one list."""
-MAX_NAMESPACES = 16
 _ERROR_LIMIT = 160
-_RESOURCES = {
-    "Pods": ("v1", "pods"),
-    "Services": ("v1", "services"),
-    "PodDisruptionBudgets": ("policy/v1", "poddisruptionbudgets"),
-}
+T = TypeVar("T")
 
 
 @dataclass
 class _Lists:
-    """Lists objects as a service account, and collects what could not be listed."""
+    """Lists objects as a service account, and collects what it is not permitted to list."""
 
     api: Api
     unknown: list[str] = field(default_factory=list)
+    has_all_pods: bool = True
 
-    async def of(
-        self, what: str, namespace: str | None, *, labels: str = "", fields: str = ""
-    ) -> list[JsonObject]:
-        """Return the objects; empty if they cannot be listed."""
-        api_version, plural = _RESOURCES[what]
-        where = f"{what} in {namespace}" if namespace else what
+    async def pods(self, search: PodSearch) -> list[Pod]:
+        namespace, labels, fields = search.query
+        listing = list_pods(self.api, namespace, labels=labels, fields=fields, keep=search.matches)
+        return await self._or_unknown("Pods", namespace, listing)
+
+    async def objects(self, what: str, api_version: str, namespace: str) -> list[JsonObject]:
+        """Return the name, spec and status of each object. ``what`` is the plural of their kind."""
+
+        async def listing() -> list[JsonObject]:
+            path = ObjectPath(api_version, what.lower(), namespace)
+            return [
+                live | {"metadata": {"namespace": namespace, "name": name_of(live)[1]}}
+                async for live in self.api.select(path)
+            ]
+
+        return await self._or_unknown(what, namespace, listing())
+
+    async def _or_unknown(
+        self, what: str, namespace: str | None, listing: Awaitable[list[T]]
+    ) -> list[T]:
+        """Return a list, or an empty one if the API server rejects the request for it.
+
+        A transient error is raised. A plan without the list could have too low a risk, and would
+        not observe the workloads in it.
+        """
         try:
-            found = await self.api.select(
-                ObjectPath(api_version, plural, namespace),
-                labels=labels,
-                fields=fields,
-                limit=LISTED,
-            )
+            return await listing
         except ApiError as error:
+            if is_transient(error):
+                raise
+            self.has_all_pods &= what != "Pods"
+            where = f"{what} in {namespace}" if namespace else what
             log.info("blast radius: objects could not be listed", what=where, error=str(error))
-            self.unknown.append(f"{where}: {_why(error, plural, namespace)}")
+            self.unknown.append(f"{where}: {_why(error, what.lower(), namespace)}")
             return []
-        if len(found) >= LISTED:
-            self.unknown.append(f"{where}: only the first {LISTED} were checked")
-        return found
 
 
 @dataclass(frozen=True)
 class FoundPods:
     """Pods that stop, and pods that only use a changed or deleted object."""
 
-    stopping: list[JsonObject] = field(default_factory=list)
-    using: list[JsonObject] = field(default_factory=list)
+    stopping: list[Pod] = field(default_factory=list)
+    using: list[Pod] = field(default_factory=list)
     whole_namespace: bool = False
     leave_node: bool = False
 
@@ -101,18 +111,20 @@ class _Namespace:
     name: str
     services: list[JsonObject]
     budgets: list[JsonObject]
-    replicas: list[JsonObject]
+    replicas: list[Pod]
 
 
 class Impact(NamedTuple):
     """The blast radius of a plan, and the pods that use an object that it changes or deletes.
 
-    ``of_steps`` has the pods that were found for each step.
+    ``of_steps`` has the pods that were found for each step. ``has_all_pods`` is false if the
+    account may not list some of them.
     """
 
     radius: MeasuredRadius
-    using: list[JsonObject]
+    using: list[Pod]
     of_steps: list[FoundPods]
+    has_all_pods: bool
 
 
 async def measure(
@@ -120,9 +132,10 @@ async def measure(
     drafts: Sequence[tuple[Operation, Draft]],
     combined: Iterable[tuple[Operation, Draft]] = (),
 ) -> Impact:
-    """Measure the blast radius of several operations together. Never raises ``ApiError``.
+    """Measure the blast radius of several operations together.
 
     ``combined`` are the later steps on an object, each as one change from its present state.
+    Raises ``ApiError`` if a retry may help.
     """
     affected = _affected(drafts)
     lists = _Lists(api, [of_step.unknown for of_step in affected if of_step.unknown])
@@ -151,7 +164,7 @@ async def measure(
         ),
         unknown=clip("; ".join(sorted(set(lists.unknown))), VALUE_LIMIT) or None,
     )
-    return Impact(radius, using, found)
+    return Impact(radius, using, found, lists.has_all_pods)
 
 
 def _affected(drafts: Iterable[tuple[Operation, Draft]]) -> list[AffectedPods]:
@@ -194,21 +207,20 @@ async def _rollouts_or_unknown(
 
 async def _find_pods(lists: _Lists, affected: Sequence[AffectedPods]) -> list[FoundPods]:
     """Find the pods of each operation. Equal queries are made once."""
-    searches = [each.search for each in affected if each.search is not None]
-    queries = list(dict.fromkeys(each.query for each in searches))
-    answers = await asyncio.gather(
-        *(
-            lists.of("Pods", namespace, labels=labels, fields=fields)
-            for namespace, labels, fields in queries
-        )
-    )
-    listed = dict(zip(queries, answers, strict=True))
+    searches = [of_step.search for of_step in affected if of_step.search is not None]
+    queries = {search.query: search for search in searches}
+
+    async def read(search: PodSearch) -> list[Pod]:
+        tests = [other.matches for other in searches if other.query == search.query]
+        return await lists.pods(replace(search, matches=lambda pod: any(t(pod) for t in tests)))
+
+    listed = dict(zip(queries, await asyncio.gather(*map(read, queries.values())), strict=True))
     found = []
     for of_step in affected:
         if (search := of_step.search) is None:
             found.append(FoundPods(stopping=[] if of_step.pod is None else [of_step.pod]))
             continue
-        await asyncio.sleep(0)  # Hundreds of pods for each of several objects take a while.
+        await asyncio.sleep(0)  # Thousands of pods for each of several objects take a while.
         matching = [pod for pod in listed[search.query] if search.matches(pod)]
         if search.stops:
             found.append(FoundPods(matching, [], search.whole_namespace, search.leave_node))
@@ -218,55 +230,52 @@ async def _find_pods(lists: _Lists, affected: Sequence[AffectedPods]) -> list[Fo
 
 
 def _single_pods(found: Sequence[FoundPods]) -> list[Disruption]:
-    """One disruption for each pod, also if several operations affect it."""
-    using = {pods.name_of(pod): pod for each in found for pod in each.using}
-    stopping = {pods.name_of(pod): pod for each in found for pod in each.stopping}
+    """One disruption for all pods of a workload that have the same labels. Each pod counts once."""
+    using = {pod.key: pod for of_step in found for pod in of_step.using}
+    stopping = {pod.key: pod for of_step in found for pod in of_step.stopping}
+    groups: dict[object, list[Pod]] = {}
+    for pod in (using | stopping).values():
+        groups.setdefault((pod.workload_name, *pod.labels.items()), []).append(pod)
     return [
         Disruption(
-            workload_name(pod),
-            name[0],
-            pods.labels_of(pod),
-            pods=1,
-            unavailable=int(name in stopping and pods.is_ready(pod)),
+            group[0].workload_name,
+            group[0].namespace,
+            group[0].labels,
+            pods=len(group),
+            unavailable=sum(pod.key in stopping and pod.is_ready for pod in group),
         )
-        for name, pod in (using | stopping).items()
+        for group in groups.values()
     ]
 
 
-def _ready_pods(found: Sequence[FoundPods]) -> list[JsonObject]:
+def _ready_pods(found: Sequence[FoundPods]) -> list[Pod]:
     """The ready pods that stop, and whose workload may have other ready replicas."""
     return [
-        pod
-        for each in found
-        if not each.whole_namespace
-        for pod in each.stopping
-        if pods.is_ready(pod)
+        pod for each in found if not each.whole_namespace for pod in each.stopping if pod.is_ready
     ]
 
 
 async def _read_namespaces(
-    lists: _Lists, disruptions: Sequence[Disruption], stopping: Sequence[JsonObject]
+    lists: _Lists, disruptions: Sequence[Disruption], stopping: Sequence[Pod]
 ) -> list[_Namespace]:
     names = sorted({each.namespace for each in disruptions})
-    if left_out := names[MAX_NAMESPACES:]:
-        lists.unknown.append(f"Services and budgets of {len(left_out)} more namespaces")
     # A rollout that follows its strategy violates no budget, so none has to be read for it.
     with_budgets = {each.namespace for each in disruptions if each.unavailable or each.scaled_down}
     return await asyncio.gather(
         *(
             _read_namespace(lists, name, stopping, with_budgets=name in with_budgets)
-            for name in names[:MAX_NAMESPACES]
+            for name in names
         )
     )
 
 
 async def _read_namespace(
-    lists: _Lists, name: str, stopping: Iterable[JsonObject], *, with_budgets: bool
+    lists: _Lists, name: str, stopping: Iterable[Pod], *, with_budgets: bool
 ) -> _Namespace:
     services, budgets, replicas = await asyncio.gather(
-        lists.of("Services", name),
-        lists.of("PodDisruptionBudgets", name) if with_budgets else _nothing(),
-        _replicas(lists, name, [pod for pod in stopping if pods.name_of(pod)[0] == name]),
+        lists.objects("Services", "v1", name),
+        lists.objects("PodDisruptionBudgets", "policy/v1", name) if with_budgets else _nothing(),
+        _replicas(lists, name, [pod for pod in stopping if pod.namespace == name]),
     )
     return _Namespace(name, services, budgets, replicas)
 
@@ -275,16 +284,12 @@ async def _nothing() -> list[JsonObject]:
     return []
 
 
-async def _replicas(
-    lists: _Lists, namespace: str, stopping: Sequence[JsonObject]
-) -> list[JsonObject]:
+async def _replicas(lists: _Lists, namespace: str, stopping: Sequence[Pod]) -> list[Pod]:
     """All pods of the workloads that the stopping pods belong to."""
-    owned = [pod for pod in stopping if pods.controller_of(pod) is not None]
-    if not owned:
+    if not (owned := [pod for pod in stopping if pod.workload is not None]):
         return []
-    shared = pods.shared_labels(owned)
-    labels = ",".join(f"{key}={value}" for key, value in sorted(shared.items()))
-    return await lists.of("Pods", namespace, labels=labels)
+    workloads, labels = {pod.workload for pod in owned}, shared_selector(owned)
+    return await lists.pods(PodSearch(namespace, lambda p: p.workload in workloads, labels=labels))
 
 
 def _count_pods(
@@ -316,11 +321,11 @@ def _describe(workload: AffectedWorkload) -> str:
 def _bound_volumes(found: Sequence[FoundPods]) -> list[str]:
     """Name the workloads whose volumes may be bound to the node that their pods leave."""
     return [
-        f"whether the volumes of {workload_name(pod)} are available on another node"
+        f"whether the volumes of {pod.workload_name} are available on another node"
         for each in found
         if each.leave_node
         for pod in each.stopping
-        if pods.references(part(pod, "spec"), "PersistentVolumeClaim")
+        if pod.spec.references("PersistentVolumeClaim")
     ]
 
 
@@ -336,39 +341,39 @@ def _protected(
         for pod in own.stopping:
             is_kept = operation.empties_node and any(
                 number(part(budget, "status"), "desiredHealthy")
-                and matches(part(budget, "spec").get("selector"), pods.labels_of(pod))
-                for budget in budgets.get(pods.name_of(pod)[0], ())
+                and matches(part(budget, "spec").get("selector"), pod.labels)
+                for budget in budgets.get(pod.namespace, ())
             )
-            (protected if is_kept else exposed).add(workload_name(pod))
+            (protected if is_kept else exposed).add(pod.workload_name)
     return protected - exposed
 
 
 def _stopped_workloads(found: Sequence[FoundPods], namespaces: Iterable[_Namespace]) -> set[str]:
     """The workloads that have no ready replica left when the pods stop."""
     whole_namespaces = {
-        workload_name(pod)
+        pod.workload_name
         for each in found
         if each.whole_namespace
         for pod in each.stopping
-        if pods.is_ready(pod)
+        if pod.is_ready
     }
-    stopping = {pods.name_of(pod) for each in found for pod in each.stopping}
+    stopping = {pod.key for each in found for pod in each.stopping}
     replicas = {each.name: each.replicas for each in namespaces}
     still_ready = {
-        pods.workload_of(pod)
+        pod.workload
         for listed in replicas.values()
         for pod in listed
-        if pods.is_ready(pod) and pods.name_of(pod) not in stopping
+        if pod.is_ready and pod.key not in stopping
     }
 
-    def is_last(pod: JsonObject) -> bool:
-        if pods.controller_of(pod) is None:
+    def is_last(pod: Pod) -> bool:
+        if pod.controller is None:
             return True
         # If the replicas could not be listed, ``unknown`` reports that.
-        could_list = bool(replicas.get(pods.name_of(pod)[0]))
-        return could_list and pods.workload_of(pod) not in still_ready
+        could_list = bool(replicas.get(pod.namespace))
+        return could_list and pod.workload not in still_ready
 
-    return whole_namespaces | {workload_name(pod) for pod in _ready_pods(found) if is_last(pod)}
+    return whole_namespaces | {pod.workload_name for pod in _ready_pods(found) if is_last(pod)}
 
 
 def _services(
@@ -380,7 +385,7 @@ def _services(
         here = [loss for loss in losses if loss.namespace == namespace.name]
         for service in namespace.services:
             if any(selects(service, loss.labels) for loss in here):
-                yield "/".join(pods.name_of(service))
+                yield "/".join(name_of(service))
 
 
 def _violated(namespaces: Iterable[_Namespace], losses: Sequence[Disruption]) -> Iterator[str]:
@@ -392,7 +397,7 @@ def _violated(namespaces: Iterable[_Namespace], losses: Sequence[Disruption]) ->
             selected = [loss for loss in here if matches(selector, loss.labels)]
             unavailable = sum(loss.unavailable for loss in selected)
             if is_violated(budget, unavailable, sum(loss.scaled_down for loss in selected)):
-                yield "/".join(pods.name_of(budget))
+                yield "/".join(name_of(budget))
 
 
 def _bounded(what: str, names: Iterable[str], unknown: list[str]) -> tuple[str, ...]:

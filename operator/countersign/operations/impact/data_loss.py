@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
+from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import listed, number, part
 from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.impact.changed_field import stops_retaining
@@ -78,11 +78,11 @@ def _claims(operation: Operation, draft: Draft) -> tuple[str, ...]:
     """The claims that a StatefulSet's retention policy deletes. The last entry may be a count."""
     if operation.one.group_kind != "StatefulSet" or draft.live is None or not draft.changes:
         return ()
-    namespace, name = pods.name_of(draft.live)
+    namespace, name = name_of(draft.live)
     templates = listed(part(draft.live, "spec"), "volumeClaimTemplates")
     removed = _removed_ordinals(operation, draft.live, draft.after)
     names = [
-        f"PersistentVolumeClaim {namespace}/{pods.name_of(template)[1]}-{name}-{ordinal}"
+        f"PersistentVolumeClaim {namespace}/{name_of(template)[1]}-{name}-{ordinal}"
         for ordinals in removed
         for ordinal in ordinals[:MAX_NAMES]
         for template in templates[:MAX_NAMES]

@@ -9,8 +9,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import chain
 
-from countersign.cluster import pods
 from countersign.cluster.interface import FIELD_MANAGER, Api, JsonObject, ObjectPath
+from countersign.cluster.metadata import Workload, controller_of, name_of, owner_of
 from countersign.cluster.objects import number, part, strings
 from countersign.errors import ApiError
 from countersign.operations.model.affected_pods import loses_label
@@ -49,7 +49,7 @@ class Caution:
     notice: Notice | None
     manager: str = ""
     reverts: str = ""
-    owner: pods.Workload | None = None
+    owner: Workload | None = None
     """The object that tells that controller what to do. Its namespace is empty if unknown."""
     steps: tuple[int, int] | None = None
     """The index of the step that it is about, and of a later one that changes the ``owner``."""
@@ -104,18 +104,16 @@ async def _autoscalers(
     """The autoscalers of an object that gets this number of replicas."""
     target = operation.one
     try:
-        found = await api.select(ObjectPath(*_AUTOSCALERS, target.namespace))
+        found = [live async for live in api.select(ObjectPath(*_AUTOSCALERS, target.namespace))]
     except ApiError as error:
         text = f"It is not known whether an autoscaler changes {target.described}: {error}"
         return [Caution(Notice.of("AutoscalerUnknown", text, target.described), "unknown")]
     return [
         Caution(
             Notice.of("Autoscaled", _autoscaler(autoscaler, wanted, changed), target.described),
-            f"HorizontalPodAutoscaler {pods.name_of(autoscaler)[1]}",
-            owner=pods.workload_of(autoscaler)
-            or pods.Workload(
-                target.namespace or "", "HorizontalPodAutoscaler", pods.name_of(autoscaler)[1]
-            ),
+            f"HorizontalPodAutoscaler {name_of(autoscaler)[1]}",
+            owner=owner_of(autoscaler)
+            or Workload(target.namespace or "", "HorizontalPodAutoscaler", name_of(autoscaler)[1]),
             scales="" if _is_disabled(autoscaler, wanted) else target.described,
         )
         for autoscaler in found
@@ -129,14 +127,14 @@ def _scales(reference: JsonObject, kind: str, name: str | None) -> bool:
 
 def _is_disabled(autoscaler: JsonObject, replicas: int) -> bool:
     least = number(part(autoscaler, "spec"), "minReplicas")
-    return replicas == 0 and least > 0 and not pods.controller_of(autoscaler)
+    return replicas == 0 and least > 0 and not controller_of(autoscaler)
 
 
 def _autoscaler(autoscaler: JsonObject, wanted: int, changed: set[str]) -> str:
     """It gives no advice if the plan has ``changed`` the bounds to include these replicas."""
-    spec, name = part(autoscaler, "spec"), "/".join(pods.name_of(autoscaler))
+    spec, name = part(autoscaler, "spec"), "/".join(name_of(autoscaler))
     least, most = number(spec, "minReplicas"), number(spec, "maxReplicas")
-    owner = pods.controller_of(autoscaler)  # A ScaledObject of KEDA, for example.
+    owner = controller_of(autoscaler)  # A ScaledObject of KEDA, for example.
     if _is_disabled(autoscaler, wanted):
         return (
             f"Scaling to zero disables HorizontalPodAutoscaler {name} until the workload is "
@@ -184,15 +182,15 @@ def _gitops(operation: Operation, draft: Draft) -> Iterator[Caution]:
             yield Caution(Notice.of("GitOps", text, where), program, draft.target.described, source)
 
 
-def _source(live: JsonObject) -> pods.Workload | None:
+def _source(live: JsonObject) -> Workload | None:
     """The object that defines what the GitOps program applies, if the target names it."""
     application = strings(live, "metadata", "annotations").get("argocd.argoproj.io/tracking-id", "")
     labels = strings(live, "metadata", "labels")
     if application:
-        return pods.Workload("", "Application", application.partition(":")[0])
+        return Workload("", "Application", application.partition(":")[0])
     for group, kind in (("kustomize", "Kustomization"), ("helm", "HelmRelease")):
         if name := labels.get(f"{group}.toolkit.fluxcd.io/name"):
-            return pods.Workload(labels.get(f"{group}.toolkit.fluxcd.io/namespace", ""), kind, name)
+            return Workload(labels.get(f"{group}.toolkit.fluxcd.io/namespace", ""), kind, name)
     return None
 
 
@@ -224,7 +222,7 @@ def _next_upgrade(entries: Sequence[JsonObject], where: str, field: str) -> str:
 
 def _owner(operation: Operation, changes: Sequence[Change], live: JsonObject) -> Iterator[Caution]:
     """The object whose controller has created the target."""
-    owner, where = pods.controller_of(live), operation.one.described
+    owner, where = controller_of(live), operation.one.described
     if owner is None or operation.one.kind in _REPLACED:
         return
     name = f"{owner.get('kind')} {owner.get('name')}"
@@ -235,4 +233,4 @@ def _owner(operation: Operation, changes: Sequence[Change], live: JsonObject) ->
         )
         yield Caution(Notice.of("SideEffect", text, where))
     text = f"{where} belongs to {name}, whose controller may undo this. Change {name} instead."
-    yield Caution(Notice.of("Owned", text, where), name, owner=pods.workload_of(live))
+    yield Caution(Notice.of("Owned", text, where), name, owner=owner_of(live))

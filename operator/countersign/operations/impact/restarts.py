@@ -7,13 +7,14 @@ mount with ``subPath``, and an init container that has ended does not run again.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import NamedTuple
 
-from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, part
-from countersign.operations.model.affected_pods import AffectedPods, workload_name
+from countersign.cluster.pod_spec import PodSpec
+from countersign.cluster.pods import Pod
+from countersign.operations.model.affected_pods import AffectedPods
 from countersign.operations.model.operation import Draft
 from countersign.operations.model.target import ObjectReference
 
@@ -21,31 +22,36 @@ _FIELDS = {"ConfigMap": "configMap", "Secret": "secret"}
 
 
 def outdated_workloads(
-    drafts: Sequence[Draft], affected: Sequence[AffectedPods], using: Sequence[JsonObject]
+    drafts: Sequence[Draft], affected: Sequence[AffectedPods], using: Sequence[Pod]
 ) -> set[str]:
     """The workloads that need a restart after all steps, unless a later step replaces their pods.
 
     ``affected`` has one entry for each draft. ``using`` are the pods that use a changed object.
     """
-    outdated: dict[str, set[tuple[str, str]]] = {}
+    outdated: dict[str, set[str]] = {}
     for draft, of_draft in zip(drafts, affected, strict=True):
         if keys := _ChangedKeys.of(draft):
-            for pod in using:
-                if any(use.only_at_start for use in keys.uses(pod)):
-                    outdated.setdefault(workload_name(pod), set()).add(pods.name_of(pod))
+            for replicas, uses in keys.uses_by(using):
+                for pod in replicas if any(use.only_at_start for use in uses) else ():
+                    outdated.setdefault(pod.workload_name, set()).add(pod.name)
         replaced = of_draft.disruption
         if replaced and replaced.pods >= len(outdated.get(replaced.workload, ())):
             outdated.pop(replaced.workload, None)
     return set(outdated)
 
 
-def removed_keys_in_use(draft: Draft, using: Sequence[JsonObject]) -> set[str]:
-    """Return the keys that a draft removes from a ConfigMap or Secret although pods use them."""
+def removed_keys(draft: Draft) -> frozenset[str]:
+    """Return the keys that a draft removes from a ConfigMap or Secret."""
     changed = _ChangedKeys.of(draft)
-    if changed is None or not (removed := changed.keys.difference(_data(draft.after))):
+    return changed.keys.difference(_data(draft.after)) if changed else frozenset()
+
+
+def removed_keys_in_use(draft: Draft, using: Sequence[Pod]) -> set[str]:
+    """Return the keys that a draft removes although pods use them."""
+    if not (removed := removed_keys(draft)):
         return set()
-    uses = (use for pod in using for use in replace(changed, keys=removed).uses(pod))
-    return set().union(*{use.keys for use in uses})
+    groups = _ChangedKeys(_FIELDS[draft.target.kind], draft.target, removed).uses_by(using)
+    return {key for _, uses in groups for use in uses for key in use.keys}
 
 
 class _Use(NamedTuple):
@@ -76,11 +82,15 @@ class _ChangedKeys:
         keys = frozenset(key for key in before | after if before.get(key) != after.get(key))
         return cls(field, draft.target, keys) if keys else None
 
-    def uses(self, pod: JsonObject) -> Iterator[_Use]:
+    def uses_by(self, pods: Sequence[Pod]) -> Iterator[tuple[list[Pod], set[_Use]]]:
+        """Yield each group of pods that have the same spec, and how they read the keys."""
+        replicas: dict[PodSpec, list[Pod]] = {}
+        for pod in (pod for pod in pods if pod.namespace == self.target.namespace):
+            replicas.setdefault(pod.spec, []).append(pod)
+        return ((group, set(self._uses(spec.to_json()))) for spec, group in replicas.items())
+
+    def _uses(self, spec: JsonObject) -> Iterator[_Use]:
         """Yield each way in which a container of a pod reads some of the keys."""
-        if pods.name_of(pod)[0] != self.target.namespace:
-            return
-        spec = part(pod, "spec")
         volumes = {volume.get("name"): volume for volume in listed(spec, "volumes")}
         init = listed(spec, "initContainers")
         ended = [container for container in init if container.get("restartPolicy") != "Always"]

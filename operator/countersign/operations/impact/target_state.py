@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 
-from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
+from countersign.cluster.metadata import is_leaving
 from countersign.cluster.objects import listed, number, part
+from countersign.cluster.pods import Pod
 from countersign.operations.model.target import Target
 from countersign.text.untrusted import clip
 
@@ -18,7 +19,7 @@ def state_of(target: Target, live: JsonObject | None) -> str | None:
     if live is None:
         return None
     facts = list(_BY_KIND.get(target.group_kind, _other)(live))
-    if pods.is_leaving(live):
+    if is_leaving(live):
         facts.append("it is being deleted")
     text = "; ".join(facts)
     return f"{text[0].upper()}{text[1:]}." if text else None
@@ -64,15 +65,13 @@ def _unfinished(updated: int, total: int) -> str:
 
 
 def _pod(live: JsonObject) -> Iterator[str]:
-    status = part(live, "status")
-    yield f"its phase is {_word(status.get('phase') or 'Pending')}"
-    if status.get("phase") == "Running":
-        yield "it is ready" if pods.is_ready(live) else "it is not ready"
-    containers = listed(status, "initContainerStatuses") + listed(status, "containerStatuses")
-    reasons = (part(each, "state", "waiting").get("reason") for each in containers)
-    if reason := next(filter(None, reasons), None):
+    pod = Pod.of(live)
+    yield f"its phase is {_word(pod.phase or 'Pending')}"
+    if pod.phase == "Running":
+        yield "it is ready" if pod.is_ready else "it is not ready"
+    if reason := next((c.waiting.reason for c in pod.containers if c.waiting.reason), None):
         yield f"a container is waiting ({_word(reason)})"
-    if restarts := sum(number(each, "restartCount") for each in containers):
+    if restarts := sum(container.restarts for container in pod.containers):
         yield f"its restart count is {restarts}"
 
 

@@ -6,8 +6,8 @@ this module lists the kind and the change as measured.
 
 from __future__ import annotations
 
-from countersign.cluster import pods
 from countersign.cluster.kinds import built_in
+from countersign.cluster.metadata import controller_of
 from countersign.cluster.objects import number, part
 from countersign.operations.model.affected_pods import POD_CONTROLLERS, loses_label, of_unknown_kind
 from countersign.operations.model.operation import Draft, Operation
@@ -58,5 +58,5 @@ def _is_measured(operation: Operation, draft: Draft) -> bool:
         return False  # The garbage collector may delete it.
     if kind == "Pod":  # Services and network policies may select it by a new label.
         return not any(each.startswith("metadata.labels") for each in fields)
-    is_released = pods.controller_of(live) is not None and loses_label(draft.changes)
+    is_released = controller_of(live) is not None and loses_label(draft.changes)
     return kind in _MEASURED and not is_released

@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
+from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import (
     escape_field_value,
     int_or_percent,
@@ -19,6 +19,7 @@ from countersign.cluster.objects import (
     part,
     strings,
 )
+from countersign.cluster.pods import Pod
 from countersign.operations.model.change import Change, keys_of, touches
 from countersign.operations.model.target import Target
 
@@ -73,7 +74,7 @@ class PodSearch:
     """
 
     namespace: str | None
-    matches: Callable[[JsonObject], bool]
+    matches: Callable[[Pod], bool]
     fields: str = ""
     labels: str = ""
     stops: bool = True
@@ -95,7 +96,7 @@ class AffectedPods:
     """
 
     disruption: Disruption | None = None
-    pod: JsonObject | None = None
+    pod: Pod | None = None
     search: PodSearch | None = None
     services: tuple[str, ...] = ()
     workloads: tuple[str, ...] = ()
@@ -114,8 +115,8 @@ def of_rollout(kind: str, changes: Sequence[Change], live: JsonObject) -> Affect
 
 def single_pod(live: JsonObject) -> AffectedPods:
     """The pod, unless it has ended or is a static pod, which the API cannot stop."""
-    unaffected = pods.has_ended(live) or pods.is_static(live)
-    return NO_PODS if unaffected else AffectedPods(pod=live)
+    pod = Pod.of(live)
+    return NO_PODS if pod.has_ended or pod.is_static else AffectedPods(pod=pod)
 
 
 def loses_label(changes: Sequence[Change]) -> bool:
@@ -144,8 +145,8 @@ def that_use(target: Target, changes: Sequence[Change]) -> AffectedPods:
     if kind not in USED_BY_PODS or not matters:
         return NO_PODS
 
-    def uses(pod: JsonObject) -> bool:
-        return runs(pod) and name in pods.references(part(pod, "spec"), kind)
+    def uses(pod: Pod) -> bool:
+        return pod.is_active and name in pod.spec.references(kind)
 
     # They go on, but if the object was deleted, their replacements cannot start.
     return AffectedPods(search=PodSearch(target.namespace, matches=uses, stops=False))
@@ -156,32 +157,19 @@ def waiting_for(target: Target) -> AffectedPods:
     if (kind := target.group_kind) not in USED_BY_PODS:
         return NO_PODS
 
-    def waits(pod: JsonObject) -> bool:
-        return runs(pod) and target.name in pods.references(part(pod, "spec"), kind)
+    def waits(pod: Pod) -> bool:
+        return pod.is_active and target.name in pod.spec.references(kind)
 
     search = PodSearch(target.namespace, waits, fields="status.phase=Pending", stops=False)
     return AffectedPods(search=search)
 
 
-def on_node(
-    live: JsonObject, matches: Callable[[JsonObject], bool], labels: str = ""
-) -> AffectedPods:
+def on_node(live: JsonObject, matches: Callable[[Pod], bool], labels: str = "") -> AffectedPods:
     """The pods on the node ``live`` that match."""
     name = str(part(live, "metadata").get("name"))
     fields = f"spec.nodeName={escape_field_value(name)}"
     search = PodSearch(None, matches, fields=fields, labels=labels, leave_node=True)
     return AffectedPods(search=search)
-
-
-def workload_name(pod: JsonObject) -> str:
-    """The workload of a pod, or the pod itself: ``Deployment shop/web``."""
-    namespace, name = pods.name_of(pod)
-    return (pods.workload_of(pod) or pods.Workload(namespace, "Pod", name)).described
-
-
-def runs(pod: JsonObject) -> bool:
-    """Whether a pod has neither ended nor is being deleted."""
-    return not pods.has_ended(pod) and not pods.is_leaving(pod)
 
 
 def rollout(kind: str, live: JsonObject, *, strategy_changes: bool = False) -> Disruption:
@@ -249,7 +237,7 @@ def deleted(kind: str, live: JsonObject) -> Disruption:
 def _no_disruption(kind: str, live: JsonObject) -> Disruption:
     job = ("jobTemplate", "spec") if kind == "CronJob" else ()
     labels = strings(live, "spec", *job, "template", "metadata", "labels")
-    namespace, name = pods.name_of(live)
+    namespace, name = name_of(live)
     return Disruption(f"{kind} {namespace}/{name}", namespace, labels)
 
 
@@ -306,7 +294,9 @@ def max_unavailable(kind: str, live: JsonObject) -> int:
             unavailable = 1  # Its controller does the same, because no pod could be replaced.
     else:  # It is 0 in a DaemonSet with maxSurge.
         rolling = part(live, "spec", "updateStrategy", "rollingUpdate")
-        unavailable = int_or_percent(rolling.get("maxUnavailable", 1), of, up=True)
+        unavailable = int_or_percent(rolling.get("maxUnavailable", 1), of, up=kind == "DaemonSet")
+        if kind == "StatefulSet" and unavailable == 0:
+            unavailable = 1  # Its controller rounds a percentage down, but not below one.
     return of if unavailable is None else unavailable
 
 

@@ -7,7 +7,7 @@ from typing import Any
 
 from pydantic import Field, SerializerFunctionWrapHandler, field_validator, model_serializer
 
-from countersign.cluster.pods import Workload
+from countersign.cluster.metadata import Workload
 from countersign.operations.model.change import (
     Change,
     Replicas,

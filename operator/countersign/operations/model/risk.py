@@ -5,10 +5,11 @@ from __future__ import annotations
 from enum import StrEnum
 from typing import NamedTuple, TypeAlias
 
-from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import built_in
 from countersign.cluster.objects import part
+from countersign.cluster.pod_spec import references
+from countersign.cluster.pods import Pod
 from countersign.operations.model.target import Target
 
 
@@ -51,7 +52,7 @@ def of_rollout(kind: str, live: JsonObject | None) -> Reason:
     """The risk of a rollout: high if the pods have state or run on every node."""
     if kind in ("StatefulSet", "DaemonSet"):
         return Risk.HIGH, f"it is a {kind}"
-    if any(pods.references(part(live, *where), _CLAIM) for where in POD_SPECS):
+    if any(references(part(live, *where), _CLAIM) for where in POD_SPECS):
         return Risk.HIGH, "its pods mount a PersistentVolumeClaim"
     return Risk.MEDIUM, "pods may be replaced"
 
@@ -60,12 +61,12 @@ def of_pod(kind: str, live: JsonObject | None) -> Reason:
     """The risk of removing one pod: high if it has state or nothing replaces it."""
     if kind != "Pod" or live is None:
         return Risk.MEDIUM, "an object is removed"
-    owner = pods.controller_of(live)
-    if owner is None and not pods.has_ended(live):
+    pod = Pod.of(live)
+    if pod.controller is None and not pod.has_ended:
         return Risk.HIGH, "no controller replaces the pod"
-    if (owner or {}).get("kind") == "StatefulSet":
+    if pod.controller is not None and pod.controller.kind == "StatefulSet":
         return Risk.HIGH, "the pod belongs to a StatefulSet"
-    if pods.references(part(live, "spec"), _CLAIM):
+    if pod.spec.references(_CLAIM):
         return Risk.HIGH, "the pod mounts a PersistentVolumeClaim"
     return Risk.MEDIUM, "a pod is removed"
 

@@ -6,7 +6,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from countersign.cluster.pods import Workload
+from countersign.cluster.metadata import Workload
 from countersign.schema.models import LeanModel, Model
 
 FAULT_LIMIT = 128
@@ -89,8 +89,8 @@ class Affected(LeanModel):
     )
     pod_labels: str = Field(
         default="",
-        description="A label selector for its pods. It is used in a large namespace, if the "
-        "workload itself cannot be read.",
+        description="A label selector for its pods. It is used if the workload itself cannot be "
+        "read.",
         max_length=LABELS_LIMIT,
     )
     unready_pods: Names = Field(

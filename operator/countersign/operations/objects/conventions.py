@@ -8,9 +8,9 @@ from __future__ import annotations
 
 import re
 
-from countersign.cluster import pods
 from countersign.cluster.interface import JsonObject
-from countersign.cluster.objects import listed, number, part
+from countersign.cluster.objects import has_condition, listed, number, part
+from countersign.cluster.pods import Container, Pod
 from countersign.operations.model.change import Change
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.planned_change import PlannedChange
@@ -33,7 +33,7 @@ def status_progress(planned: PlannedChange, live: JsonObject) -> Progress:
     target, is_new = planned.target, planned.target.uid is None
     match target.api_version, target.kind:
         case "v1", "Pod":
-            return _pod(planned, live)
+            return _pod(planned, Pod.of(live))
         case "batch/v1", "Job":
             runs = is_new and not part(live, "spec").get("suspend")
             return job_progress(live) if runs else UNVERIFIED
@@ -47,9 +47,9 @@ def status_progress(planned: PlannedChange, live: JsonObject) -> Progress:
 def job_progress(live: JsonObject) -> Progress:
     """Whether a Job is complete, has failed, or is still active."""
     status, name = part(live, "status"), live["metadata"]["name"]
-    if _is_true(live, "Complete"):
+    if has_condition(live, "Complete"):
         return Progress("done", f"Job {name} is complete")
-    if _is_true(live, "Failed"):
+    if has_condition(live, "Failed"):
         return Progress("degraded", f"Job {name} failed ({_why(_condition(live, 'Failed'))})")
     if part(live, "spec").get("suspend") is True:
         return Progress("underway", "it is suspended: resume it (kubectl patch) to let it run")
@@ -58,46 +58,46 @@ def job_progress(live: JsonObject) -> Progress:
     return Progress("underway", f"{active} of its pods are pending or running{suffix}")
 
 
-def _pod(planned: PlannedChange, live: JsonObject) -> Progress:
+def _pod(planned: PlannedChange, pod: Pod) -> Progress:
     """A new pod has to be ready. After a change of images, the new ones have to run as well."""
-    status = part(live, "status")
+    containers = [container for container in pod.containers if not container.is_init]
     if planned.target.uid is not None:
         images = [each for each in planned.changes if each.field.endswith("].image")]
-        if not images or pods.has_ended(live):
+        if not images or pod.has_ended:
             return UNVERIFIED
         for change in images:
-            if (progress := _image(change, status)) is not None:
+            if (progress := _image(change, containers)) is not None:
                 return progress
-    if status.get("phase") == "Failed":
+    if pod.phase == "Failed":
         return Progress("degraded", "the pod has failed")
-    if status.get("phase") == "Succeeded":
+    if pod.phase == "Succeeded":
         return Progress("done", "the pod has completed")
-    if pods.is_ready(live) and all(c.get("ready") for c in listed(status, "containerStatuses")):
+    if pod.is_ready and all(container.is_ready for container in containers):
         return Progress("done", "the pod is ready")
     return Progress("underway", "the pod is not ready")
 
 
-def _image(change: Change, status: JsonObject) -> Progress | None:
+def _image(change: Change, containers: list[Container]) -> Progress | None:
     """None if the container of a change has the new image."""
-    for container in listed(status, "containerStatuses"):
-        name = container.get("name")
+    for container in containers:
+        name = container.name
         if change.field != f"spec.containers[{name}].image":
             continue
         is_old, is_new = (_has_image(container, e or "") for e in (change.before, change.after))
         if is_new:
             return UNVERIFIED if is_old else None
-        if is_old or not container.get("ready"):
+        if is_old or not container.is_ready:
             return Progress("underway", f"container {name} does not run the new image yet")
     return UNVERIFIED  # An init container, or a runtime that reports another name of the image.
 
 
-def _has_image(container: JsonObject, image: str) -> bool:
+def _has_image(container: Container, image: str) -> bool:
     """Runtimes add the default registry and tag to the name of an image."""
     name, _, digest = image.partition("@")
     if digest:
-        return any(str(container.get(each)).endswith(digest) for each in ("imageID", "image"))
+        return container.image_id.endswith(digest) or container.image.endswith(digest)
     tagged = name if ":" in name.rpartition("/")[2] else f"{name}:latest"
-    return f"/{container.get('image')}".endswith((f"/{name}", f"/{tagged}"))
+    return f"/{container.image}".endswith((f"/{name}", f"/{tagged}"))
 
 
 def _claim(live: JsonObject) -> Progress:
@@ -110,7 +110,7 @@ def _claim(live: JsonObject) -> Progress:
         return Progress("done", f"its capacity is {capacity}")
     if "Infeasible" in str(part(status, "allocatedResourceStatuses").get("storage")):
         return Progress("degraded", f"the volume cannot be resized; its capacity is {capacity}")
-    if _is_true(live, "FileSystemResizePending"):
+    if has_condition(live, "FileSystemResizePending"):
         return Progress("unverified", "its file system is resized when a pod has it mounted")
     return Progress("underway", f"its capacity is still {capacity}")
 
@@ -123,7 +123,7 @@ def _reconciled(live: JsonObject, *, is_new: bool) -> Progress:
         return UNVERIFIED
     if number(ready, "observedGeneration", seen) < number(live["metadata"], "generation"):
         return NOT_SEEN
-    if _is_true(live, "Stalled"):
+    if has_condition(live, "Stalled"):
         return Progress("degraded", f"it is stalled ({_why(_condition(live, 'Stalled'))})")
     if not ready:
         return Progress("unverified", "its controller has seen the change")
@@ -186,10 +186,6 @@ def _current_conditions(live: JsonObject) -> list[JsonObject]:
 
 def _condition(live: JsonObject, type_: str) -> JsonObject:
     return next((c for c in _conditions(live) if c.get("type") == type_), {})
-
-
-def _is_true(live: JsonObject, type_: str) -> bool:
-    return _condition(live, type_).get("status") == "True"
 
 
 def _why(condition: JsonObject) -> str:

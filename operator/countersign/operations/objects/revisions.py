@@ -13,8 +13,8 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
+from countersign.cluster.metadata import controller_of
 from countersign.cluster.objects import part, selector_query
-from countersign.cluster.pods import controller_of
 from countersign.errors import RejectedError
 from countersign.operations.model.change import compact
 from countersign.operations.model.target import Target
@@ -60,14 +60,16 @@ async def revisions(api: Api, target: Target, live: JsonObject) -> tuple[Revisio
     plural = "replicasets" if target.kind == "Deployment" else "controllerrevisions"
     path = ObjectPath("apps/v1", plural, target.namespace)
     labels = selector_query(part(live, "spec", "selector"))
-    found = await api.select(path, labels=labels, limit=_MOST)
-    if len(found) >= _MOST:
-        message = (
-            f"{_MOST} or more {plural} have the labels of {target.described}, which is too many "
-            "to choose a revision."
-        )
-        raise RejectedError("Unsupported", f"{message} Set an image or patch the template instead.")
-    return kept_in(target.kind, live, found)
+    keepers = []
+    async for keeper in api.select(path, labels=labels):
+        keepers.append(keeper)
+        if len(keepers) >= _MOST:
+            raise RejectedError(
+                "Unsupported",
+                f"{_MOST} or more {plural} have the labels of {target.described}, which is too "
+                "many to choose a revision. Set an image or patch the template instead.",
+            )
+    return kept_in(target.kind, live, keepers)
 
 
 def kept_in(kind: str, live: JsonObject, found: Iterable[JsonObject]) -> tuple[Revision, ...]:

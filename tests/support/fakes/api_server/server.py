@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import json
-from collections import deque
-from collections.abc import Callable, Sequence
+from collections import Counter, deque
+from collections.abc import AsyncIterator, Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
 from urllib.parse import unquote
@@ -53,6 +53,8 @@ class FakeApiServer(WritableStorage):
         self.endings: deque[CommandResult | ApiError] = deque()
         """How the next commands end; the others succeed and write nothing."""
         self.ran: list[tuple[ObjectPath, str | None, tuple[str, ...]]] = []
+        self.listed = Counter[str]()
+        """How many objects of each resource ``select`` has returned."""
         self.denied: set[tuple[str, str]] = set()
         """What SelfSubjectAccessReviews deny, as (verb, resource/subresource)."""
 
@@ -84,16 +86,12 @@ class FakeApiServer(WritableStorage):
         return copied(self.live(without_subresource(path)))
 
     async def select(
-        self,
-        path: ObjectPath,
-        account: ServiceAccount,
-        *,
-        labels: str = "",
-        fields: str = "",
-        limit: int = 500,
-    ) -> list[JsonObject]:
+        self, path: ObjectPath, account: ServiceAccount, *, labels: str = "", fields: str = ""
+    ) -> AsyncIterator[JsonObject]:
         self._asked("select", account)
-        return self._selected(path, labels, fields, self.objects)[:limit]
+        for live in self._selected(path, labels, fields, self.objects):
+            self.listed[path.plural] += 1
+            yield live
 
     def _selected(
         self, path: ObjectPath, labels: str, fields: str, objects: dict[ObjectPath, JsonObject]

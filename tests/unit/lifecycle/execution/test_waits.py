@@ -154,7 +154,7 @@ async def test_the_plan_warns_of_a_check_that_is_unlikely_to_pass(lines, warning
 
 @in_virtual_time
 async def test_a_get_that_the_account_cannot_make_is_rejected_only_before_and(monkeypatch):
-    async def deny(*_):
+    def deny(*_):
         raise forbidden()
 
     monkeypatch.setattr("countersign.lifecycle.planning.waits.matching", deny)
@@ -221,7 +221,7 @@ async def test_an_object_that_is_being_deleted_meets_no_condition():
 async def test_a_wait_outlasts_an_outage_of_the_api_server(monkeypatch):
     runbook = await started(LABEL, WAIT)
 
-    async def fail(*_):
+    def fail(*_):
         raise unavailable()
 
     with monkeypatch.context() as outage:
@@ -266,7 +266,7 @@ async def test_a_wait_that_times_out_triggers_the_rollback():
 async def test_objects_that_cannot_be_read_leave_the_outcome_unknown(monkeypatch):
     runbook = await started(LABEL, WAIT, SCALE, rollback_on_failure=True)
 
-    async def deny(*_):
+    def deny(*_):
         raise forbidden()
 
     monkeypatch.setattr("countersign.evidence.waits.matching", deny)
@@ -316,7 +316,7 @@ async def test_a_second_wait_starts_when_the_first_has_ended():
 async def test_an_outage_extends_a_wait_by_at_most_a_minute(monkeypatch):
     runbook = await started(LABEL, WAIT)
 
-    async def fail(*_):
+    def fail(*_):
         raise unavailable()
 
     monkeypatch.setattr("countersign.evidence.waits.matching", fail)

@@ -10,7 +10,7 @@ import pytest
 from multidict import CIMultiDict, CIMultiDictProxy
 
 from countersign.api.phase import Phase
-from countersign.cluster.interface import JsonObject, ServiceAccount
+from countersign.cluster.interface import ServiceAccount
 from countersign.cluster.kinds import Resource, built_in
 from countersign.cluster.server_warnings import collect_warnings
 from countersign.errors import ApiError
@@ -191,12 +191,13 @@ class Crowded(FakeApiServer):
 
     listing = most = 0
 
-    async def select(self, *args: Any, **kwargs: Any) -> list[JsonObject]:
+    async def select(self, *args: Any, **kwargs: Any):
         self.listing += 1
         self.most = max(self.most, self.listing)
         await asyncio.sleep(0)
         self.listing -= 1
-        return await super().select(*args, **kwargs)
+        async for live in super().select(*args, **kwargs):
+            yield live
 
 
 async def test_the_number_of_parallel_measurements_is_limited() -> None:

@@ -6,11 +6,12 @@ import asyncio
 from dataclasses import replace
 from typing import Any, cast
 
+import pytest
 from structlog.testing import capture_logs
 
 from countersign.cluster.interface import Api, ObjectPath
 from countersign.errors import ApiError
-from countersign.operations.impact.blast_radius import LISTED, MAX_NAMESPACES, measure
+from countersign.operations.impact.blast_radius import measure
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.plan import (
@@ -36,14 +37,7 @@ class Lists:
         self.asking = 0
         self.most_asking = 0
 
-    async def select(
-        self,
-        path: ObjectPath,
-        *,
-        labels: str = "",
-        fields: str = "",
-        limit: int = 500,
-    ) -> list[Json]:
+    async def select(self, path: ObjectPath, *, labels: str = "", fields: str = ""):
         self.asked.append((path.plural, path.namespace))
         self.asking += 1
         self.most_asking = max(self.most_asking, self.asking)
@@ -53,14 +47,14 @@ class Lists:
             raise self.errors[path.plural]
         wanted = dict(term.split("=") for term in labels.split(",") if term)
         node = fields.removeprefix("spec.nodeName=")
-        return [
-            each
-            for each in self.objects
-            if each["kind"] == KINDS[path.plural]
-            and path.namespace in (None, each["metadata"]["namespace"])
-            and wanted.items() <= each["metadata"].get("labels", {}).items()
-            and node in ("", each.get("spec", {}).get("nodeName"))
-        ][:limit]
+        for each in self.objects:
+            if (
+                each["kind"] == KINDS[path.plural]
+                and path.namespace in (None, each["metadata"]["namespace"])
+                and wanted.items() <= each["metadata"].get("labels", {}).items()
+                and node in ("", each.get("spec", {}).get("nodeName"))
+            ):
+                yield each
 
 
 KINDS = {"pods": "Pod", "services": "Service", "poddisruptionbudgets": "PodDisruptionBudget"}
@@ -409,7 +403,7 @@ async def test_what_may_not_be_listed_is_named_and_the_rest_is_measured() -> Non
 
 async def test_unknown_parts_of_a_blast_radius_are_sorted() -> None:
     cluster = Lists()
-    cluster.errors["services"] = cluster.errors["poddisruptionbudgets"] = ApiError("down")
+    cluster.errors["services"] = cluster.errors["poddisruptionbudgets"] = ApiError("down", code=400)
     recreate = deployment(strategy={"type": "Recreate"})
     radius = await measured(cluster, draft("RestartRollout", recreate))
     assert radius.unknown == "PodDisruptionBudgets in shop: down; Services in shop: down"
@@ -417,7 +411,7 @@ async def test_unknown_parts_of_a_blast_radius_are_sorted() -> None:
 
 async def test_any_other_error_is_quoted_on_one_line_and_is_in_the_log_as_a_whole() -> None:
     cluster = Lists(budget(0))
-    cluster.errors["services"] = ApiError("down\x1b[31m\nfor " + "ever " * 99, code=503)
+    cluster.errors["services"] = ApiError("down\x1b[31m\nfor " + "ever " * 99, code=400)
     with capture_logs() as logs:
         radius = await measured(cluster, draft("RestartRollout", deployment()))
     assert radius.unknown is not None
@@ -464,25 +458,30 @@ async def test_names_are_bounded_and_the_rest_is_counted() -> None:
     assert (await measured(exactly, draft("RestartRollout", deployment()))).unknown is None
 
 
-async def test_a_list_that_may_be_truncated_is_reported_as_such() -> None:
-    cluster = Lists(*(service(f"s{number}", app="db") for number in range(LISTED + 1)))
+async def test_a_service_is_found_behind_many_others() -> None:
+    cluster = Lists(*(service(f"s{number}", app="db") for number in range(600)), service())
     radius = await measured(cluster, draft("RestartRollout", deployment()))
-    assert radius.unknown == f"Services in shop: only the first {LISTED} were checked"
+    assert (radius.services, radius.unknown) == (("shop/web",), None)
 
 
-async def test_the_number_of_queried_namespaces_is_limited() -> None:
-    pods = [pod("x-1", namespace=f"n{number:02}") for number in range(MAX_NAMESPACES + 3)]
-    cluster = Lists(*pods)
-    radius = await measured(cluster, DRAIN)
-    assert radius.pods == MAX_NAMESPACES + 3
-    assert radius.unknown == "Services and budgets of 3 more namespaces"
-    assert len({namespace for _, namespace in cluster.asked}) == MAX_NAMESPACES + 1
+async def test_a_budget_is_found_in_the_last_of_many_namespaces() -> None:
+    pods = [pod("x-1", namespace=f"n{number:02}") for number in range(40)]
+    radius = await measured(Lists(*pods, budget(0, namespace="n39")), DRAIN)
+    assert (radius.disruption_budgets, radius.unknown) == (("n39/web",), None)
+
+
+@for_each("plural", KINDS)
+async def test_nothing_is_measured_while_a_list_fails_for_a_transient_reason(plural) -> None:
+    cluster = Lists(pod("web-1"))
+    cluster.errors[plural] = ApiError("timed out")
+    with pytest.raises(ApiError):
+        await measured(cluster, DRAIN)
 
 
 async def test_whatever_is_unknown_fits_the_field() -> None:
-    pods = [pod("x-1", namespace=f"n{number:02}") for number in range(MAX_NAMESPACES)]
-    cluster = Lists(*pods)
-    cluster.errors["services"] = cluster.errors["poddisruptionbudgets"] = ApiError("x" * 999)
+    cluster = Lists(*(pod("x-1", namespace=f"n{number:02}") for number in range(16)))
+    error = ApiError("x" * 999, code=400)
+    cluster.errors["services"] = cluster.errors["poddisruptionbudgets"] = error
     radius = await measured(cluster, DRAIN)
     assert radius.unknown is not None
     assert len(radius.unknown) == VALUE_LIMIT

@@ -5,7 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from countersign.operations.model.affected_pods import NO_PODS, AffectedPods, Disruption
+from countersign.cluster.pods import Pod
+from countersign.operations.model.affected_pods import (
+    NO_PODS,
+    AffectedPods,
+    Disruption,
+    max_unavailable,
+)
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Operation
 from tests.support.for_each import for_each
@@ -438,7 +444,7 @@ def _affected(
 )
 def test_an_operation_on_a_pod_affects_only_that_pod(type_: str, more: Json) -> None:
     live = _live()
-    assert _on("Pod", type_, **more).affected_pods(SOME, live) == AffectedPods(pod=live)
+    assert _on("Pod", type_, **more).affected_pods(SOME, live) == AffectedPods(pod=Pod.of(live))
     ended = live | {"status": {"phase": "Succeeded"}}
     assert _on("Pod", type_, **more).affected_pods(SOME, ended) == NO_PODS
     mirrored = {"annotations": {"kubernetes.io/config.mirror": "x"}}
@@ -479,18 +485,19 @@ def test_a_deployment_of_another_group_is_an_unknown_kind() -> None:
 # --- Pods that have to be looked up ---------------------------------------------------------------
 
 
-def _pod(owner: str | None = "ReplicaSet", **more: Any) -> Json:
+def _pod(owner: str | None = "ReplicaSet", **more: Any) -> Pod:
     owners = [{"kind": owner, "name": "web-1", "controller": True}] if owner else []
-    return {
+    live = {
         "metadata": {"name": "web-1-x", "namespace": "shop", "ownerReferences": owners}
         | more.pop("metadata", {}),
         "spec": more.pop("spec", {}),
         "status": {"phase": "Running"} | more,
     }
+    return Pod.of(live)
 
 
 EMPTY_DIR = {"volumes": [{"name": "tmp", "emptyDir": {}}]}
-DRAINS: dict[str, tuple[Json, Json, bool]] = {
+DRAINS: dict[str, tuple[Json, Pod, bool]] = {
     "a pod that is made again is evicted": ({}, _pod(), True),
     "a pod of a DaemonSet stays": ({"ignoreDaemonSets": True}, _pod("DaemonSet"), False),
     "a static pod stays": (
@@ -663,3 +670,12 @@ def test_an_object_with_missing_fields_causes_no_error(broken: Json) -> None:
 def test_a_command_affects_its_pod_although_that_does_not_stop() -> None:
     command = _on("Pod", "Exec", exec={"command": ["date"]})
     assert command.affected_pods(SOME, _live()) == AffectedPods(workloads=("Pod shop/web",))
+
+
+@for_each(
+    ("kind", "percent", "count"),
+    [("StatefulSet", "50%", 1), ("StatefulSet", "10%", 1), ("DaemonSet", "50%", 2)],
+)
+def test_a_percentage_of_unavailable_pods_is_rounded_as_the_controller_does(kind, percent, count):
+    spec = {"replicas": 3, "updateStrategy": _rolling(maxUnavailable=percent)}
+    assert max_unavailable(kind, {"spec": spec, "status": {"desiredNumberScheduled": 3}}) == count

@@ -9,7 +9,6 @@ import pytest
 
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError, RejectedError, StaleError
-from countersign.operations import drain_node
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.drain_node import DrainNodeParameters
 from countersign.operations.model.operation import Polled
@@ -165,16 +164,6 @@ async def test_only_pods_that_match_the_selector_are_evicted() -> None:
     assert [path.name for path in harness.pods if path in harness.cluster.objects] == ["b"]
 
 
-async def test_a_node_with_more_pods_than_can_be_listed_is_rejected(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
-    monkeypatch.setattr(drain_node, "_MOST_PODS", 3)
-    await Harness(pod("a"), pod("b")).plan()
-    harness = Harness(pod("a"), pod("b"), pod("c"))
-    with pytest.raises(RejectedError, match="podSelector"):
-        await harness.plan()
-
-
 async def test_an_empty_node_that_is_cordoned_needs_nothing() -> None:
     harness = await Harness(cordoned=True).planned()
     assert (harness.step.changes, harness.step.undo) == ((), None)
@@ -285,7 +274,9 @@ async def test_a_namespace_that_is_being_deleted_holds_no_drain() -> None:
     outcome = await harness.execute(harness.step)
     assert (outcome.message, harness.left) == ("", 1)
     stuck = next(path for path in harness.pods if path in harness.cluster.objects)
-    harness.cluster.change(stuck, lambda live: live["metadata"].update(deletionTimestamp="x"))
+    harness.cluster.change(
+        stuck, lambda live: live["metadata"].update(deletionTimestamp="2025-01-01T00:00:00Z")
+    )
     harness.cluster.faults["dry-run"].append(terminating())
     progress = await harness.round(outcome)
     assert (progress.state, harness.left) == ("done", 1)
