@@ -89,6 +89,8 @@ class RequestController:
             self._entries[metadata.uid] = entry
         if event == "DELETED":
             entry.removed = body
+            if entry.stop is not None:
+                entry.stop.because("deleted")
         elif 0 < metadata.version <= entry.version:
             return
         else:

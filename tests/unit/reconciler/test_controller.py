@@ -18,6 +18,7 @@ from countersign.reconciler import controller
 from countersign.stores.records import ExecutionFilter
 from tests.support.fakes.api_server import forbidden, unavailable
 from tests.support.fakes.api_server.clients import body_of
+from tests.support.fakes.pod_controller import PodController
 from tests.support.fakes.reconciler_parts import FakeNotifier
 from tests.support.harnesses.reconciler import SWEEP, UNWATCHED, OperatorHarness
 from tests.support.objects.builders import UID, after, policy_body, request, roll_out, with_status
@@ -399,6 +400,22 @@ async def test_the_outcome_of_a_request_deleted_during_its_execution_is_recorded
     assert [message.step for message in notifier.messages][-1] == "executed"
     assert harness.events() == [("end", "Normal", "Succeeded")]
     assert harness.controller._entries == {}
+
+
+@in_virtual_time
+async def test_deleting_a_request_ends_its_observation() -> None:
+    steps = [{"action": "kubectl rollout restart deployment/web"}]
+    harness = OperatorHarness(action=None, steps=steps, rollbackOnFailure=True, observeFor="1h")
+    PodController(harness)
+    await harness.carried_out()
+    await asyncio.sleep(30)
+    assert harness.request.progress.observed_since is not None
+    harness.status_writer.vanish(harness.request)
+    await asyncio.sleep(1)
+    harness.cluster.calls.clear()
+    await asyncio.sleep(60)
+    assert (harness.cluster.calls, harness.controller._entries) == ([], {})
+    assert (await harness.entry()) is not None
 
 
 @in_virtual_time
