@@ -6,13 +6,15 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from http import HTTPStatus
+from typing import NamedTuple
 
 from countersign.api.workloads import Baseline, WorkloadRecord
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.metadata import Workload
+from countersign.cluster.objects import part
 from countersign.cluster.pods import Pod, list_pods, selected_pods
 from countersign.errors import ApiError, RejectedError
-from countersign.evidence.baseline import Snapshot, baseline_of
+from countersign.evidence.baseline import Snapshot, baseline_of, was_failing
 from countersign.evidence.changed_workloads import (
     ChangedWorkload,
     existing_workloads,
@@ -20,7 +22,7 @@ from countersign.evidence.changed_workloads import (
 )
 from countersign.evidence.effect import Effect, effect_of
 from countersign.evidence.events import events_about
-from countersign.evidence.health import Health, health_of
+from countersign.evidence.health import FAULTS, Health, health_of
 from countersign.evidence.history import Period, with_poll
 from countersign.evidence.pod_state import is_after
 from countersign.evidence.services import ServiceSnapshot, service_health
@@ -32,6 +34,23 @@ from countersign.operations.model.plan import MAX_NAMES, Plan, PlanStep
 from countersign.operations.model.target import Target
 from countersign.operations.model.workloads import Affected
 
+_REST_PER_POD, _LONGEST_REST = timedelta(seconds=1), timedelta(minutes=1)
+"""How long the pods of a quiet workload are not read. The time grows with the cost of reading them.
+
+A container can restart so quickly that the status of its workload does not change.
+"""
+
+
+class Quiet(NamedTuple):
+    """The health of a workload, which holds ``until`` some time while it keeps its ``version``."""
+
+    health: Health
+    version: str
+    until: datetime
+
+
+QuietWorkloads = dict[Workload, Quiet]
+
 
 @dataclass
 class Evidence:
@@ -40,6 +59,8 @@ class Evidence:
     api: Api
     records: dict[str, WorkloadRecord] = field(default_factory=dict)
     """What is known of each workload, by its name. This look is added to them."""
+    quiet: QuietWorkloads = field(default_factory=dict)
+    """The workloads whose pods need not be read. A look that ends a period starts without any."""
     effects: dict[int, Effect] = field(default_factory=dict)
     health: dict[ChangedWorkload, Health] = field(default_factory=dict)
     snapshots: dict[Workload, Snapshot] = field(default_factory=dict)
@@ -53,9 +74,11 @@ class Evidence:
     """The pods of the namespace that was listed last."""
 
     @classmethod
-    def after(cls, records: Iterable[WorkloadRecord], api: Api) -> Evidence:
+    def after(
+        cls, records: Iterable[WorkloadRecord], api: Api, quiet: QuietWorkloads | None = None
+    ) -> Evidence:
         """Return a new look that continues the records of earlier ones."""
-        return cls(api, {record.name: record for record in records})
+        return cls(api, {record.name: record for record in records}, {} if quiet is None else quiet)
 
     def add_read(self, workload: Workload, live: JsonObject) -> None:
         """Use a workload that you have just read, instead of reading it again."""
@@ -125,6 +148,11 @@ class Evidence:
         self, change: ChangedWorkload, period: Period, pod_specs: Mapping[str, str]
     ) -> Health:
         workload, name = change.workload, change.workload.described
+        if (quiet := self.quiet.pop(workload, None)) and period.now < quiet.until:
+            live = await self._read(_path_of(workload))
+            if part(live, "metadata").get("resourceVersion") == quiet.version:
+                self.quiet[workload] = quiet
+                return quiet.health
         snapshot = await self.snapshot(workload, change.entries, period.now)
         if snapshot is None:
             return Health("released", f"{name} was deleted after this request.")
@@ -134,7 +162,13 @@ class Evidence:
         if snapshot.pod_spec is not None:
             self.pod_specs[name] = snapshot.pod_spec
         self.records[name] = record = with_poll(self.records.get(name), change, snapshot, period)
-        return health_of(change, snapshot, period, record, pod_specs.get(name))
+        health = health_of(change, snapshot, period, record, pod_specs.get(name))
+        if snapshot.live is not None and _is_quiet(snapshot, health, record.baseline):
+            until = period.now + min(_REST_PER_POD * len(snapshot.all_pods), _LONGEST_REST)
+            self.quiet[workload] = Quiet(
+                health, snapshot.live["metadata"]["resourceVersion"], until
+            )
+        return health
 
     async def snapshot(
         self, workload: Workload, entries: Sequence[Affected], now: datetime
@@ -215,6 +249,13 @@ async def leaving_pods(api: Api, step: PlanStep) -> list[Pod]:
     return await list_pods(
         api, None, labels=search.labels, fields=search.fields, keep=search.matches
     )
+
+
+def _is_quiet(snapshot: Snapshot, health: Health, baseline: Baseline | None) -> bool:
+    """Whether a workload would have to lose a ready pod to get worse, which its status shows."""
+    if health.state in (*FAULTS, "settling") or not snapshot.ready:
+        return False
+    return all(pod.is_ready or was_failing(pod, baseline) for pod in snapshot.pods)
 
 
 async def _with_causes(api: Api, pods: Sequence[Pod], now: datetime) -> list[Pod]:

@@ -13,7 +13,7 @@ from countersign.evidence.baseline import stay_up_time
 from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads, due_after
 from countersign.evidence.health import PLAIN_HARM, Health
 from countersign.evidence.history import Period
-from countersign.evidence.reading import Evidence
+from countersign.evidence.reading import Evidence, QuietWorkloads
 from countersign.lifecycle.execution.journal import Journal
 from countersign.operations.model.operation import Polled
 
@@ -32,9 +32,12 @@ class HarmError(CountersignError):
         self.workload, self.health = change.workload, health
 
 
-def new_evidence(cluster: Cluster, journal: Journal) -> Evidence:
+def new_evidence(
+    cluster: Cluster, journal: Journal, quiet: QuietWorkloads | None = None
+) -> Evidence:
     """Return a look, as the executor service account, that continues the journal's records."""
-    return Evidence.after(journal.workloads, cluster.acting_as(journal.request.service_account))
+    api = cluster.acting_as(journal.request.service_account)
+    return Evidence.after(journal.workloads, api, quiet)
 
 
 def period_of(journal: Journal, since: datetime) -> Period:
@@ -85,9 +88,10 @@ async def _watch(cluster: Cluster, journal: Journal, index: int) -> None:
         for change in changed_workloads(plan, journal.progress.in_effect)
         if due_after(plan, change.indexes[-1], change.entries[-1]) < started
     ]
+    quiet = QuietWorkloads()
     await asyncio.sleep(_FIRST_POLL.total_seconds())
     while workloads and journal.request.verification.enabled:
-        evidence, now = new_evidence(cluster, journal), journal.clock.now()
+        evidence, now = new_evidence(cluster, journal, quiet), journal.clock.now()
         # A later step can start pods at any time, so none counts as having come later.
         timeout = journal.request.verification.timeout_of(plan.steps[index])
         period = Period(journal.approved_at, now, now, timeout)

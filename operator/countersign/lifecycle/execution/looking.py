@@ -12,7 +12,7 @@ from countersign.errors import OUTCOME_UNKNOWN, is_transient
 from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads
 from countersign.evidence.health import PLAIN_HARM
 from countersign.evidence.net_change import watched_steps
-from countersign.evidence.reading import Evidence
+from countersign.evidence.reading import Evidence, QuietWorkloads
 from countersign.evidence.verdicts import (
     Finding,
     Stage,
@@ -134,10 +134,11 @@ async def look(
     since: datetime,
     *,
     without_last: bool = False,
+    quiet: QuietWorkloads | None = None,
 ) -> Look:
     """Judge the applied steps, and the pods of some workloads. Restarts count from ``since``."""
     journal, request = execution.journal, execution.journal.request
-    evidence = new_evidence(execution.cluster, journal)
+    evidence = new_evidence(execution.cluster, journal, quiet)
     steps = watched_steps(journal.plan, journal.progress.in_effect)
     if without_last:
         steps.pop(len(journal.plan.steps) - 1, None)

@@ -14,6 +14,7 @@ from countersign.errors import OUTCOME_UNKNOWN
 from countersign.evidence.changed_workloads import changed_workloads
 from countersign.evidence.health import HARM, HealthState
 from countersign.evidence.pod_state import RECOVERY
+from countersign.evidence.reading import QuietWorkloads
 from countersign.evidence.verdicts import STILL_IN_EFFECT, Stage, conclusion
 from countersign.lifecycle.execution.actions import Observe, StepRef
 from countersign.lifecycle.execution.health_watch import INTERVAL, unsteady_workloads
@@ -49,6 +50,7 @@ class Observation:
         if action.safeguard:
             self._workloads = [c for c in changed_workloads(self._plan, applied) if c.is_observed]
         self._is_prolonged = False
+        self._quiet = QuietWorkloads()
 
     async def complete(self) -> None:
         """Record the result, or the failure. Raises ``TakenOverError``."""
@@ -104,8 +106,10 @@ class Observation:
             pause = _REVERT_INTERVAL if self._is_watch else INTERVAL
             left = end - self._clock.now()
             await asyncio.sleep((min(pause, left) if left > timedelta() else pause).total_seconds())
+            if left <= pause:  # The result must not rest on pods that were read earlier.
+                self._quiet.clear()
             seen, now = await self._look(), self._clock.now()
-            is_last, (faults, pending) = now >= end, self._states(end, late)
+            is_last, (faults, pending) = left <= pause and now >= end, self._states(end, late)
             failure = seen.failure(faults)
             if failure is not None and failure.roll_back:
                 return failure
@@ -148,7 +152,7 @@ class Observation:
     async def _look(self) -> Look:
         is_watch = self._is_watch or not self._workloads
         stage: Stage = "watch" if is_watch else "observation"
-        return await look(self._execution, stage, self._workloads, self._since)
+        return await look(self._execution, stage, self._workloads, self._since, quiet=self._quiet)
 
     async def _conclude(self, seen: Look) -> Failure | None:
         """Record the result. A change that no container has read cannot be called a success."""

@@ -14,7 +14,7 @@ from countersign.evidence.changed_workloads import all_affected, changed_workloa
 from countersign.evidence.health import HARM
 from countersign.evidence.history import Period, bounded
 from countersign.evidence.net_change import watched_steps
-from countersign.evidence.reading import Evidence
+from countersign.evidence.reading import Evidence, QuietWorkloads
 from countersign.evidence.verdicts import (
     Finding,
     changed_later,
@@ -36,9 +36,9 @@ def task_result(finding: Finding, now: datetime, state: TaskState) -> TaskResult
     return TaskResult(state, message, helped=helped)
 
 
-async def preview_helped(executed: ExecutedRequest) -> TaskResult:
+async def preview_helped(executed: ExecutedRequest, quiet: QuietWorkloads) -> TaskResult:
     """Look before the check is due. Only the answer No is final, and only for plain evidence."""
-    evidence, findings = await _look(executed)
+    evidence, findings = await _look(executed, quiet)
     plain = [
         health for health in evidence.health.values() if health.state in HARM and health.is_own
     ]
@@ -52,7 +52,7 @@ async def preview_helped(executed: ExecutedRequest) -> TaskResult:
 
 async def check_helped(executed: ExecutedRequest) -> TaskResult:
     """Look at the planned values, the workloads and the incident's alerts again."""
-    evidence, findings = await _look(executed)
+    evidence, findings = await _look(executed, {})
     for error in evidence.errors:
         if is_transient(error):
             raise error
@@ -64,10 +64,10 @@ async def check_helped(executed: ExecutedRequest) -> TaskResult:
     return replace(result, workloads=bounded(evidence.records.values()))
 
 
-async def _look(executed: ExecutedRequest) -> tuple[Evidence, list[Finding]]:
+async def _look(executed: ExecutedRequest, quiet: QuietWorkloads) -> tuple[Evidence, list[Finding]]:
     request, now = executed.request, executed.now
     api = executed.cluster.acting_as(request.service_account)
-    evidence = Evidence.after(request.status.workloads, api)
+    evidence = Evidence.after(request.status.workloads, api, quiet)
     if (plan := request.status.plan) is None:
         return evidence, []
     plan = plan.with_uids(request.progress.created if request.progress else {})

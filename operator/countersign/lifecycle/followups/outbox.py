@@ -18,6 +18,7 @@ from countersign.api.tasks import KNOWLEDGE, REVERT_CHECK, TaskResult, TaskState
 from countersign.api.timeline import translated
 from countersign.errors import ApiError, CountersignError
 from countersign.evidence.changed_workloads import workloads_of
+from countersign.evidence.reading import QuietWorkloads
 from countersign.evidence.verdicts import Finding
 from countersign.incidents.backends import Backends
 from countersign.incidents.repair import ExecutedRequest, retry_conflicts
@@ -80,6 +81,7 @@ class Outbox:
         self._backoff = Backoff()
         self._previewed: dict[str, datetime] = {}
         """When the workloads of a request were last looked at before its delayed check."""
+        self._quiet: dict[str, QuietWorkloads] = {}
         self._deleted: dict[str, asyncio.Task[None]] = {}
         self._releases: set[asyncio.Task[None]] = set()
 
@@ -144,9 +146,10 @@ class Outbox:
         if due is None or due - now > _TIMER_TOLERANCE:
             return request
         self._previewed[request.metadata.uid] = now
+        quiet = self._quiet.setdefault(request.metadata.uid, {})
         try:
             async with asyncio.timeout(_TASK_TIMEOUT):
-                result = await preview_helped(ExecutedRequest(request, self._backends))
+                result = await preview_helped(ExecutedRequest(request, self._backends), quiet)
         except Exception as error:  # noqa: BLE001 - the check itself is retried
             log.info("failed to look at the workloads", error=_description(error))
             return request
@@ -248,6 +251,7 @@ class Outbox:
         self.messages.forget(uid)
         self._backoff.forget(uid)
         self._previewed.pop(uid, None)
+        self._quiet.pop(uid, None)
 
     async def flush(self, seconds: float) -> None:
         """Write the results of messages before the process ends. Nothing is reconciled anymore."""
