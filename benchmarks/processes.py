@@ -1,4 +1,4 @@
-"""Measures a process once it has finished its work. Linux only."""
+"""Measures the CPU time and the memory of a process. Linux only."""
 
 from __future__ import annotations
 
@@ -14,6 +14,10 @@ def usage_when_idle(pid: int) -> tuple[float, float]:
     while (used := sum(process.cpu_times()[:2])) > cpu + 0.05:
         cpu = used
         time.sleep(2)
+    return used, peak_memory(pid)
+
+
+def peak_memory(pid: int) -> float:
+    """The most memory that a process has used so far, in MiB; 0 if it has just ended."""
     lines = Path(f"/proc/{pid}/status").read_text("utf-8").splitlines()
-    [peak] = [int(line.split()[1]) / 1024 for line in lines if line.startswith("VmHWM")]
-    return used, peak
+    return next((int(line.split()[1]) / 1024 for line in lines if line.startswith("VmHWM")), 0.0)
