@@ -170,6 +170,9 @@ bench-incidents: $(SYNCED) ## Repair generated incidents on real nodes, judged b
 	@! docker info > /dev/null 2>&1 || GOBIN=$(CURDIR)/$(RUN) $(RUN)/go install sigs.k8s.io/kind@v$(KIND_VERSION)
 	@$(RUN)/python -m benchmarks.incidents $(ARGS)
 
+bench-scale: $(SYNCED) ## Measure CPU time, bytes and memory with 200 and 2,000 pods, beside kubectl (ARGS="--size 1")
+	@$(RUN)/python -m benchmarks.scale $(ARGS)
+
 bench-search: $(SYNCED) ## Measure quality and speed of the knowledge base's search in each store
 	@$(RUN)/python -m benchmarks.search
 
@@ -215,4 +218,4 @@ $(NPM): tests/browser/package.json tests/browser/package-lock.json | $(UV)
 	  --prefix $(@D) --loglevel=error --ignore-scripts --no-audit --no-fund
 	@touch $@
 
-.PHONY: help demo test test-rest test-full test-twin-short test-oldest-short test-stored test-releases test-unit test-chaos test-twin test-oldest test-compat test-argocd test-delivery test-alerts test-chart test-browser test-kind test-node test-image image site release-files release lint lint-workflows bench bench-incidents bench-search cluster generate format lock clean
+.PHONY: help demo test test-rest test-full test-twin-short test-oldest-short test-stored test-releases test-unit test-chaos test-twin test-oldest test-compat test-argocd test-delivery test-alerts test-chart test-browser test-kind test-node test-image image site release-files release lint lint-workflows bench bench-incidents bench-scale bench-search cluster generate format lock clean
