@@ -17,7 +17,7 @@ _LONGEST_START = 24 * 60 * 60
 """Seconds. The API server accepts probes that allow more time than a date can hold."""
 _GATE_TIME = timedelta(minutes=2)
 """A load balancer reports a readiness gate, and no field says how long it needs."""
-_TOKEN_VOLUME = re.compile(r'"kube-api-access-\w{5}"')
+_TOKEN_VOLUME = re.compile(r'"kube-api-access-[bcdfghj-np-tv-xz24-9]{5}"')
 """The volume of the service account's token, which has a random name in each pod."""
 _IN_USE: WeakValueDictionary[str, PodSpec] = WeakValueDictionary()
 

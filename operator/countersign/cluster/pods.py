@@ -34,6 +34,8 @@ _CONTROLLER_LABELS = frozenset(
     }
 )
 """Labels in which the replicas of a workload can differ."""
+NOT_ENDED = "status.phase!=Succeeded,status.phase!=Failed"
+"""A field selector. Finished Jobs can leave more pods behind than a namespace runs."""
 _STARTING = ("ContainerCreating", "PodInitializing")
 
 

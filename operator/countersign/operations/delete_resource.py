@@ -11,6 +11,7 @@ from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import built_in
 from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import number, part
+from countersign.cluster.pods import NOT_ENDED
 from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.delete_operation import (
@@ -124,7 +125,7 @@ class DeleteResource(DeleteOperation):
             found = affected_pods.on_node(live, lambda pod: pod.is_active)
         elif kind == "Namespace":
             name = name_of(live)[1]
-            search = PodSearch(name, lambda pod: pod.is_active, whole_namespace=True)
+            search = PodSearch(name, lambda pod: pod.is_active, NOT_ENDED, whole_namespace=True)
             found = AffectedPods(search=search)
         else:
             found = affected_pods.that_use(self.one, changes)

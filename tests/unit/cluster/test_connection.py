@@ -594,3 +594,21 @@ async def test_a_former_leader_sends_nothing_for_a_service_account(kmock: RawHan
         await anext(connection.messages(call, "v5.channel.k8s.io"))
     assert await connection.request(GET) == {}
     await connection.close()
+
+
+async def test_large_responses_are_parsed_in_separate_turns_of_the_event_loop() -> None:
+    class Large(Connection):
+        _open = close = None
+
+        async def _send_once(self, call):
+            return json.dumps({"items": ["x" * 300_000]}).encode()
+
+    connection, order = Large(timeout=1), []
+
+    async def read():
+        await connection.request(Call("GET", "/api/v1/pods"))
+        order.append("parsed")
+        asyncio.get_running_loop().call_soon(order.append, "next turn")
+
+    await asyncio.gather(read(), read(), read())
+    assert order[:5] == ["parsed", "next turn", "parsed", "next turn", "parsed"]

@@ -11,7 +11,7 @@ from tests.support.for_each import for_each
 
 
 def replica(number):
-    token = f"kube-api-access-{number:05}"
+    token = f"kube-api-access-{number:05}".translate(str.maketrans("013", "bcd"))
     variables = [{"name": f"SETTING_{index}", "value": f"value-{index}"} for index in range(100)]
     container = {"name": "app", "env": variables, "volumeMounts": [{"name": token}]}
     spec = {"nodeName": f"node-{number}", "containers": [container], "volumes": [{"name": token}]}

@@ -11,7 +11,7 @@ from datetime import datetime
 
 from countersign.cluster.interface import FIELD_MANAGER, Api, JsonObject
 from countersign.cluster.objects import listed, part
-from countersign.cluster.pods import Pod, list_pods
+from countersign.cluster.pods import NOT_ENDED, Pod, list_pods
 from countersign.errors import ApiError, RejectedError, StaleError, is_transient
 from countersign.evidence.drift import drift
 from countersign.evidence.pod_state import is_created_since
@@ -124,7 +124,7 @@ async def _new_user(api: Api, plan: Plan, step: PlanStep, live: JsonObject) -> s
         return is_new and is_outside and target.name in pod.spec.references(target.kind)
 
     try:
-        users = await list_pods(api, target.namespace, keep=is_new_user)
+        users = await list_pods(api, target.namespace, fields=NOT_ENDED, keep=is_new_user)
     except ApiError as error:
         if is_transient(error):
             raise

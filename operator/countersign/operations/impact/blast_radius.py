@@ -18,8 +18,8 @@ import structlog
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.metadata import name_of
-from countersign.cluster.objects import matches, number, part, selects
-from countersign.cluster.pods import Pod, list_pods, shared_selector
+from countersign.cluster.objects import matches, number, part, selects, strings
+from countersign.cluster.pods import NOT_ENDED, Pod, list_pods, shared_selector
 from countersign.errors import ApiError, is_transient
 from countersign.operations.impact.argo_rollout_pods import using_template
 from countersign.operations.impact.disruption_budgets import is_violated
@@ -289,7 +289,9 @@ async def _replicas(lists: _Lists, namespace: str, stopping: Sequence[Pod]) -> l
     if not (owned := [pod for pod in stopping if pod.workload is not None]):
         return []
     workloads, labels = {pod.workload for pod in owned}, shared_selector(owned)
-    return await lists.pods(PodSearch(namespace, lambda p: p.workload in workloads, labels=labels))
+    return await lists.pods(
+        PodSearch(namespace, lambda p: p.workload in workloads, NOT_ENDED, labels)
+    )
 
 
 def _count_pods(
@@ -382,9 +384,14 @@ def _services(
     """Yield the Services that the steps change, and those that select disrupted pods."""
     yield from (name for of_step in affected for name in of_step.services)
     for namespace in namespaces:
-        here = [loss for loss in losses if loss.namespace == namespace.name]
-        for service in namespace.services:
-            if any(selects(service, loss.labels) for loss in here):
+        with_label: dict[tuple[str, str], list[Disruption]] = {}
+        for loss in (loss for loss in losses if loss.namespace == namespace.name):
+            for label in loss.labels.items():
+                with_label.setdefault(label, []).append(loss)
+        for service in namespace.services:  # It can select only the pods with its rarest label.
+            selector = strings(service, "spec", "selector")
+            lists = (with_label.get(label, []) for label in selector.items())
+            if any(selects(service, loss.labels) for loss in min(lists, key=len, default=[])):
                 yield "/".join(name_of(service))
 
 

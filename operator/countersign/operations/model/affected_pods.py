@@ -19,7 +19,7 @@ from countersign.cluster.objects import (
     part,
     strings,
 )
-from countersign.cluster.pods import Pod
+from countersign.cluster.pods import NOT_ENDED, Pod
 from countersign.operations.model.change import Change, keys_of, touches
 from countersign.operations.model.target import Target
 
@@ -149,7 +149,7 @@ def that_use(target: Target, changes: Sequence[Change]) -> AffectedPods:
         return pod.is_active and name in pod.spec.references(kind)
 
     # They go on, but if the object was deleted, their replacements cannot start.
-    return AffectedPods(search=PodSearch(target.namespace, matches=uses, stops=False))
+    return AffectedPods(search=PodSearch(target.namespace, uses, NOT_ENDED, stops=False))
 
 
 def waiting_for(target: Target) -> AffectedPods:

@@ -20,6 +20,7 @@ from countersign.operations.model.plan import (
     MeasuredRadius,
     ObjectReference,
 )
+from tests.support.fakes.api_server.selectors import fields_match
 from tests.support.for_each import for_each
 
 Json = dict[str, Any]
@@ -46,13 +47,12 @@ class Lists:
         if path.plural in self.errors:
             raise self.errors[path.plural]
         wanted = dict(term.split("=") for term in labels.split(",") if term)
-        node = fields.removeprefix("spec.nodeName=")
         for each in self.objects:
             if (
                 each["kind"] == KINDS[path.plural]
                 and path.namespace in (None, each["metadata"]["namespace"])
                 and wanted.items() <= each["metadata"].get("labels", {}).items()
-                and node in ("", each.get("spec", {}).get("nodeName"))
+                and fields_match(fields, path.plural, each, custom=False)
             ):
                 yield each
 

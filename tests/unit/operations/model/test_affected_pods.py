@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from countersign.cluster.pods import Pod
+from countersign.cluster.pods import NOT_ENDED, Pod
 from countersign.operations.model.affected_pods import (
     NO_PODS,
     AffectedPods,
@@ -586,7 +586,7 @@ def test_deleting_a_namespace_or_a_node_takes_all_that_runs_there() -> None:
     assert of_node is not None
     assert (of_namespace.namespace, of_namespace.fields, of_namespace.whole_namespace) == (
         "web",
-        "",
+        NOT_ENDED,
         True,
     )
     assert (of_node.namespace, of_node.fields, of_node.whole_namespace) == (
