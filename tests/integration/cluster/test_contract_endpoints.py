@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from countersign.cluster.pods import Pod
 from countersign.evidence.services import serving_pods
 from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
@@ -65,8 +66,8 @@ def assert_serving(team, name, targets, spec, expected):
         return bool(slices) and ready == expected
 
     eventually(has_expected_endpoints, what=f"Service {name} to have the endpoints {expected}")
-    serving = serving_pods(service, team.every("Pod"))
-    assert {live["metadata"]["name"] for live in serving} == expected, name
+    serving = serving_pods(service, map(Pod.of, team.every("Pod")))
+    assert {pod.name for pod in serving} == expected, name
 
 
 def test_the_serving_pods_are_the_ready_endpoints_that_have_a_port(shop):
