@@ -1,6 +1,6 @@
-"""The controllers and kubelets of an incident's workload, for the fake API server on virtual time.
+"""One workload of an incident with its controller and kubelets, for the fake API server.
 
-Its containers do what the script in `benchmarks/incidents/incident.py` does on real nodes.
+It runs on virtual time. For several workloads, create several of these with the same harness.
 """
 
 from __future__ import annotations
@@ -8,13 +8,15 @@ from __future__ import annotations
 import asyncio
 import itertools
 import json
-import math
 import zlib
+from collections import Counter, defaultdict
+from math import inf
 
-from benchmarks.incidents.incident import CRASH_AFTER, PORT
 from countersign.cluster.interface import ObjectPath, PatchType
 from tests.support.fakes.api_server.patches import copied, patched
-from tests.support.fakes.incident_pods import Pod, Run, stamp
+from tests.support.fakes.incident_controllers import CONTROLLERS
+from tests.support.fakes.incident_pods import Pod, scripted, stamp
+from tests.support.fakes.incident_statuses import status_of, summary_of
 
 NODES = ("node-1", "node-2")
 
@@ -35,27 +37,51 @@ def _owner(kind, name):
     }
 
 
-class IncidentCluster:
-    """Acts once a second. `serving` has the number of pods that answer, for each second.
+def as_daemon_set(live, max_unavailable=1):
+    """Turn a workload into a DaemonSet. Its size is then the `nodes` of the `IncidentCluster`."""
+    strategy = {"type": "RollingUpdate", "rollingUpdate": {"maxUnavailable": max_unavailable}}
+    kept = {key: live["spec"][key] for key in ("selector", "template")}
+    live |= {"kind": "DaemonSet", "spec": kept | {"updateStrategy": strategy}}
 
-    With a `service`, only the pods that it reaches count.
+
+class IncidentCluster:
+    """Acts once a second. `objects` are a ConfigMap and the workload.
+
+    - `behave(pod, settings)` returns the `Behavior` of a pod, given the data of the ConfigMap.
+    - With an `age`, the workload was created that many seconds ago.
+    - `events` are pairs of a second, which can be in that past, and a function of this object.
+
+    For each second since this object was created, `answering` has the pods that answer, and
+    `desired` the number that the workload wants. `serving` has the number of pods that answer, up
+    to the desired one. With a `service`, `serving` counts only the pods that it reaches.
     """
 
-    def __init__(self, harness, objects, service=None):
-        self._cluster, self._numbers = harness.cluster, itertools.count()
-        self.pods, self.serving = [], []
-        self.shutdown, self.pull_fails_until = 1, 0
+    def __init__(
+        self, harness, objects, service=None, *, behave=scripted, nodes=2, age=0, events=()
+    ):
+        self._cluster, self._numbers, self._behavior = harness.cluster, itertools.count(), behave
+        self.pods, self.serving, self.answering, self.desired = [], [], [], []
+        self.shutdown, self.pull_fails_until = 1, -inf
+        self.quota = inf
+        """How many pods the workload may have."""
         *settings, live = objects
         for body in objects:
             uid = f"uid-of-{body['metadata']['name']}"
             body["metadata"] |= {"namespace": "shop", "uid": uid, "generation": 1}
         self._settings = self._cluster.put(settings[0])
         self.path = self._cluster.put(live | {"status": {}})
-        self._kind, self._name = live["kind"], live["metadata"]["name"]
+        self._kind, self.name = live["kind"], live["metadata"]["name"]
+        self._controller = CONTROLLERS[self._kind](self)
         self._service = service and self._cluster.put(service)
-        self._nodes = [self._cluster.put(_node(name)) for name in NODES]
+        self._nodes = [self._cluster.put(_node(f"node-{i + 1}")) for i in range(nodes)]
         self.reloader, self._loaded = None, dict(self.settings)
-        self._revisions, self._current = [], None
+        self._revisions, self._templates, self._stored = [], {}, {}
+        self._events = defaultdict(list)
+        for second, event in events:
+            self.at(second, event)
+        started = round(asyncio.get_running_loop().time())
+        for self._now in range(started - age, started):
+            self._act()
         self._tick()
 
     @property
@@ -67,8 +93,18 @@ class IncidentCluster:
         return self._cluster.objects[self._settings]["data"]
 
     @property
-    def _now(self):
-        return round(asyncio.get_running_loop().time())
+    def nodes(self):
+        return list(filter(None, map(self._cluster.objects.get, self._nodes)))
+
+    @property
+    def active(self):
+        return [pod for pod in self.pods if pod.is_active]
+
+    # --- What others do to it ---------------------------------------------------------------------
+
+    def at(self, second, event):
+        """Call a function with this object, before the controller acts in that second."""
+        self._events[second].append(event)
 
     def roll_out(self, template):
         """Replace the pod template as another client."""
@@ -79,238 +115,206 @@ class IncidentCluster:
 
         self._cluster.change(self.path, edit)
 
+    def patch_container(self, **fields):
+        """Change the main container as another client, for example its `image` or `env`."""
+        containers = [{"name": "main", **fields}]
+        self._patch({"spec": {"template": {"spec": {"containers": containers}}}})
+
+    def restart(self):
+        """Run `kubectl rollout restart` as another client."""
+        annotations = {"kubectl.kubernetes.io/restartedAt": stamp(self._now)}
+        self._patch({"spec": {"template": {"metadata": {"annotations": annotations}}}})
+
+    def autoscale(self, replicas):
+        """Set the replicas as a HorizontalPodAutoscaler does."""
+        entry = {"manager": "kube-controller-manager", "operation": "Update"}
+        entry |= {"subresource": "scale", "time": stamp(self._now), "apiVersion": "apps/v1"}
+        entry |= {"fieldsType": "FieldsV1", "fieldsV1": {"f:spec": {"f:replicas": {}}}}
+
+        def edit(live):
+            live["spec"]["replicas"], live["metadata"]["managedFields"] = replicas, [entry]
+            live["metadata"]["generation"] += 1
+
+        if replicas != self.live["spec"]["replicas"]:
+            self._cluster.change(self.path, edit)
+
     def delete_pods(self):
-        self._delete(self._running)
+        self.delete(self.active)
+
+    def delete(self, pods):
+        for pod in pods:
+            period = pod.template["spec"].get("terminationGracePeriodSeconds", 30)
+            pod.deleted = self._now, max(period, self.shutdown)
+            pod.gone_at = self._now + (pod.behavior.stops_after or self.shutdown)
+
+    def lose(self, pod, deleted_after=300, gone_after=inf):
+        """The pod's node stops reporting. The pod stays terminating until the node is removed."""
+
+        def disrupt(_):
+            self.delete([pod] if pod.is_active else [])
+            pod.disrupted_at, pod.gone_at = self._now, pod.lost_at + gone_after
+
+        pod.lost_at = self._now
+        pod.set_ready(self._now, is_ready=False)
+        self.at(self._now + deleted_after, disrupt)
+
+    def store_pods(self):
+        """Write the pods immediately, after a test has edited them."""
+        self._stored.clear()
+        for pod in self.pods:
+            self._store(pod)
+
+    def _patch(self, patch):
+        self.roll_out(patched(self.live, patch, PatchType.STRATEGIC)["spec"]["template"])
+
+    # --- Each second ------------------------------------------------------------------------------
 
     def _tick(self):
-        self._follow_settings()
+        self._now = round(asyncio.get_running_loop().time())
         for pod in self.pods:
-            if pod.gone_at is None and self._path(pod) not in self._cluster.objects:
+            if pod in self._stored and self._stored[pod][0] not in self._cluster.objects:
                 pod.gone_at = self._now  # A request has deleted it.
-        for pod in [
-            pod for pod in self.pods if pod.gone_at is not None and pod.gone_at <= self._now
-        ]:
-            self.pods.remove(pod)
-            if self._path(pod) in self._cluster.objects:
-                self._cluster.vanish(self._path(pod))
-        template = self.live["spec"]["template"]
-        revision = f"{zlib.crc32(json.dumps(template, sort_keys=True).encode()):x}"
-        self._record(revision, template)
-        (self._stateful_set if self._kind == "StatefulSet" else self._deployment)(revision)
+        self._act()
         for pod in self.pods:
-            self._schedule(pod)
-            self._run(pod)
             self._store(pod)
-        self._report(revision)
-        answering = (
-            pod for pod in self._running if pod.is_ready and pod.runs[-1].serves(self._now)
-        )
-        if self._service:
-            service = self._cluster.objects.get(self._service)
-            answering = (pod for pod in answering if service and pod.is_behind(service))
-        self.serving.append(min(len(list(answering)), self.live["spec"]["replicas"]))
+        status = {"observedGeneration": self.live["metadata"]["generation"]}
+        status |= self._controller.status(self._revisions[-1])
+        if status != self.live["status"]:
+            self._cluster.change(self.path, lambda stored: stored.update(status=status))
+        self._measure()
         asyncio.get_running_loop().call_later(1, self._tick)
 
-    # --- Controllers ------------------------------------------------------------------------------
+    def _act(self):
+        for event in self._events.pop(self._now, ()):
+            event(self)
+        self._follow_settings()
+        for pod in [p for p in self.pods if p.gone_at is not None and p.gone_at <= self._now]:
+            self.pods.remove(pod)
+            if self._stored.pop(pod, None) and self._path(pod) in self._cluster.objects:
+                self._cluster.vanish(self._path(pod))
+        self._controller.act(self._record(self.live["spec"]["template"]))
+        self._schedule([pod for pod in self.pods if pod.node is None])
+        can_pull = self._now >= self.pull_fails_until
+        for pod in self.pods:
+            pod.advance(self._now, self._behave, can_pull=can_pull)
 
-    @property
-    def _running(self):
-        return [pod for pod in self.pods if pod.gone_at is None]
+    def _measure(self):
+        pods = [pod for pod in self.pods if pod.gone_at is None and pod.answers]
+        self.answering.append(pods)
+        self.desired.append(self._controller.wanted)
+        if self._service:
+            service = self._cluster.objects.get(self._service)
+            examples = {pod.revision: pod for pod in pods}
+            reached = {r for r, pod in examples.items() if service and pod.is_behind(service)}
+            pods = [pod for pod in pods if pod.revision in reached]
+        self.serving.append(min(len(pods), self._controller.wanted))
+
+    def _behave(self, pod):
+        return self._behavior(pod, self._loaded)
 
     def _follow_settings(self):
         data = self._cluster.objects.get(self._settings, {}).get("data", {})
-        if self.reloader and data != self._loaded:
+        if data == self._loaded:
+            return
+        self._loaded = dict(data)
+        for pod in self.pods:
+            if pod.template["spec"].get("volumes"):  # It reads the mounted file again.
+                pod.behavior = self._behave(pod)
+        if self.reloader:
             patch = self.reloader.patch(data)
             asyncio.get_running_loop().call_later(self.reloader.delay - 0.25, self._reload, patch)
-        self._loaded = dict(data)
 
     def _reload(self, patch):
         if patch is None:
             self.delete_pods()
         else:
-            self.roll_out(patched(self.live, patch, PatchType.STRATEGIC)["spec"]["template"])
+            self._patch(patch)
+
+    def create(self, revision, slot, name=None):
+        """Create a pod for the controller. Return whether the quota admits it."""
+        if self.quota < inf and sum(pod.evicted_at is None for pod in self.pods) >= self.quota:
+            return False
+        name = name or f"{self.name}-{revision}-{next(self._numbers)}"
+        pod = Pod(name, self._templates[revision], revision, slot, self._now)
+        pod.behavior = self._behave(pod)
+        pod.is_mounted = all(  # Only the workload's ConfigMap can be mounted.
+            volume.get("configMap", {}).get("name") == self._settings.name
+            for volume in pod.template["spec"].get("volumes") or ()
+        )
+        self.pods.append(pod)
+        return True
+
+    def _schedule(self, pods):
+        if not pods:
+            return
+        nodes, is_daemon = self.nodes, self._kind == "DaemonSet"
+        placed = Counter((pod.revision, pod.node) for pod in self.active)
+        for pod in pods:
+            own = [nodes[pod.slot]] if is_daemon else nodes
+            fitting = (node for node in own if pod.fits(node, self._now, is_daemon=is_daemon))
+            places = [(pod.revision, node["metadata"]["name"]) for node in fitting]
+            if place := min(places, key=placed.__getitem__, default=None):
+                placed[place] += 1
+                pod.node, pod.scheduled, pod.changed = place[1], self._now, self._now
+
+    # --- Objects ----------------------------------------------------------------------------------
 
     def _labels(self, revision, template):
-        own = {"pod-template-hash": revision}
-        if self._kind == "StatefulSet":
-            own = {"controller-revision-hash": f"{self._name}-{revision}"}
-        return template["metadata"]["labels"] | own
+        own = {
+            "Deployment": {"pod-template-hash": revision},
+            "StatefulSet": {"controller-revision-hash": f"{self.name}-{revision}"},
+            "DaemonSet": {"controller-revision-hash": revision},
+        }
+        return template["metadata"]["labels"] | own[self._kind]
 
-    def _record(self, revision, template):
-        """Store a ControllerRevision, or a ReplicaSet without counts, as the newest revision."""
-        if self._revisions[-1:] == [revision]:
-            return
+    def _record(self, template):
+        """Return its revision. Store a new one as a ControllerRevision or an empty ReplicaSet."""
+        if self._revisions and self._templates[self._revisions[-1]] == template:
+            return self._revisions[-1]
+        revision = f"{zlib.crc32(json.dumps(template, sort_keys=True).encode()):x}"
         self._revisions.append(revision)
-        name, number = f"{self._name}-{revision}", len(self._revisions)
-        labels, owners = self._labels(revision, template), [_owner(self._kind, self._name)]
+        self._templates[revision] = copied(template)
+        name, number = f"{self.name}-{revision}", len(self._revisions)
+        labels, owners = self._labels(revision, template), [_owner(self._kind, self.name)]
         metadata = {
             "name": name,
             "uid": f"uid-of-{name}",
             "labels": labels,
             "ownerReferences": owners,
         }
-        if self._kind == "StatefulSet":
-            data = {"spec": {"template": template | {"$patch": "replace"}}}
-            body = {"kind": "ControllerRevision", "revision": number, "data": data}
-        else:
+        if self._kind == "Deployment":
             metadata["annotations"] = {"deployment.kubernetes.io/revision": str(number)}
             spec = {"selector": {"matchLabels": labels}, "template": template}
             body = {"kind": "ReplicaSet", "spec": spec}
-        self._cluster.put({"apiVersion": "apps/v1", "metadata": metadata, **body})
-
-    def _schedule(self, pod):
-        if pod.node is None:
-            nodes = filter(None, map(self._cluster.objects.get, self._nodes))
-            names = [node["metadata"]["name"] for node in nodes if pod.fits(node)]
-            same = [other.node for other in self._running if other.revision == pod.revision]
-            pod.node, pod.next_start = min(names, key=same.count, default=None), self._now + 1
-
-    def _create(self, revision, name=None):
-        name = name or f"{self._name}-{revision}-{next(self._numbers)}"
-        template, now = copied(self.live["spec"]["template"]), self._now
-        self.pods.append(Pod(name, template, revision, now, now + 1, now))
-
-    def _delete(self, pods):
-        for pod in pods:
-            pod.gone_at = self._now + self.shutdown
-
-    def _deployment(self, revision):
-        spec = self.live["spec"]
-        wanted = spec["replicas"]
-        new = [pod for pod in self._running if pod.revision == revision]
-        old = [pod for pod in self._running if pod.revision != revision]
-        self._delete(sorted(new, key=lambda pod: not pod.is_ready)[wanted:])
-        room = 0 if any(pod.revision != revision for pod in self.pods) else wanted
-        if spec.get("strategy", {}).get("type") == "Recreate":
-            self._delete(old)
         else:
-            room = wanted + math.ceil(wanted / 4) - len(self._running)
-            ready = sum(pod.is_ready for pod in new)
-            spare = len(old) + ready - (wanted - wanted // 4)
-            self._delete(sorted(old, key=lambda pod: pod.is_ready)[: max(0, spare)])
-        for _ in range(min(room, wanted - len(new))):
-            self._create(revision)
-
-    def _stateful_set(self, revision):
-        spec, pods = self.live["spec"], {pod.name: pod for pod in self.pods}
-        names = [f"{self._name}-{ordinal}" for ordinal in range(spec["replicas"])]
-        self._delete(pod for pod in self._running if pod.name not in names)
-        for name in names:
-            if name not in pods:
-                self._create(revision, name)
-            is_up = name in pods and pods[name].is_ready and pods[name].gone_at is None
-            if not is_up and spec["podManagementPolicy"] == "OrderedReady":
-                return
-        for pod in map(pods.get, reversed(names)):
-            if pod is not None and pod.gone_at is None and pod.revision != revision:
-                self._delete([pod])
-            if pod is None or pod.gone_at is not None or not pod.is_ready:
-                return
-
-    def _report(self, revision):
-        running = self._running
-        ready = sum(pod.is_ready for pod in running)
-        updated = sum(pod.revision == revision for pod in running)
-        status = {"observedGeneration": self.live["metadata"]["generation"]}
-        status |= {"replicas": len(running), "updatedReplicas": updated}
-        status |= {"readyReplicas": ready, "availableReplicas": ready}
-        if self._kind == "StatefulSet":
-            name = f"{self._name}-{revision}"
-            if (
-                self._current is None
-                or updated == ready == len(self.pods) == self.live["spec"]["replicas"]
-            ):
-                self._current = name
-            status |= {"updateRevision": name, "currentRevision": self._current}
-        if status != self.live["status"]:
-            self._cluster.change(self.path, lambda stored: stored.update(status=status))
-
-    # --- Kubelets ---------------------------------------------------------------------------------
-
-    def _is_pulled(self, pod):
-        return (
-            not pod.template["spec"].get("volumes")
-            and "typo" not in pod.container["image"]
-            and self._now >= self.pull_fails_until
-        )
-
-    def _run(self, pod):
-        now = self._now
-        may_start = pod.node and (pod.runs or self._is_pulled(pod))
-        if now >= pod.next_start and may_start and (not pod.runs or pod.runs[-1].ends < now):
-            pod.runs.append(run := self._start(pod))
-            # The kubelet restarts a container immediately the first time, and then backs off.
-            delay = 1 if len(pod.runs) == 1 else min(300, 10 * 2 ** (len(pod.runs) - 2))
-            pod.next_start = run.ends + delay
-        is_ready = bool(pod.runs) and now < pod.runs[-1].ends
-        if probe := pod.container.get("readinessProbe"):
-            is_ready = is_ready and pod.runs[-1].serves(now) and probe["tcpSocket"]["port"] == PORT
-        if is_ready != pod.is_ready:
-            pod.is_ready, pod.changed = is_ready, now
-
-    def _start(self, pod):
-        variables = {entry["name"]: entry.get("value") for entry in pod.container["env"]}
-        variables, now = self.settings | variables, self._now
-
-        def has(name):
-            is_one_of_some = variables["SOME"] in (pod.node, pod.name)
-            return variables[name] == "all" or (variables[name] == "some" and is_one_of_some)
-
-        listens = now + int(variables["START_AFTER"])
-        if has("BAD_SETTING") or has("BAD_DISK"):
-            return Run(now, listens, now, (2, "Error"))
-        if has("NEEDS_MEMORY") and pod.container["resources"]["limits"]["memory"] == "24Mi":
-            return Run(now, listens, now, (137, "OOMKilled"))
-        if has("CRASHES"):
-            lasts = int(variables.get("CRASH_AFTER", CRASH_AFTER))
-            return Run(now, listens, listens + lasts, (3, "Error"))
-        return Run(now, listens, flaps=has("FLAPS"))
-
-    def _container_status(self, pod):
-        status = {"name": "main", "ready": pod.is_ready, "restartCount": max(0, len(pod.runs) - 1)}
-        if not pod.runs:
-            if pod.template["spec"].get("volumes"):  # They are never mounted.
-                return status | {"state": {"waiting": {"reason": "ContainerCreating"}}}
-            has_failed = self._now >= pod.next_start and not self._is_pulled(pod)
-            reason = "ImagePullBackOff" if has_failed else "ContainerCreating"
-            return status | {"state": {"waiting": {"reason": reason}}}
-        *earlier, run = pod.runs
-        if self._now > run.ends + 1:
-            waiting = {"waiting": {"reason": "CrashLoopBackOff"}}
-            return status | {"state": waiting, "lastState": run.terminated}
-        running = {"running": {"startedAt": stamp(run.started)}}
-        status["state"] = running if self._now < run.ends else run.terminated
-        return status | ({"lastState": earlier[-1].terminated} if earlier else {})
+            data = {"spec": {"template": template | {"$patch": "replace"}}}
+            body = {"kind": "ControllerRevision", "revision": number, "data": data}
+        self._cluster.put({"apiVersion": "apps/v1", "metadata": metadata, **body})
+        return revision
 
     def _path(self, pod):
         return ObjectPath("v1", "pods", "shop", pod.name)
 
     def _store(self, pod):
-        ready = {
-            "type": "Ready",
-            "status": str(pod.is_ready),
-            "lastTransitionTime": stamp(pod.changed),
-        }
-        status = {"phase": "Running" if pod.runs else "Pending", "conditions": [ready]}
-        if pod.node is None:
-            unscheduled = {"type": "PodScheduled", "status": "False", "reason": "Unschedulable"}
-            status["conditions"] = [unscheduled]
-        else:
-            status["containerStatuses"] = [self._container_status(pod)]
-            has_sandbox = not pod.template["spec"].get("volumes")
-            status["conditions"] += [
-                {"type": "PodReadyToStartContainers", "status": str(has_sandbox)}
-            ]
-        stored = self._cluster.objects.get(self._path(pod))
-        if stored and stored["status"] == status and pod.gone_at is None:
+        summary = summary_of(pod, self._now)
+        if pod in self._stored and self._stored[pod][1] == summary:
             return
-        owner = _owner(self._kind, self._name)
+        owner = _owner(self._kind, self.name)
         if self._kind == "Deployment":
-            owner = _owner("ReplicaSet", f"{self._name}-{pod.revision}")
-        metadata = {"name": pod.name, "namespace": "shop", "uid": f"{pod.name}-{pod.created}"}
+            owner = _owner("ReplicaSet", f"{self.name}-{pod.revision}")
+        metadata = {"name": pod.name, "namespace": "shop", "uid": pod.uid}
         metadata |= {"creationTimestamp": stamp(pod.created), "ownerReferences": [owner]}
         metadata |= {"labels": self._labels(pod.revision, pod.template)}
-        metadata |= {"deletionTimestamp": stamp(pod.gone_at)} if pod.gone_at else {}
+        if pod.deleted:
+            since, period = pod.deleted
+            metadata["deletionTimestamp"] = stamp(since + period)
+            metadata["deletionGracePeriodSeconds"] = period
         spec = pod.template["spec"] | ({"nodeName": pod.node} if pod.node else {})
-        body = {"metadata": pod.template["metadata"] | metadata, "spec": spec}
-        self._cluster.put({"apiVersion": "v1", "kind": "Pod", **body, "status": status})
+        body = {
+            "apiVersion": "v1",
+            "kind": "Pod",
+            "spec": spec,
+            "status": status_of(pod, self._now),
+        }
+        path = self._cluster.put(body | {"metadata": pod.template["metadata"] | metadata})
+        self._stored[pod] = path, summary

@@ -3,17 +3,23 @@
 from __future__ import annotations
 
 import asyncio
+from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
+from functools import partial
 
 from benchmarks.incidents import rules
 from benchmarks.incidents.incident import UNRELATED, Incident
 from benchmarks.incidents.indirect import Eviction, Reload, StuckStatefulSet, pin
+from countersign.timing.stopping import Stop
 from tests.support.fakes.api_server.patches import copied
 from tests.support.fakes.incident_cluster import NODES, IncidentCluster
 from tests.support.harnesses.reconciler import ReconcilerHarness
 from tests.support.objects.builders import request
 from tests.support.virtual_time import START, LoopClock
+
+VERIFIED, UNVERIFIED, KEPT = "verified", "unverified", "failed and kept"
+ROLLED_BACK, PARTLY_ROLLED_BACK = "rolled back", "partly rolled back"
 
 
 def incident(
@@ -68,7 +74,7 @@ class IncidentHarness(ReconcilerHarness):
     async def break_it(self, seconds=rules.BEFORE + 15):
         """Create the workload, and leave it in the incident's state for some time."""
         of = self.incident
-        self.workload = IncidentCluster(self, self.objects, self.service)
+        self.workload = self._create_workload()
         if of.breaking_commands:
             await asyncio.sleep(20)
             if isinstance(of, Eviction):
@@ -81,6 +87,9 @@ class IncidentHarness(ReconcilerHarness):
         commands = [of.with_names(command, NODES[-1], pods) for command in self._commands]
         if commands != self._commands:
             self.request = self._proposal(commands)
+
+    def _create_workload(self):
+        return IncidentCluster(self, self.objects, self.service)
 
     def _start_stuck_rollout(self):
         down = replace(self.incident, state="down")
@@ -103,6 +112,41 @@ class IncidentHarness(ReconcilerHarness):
         await self.reconcile()
         assert self.phase.terminal, self.message
         return self
+
+    async def execute(self, *, down=None, canceled_at=None):
+        """Run the approved request to its verdict. Times are seconds from now.
+
+        No operator runs between the two times of `down`. A cancellation asks for a rollback.
+        """
+        if down is not None:
+            attempt = asyncio.create_task(self.reconcile())
+            await asyncio.wait([attempt], timeout=down[0])
+            if not attempt.done():
+                attempt.cancel()
+                await asyncio.sleep(down[1] - down[0])
+                self.reconciler = self.started()
+            with suppress(asyncio.CancelledError):
+                await attempt
+        stop = Stop()
+        if canceled_at is not None:
+            cancel = partial(stop.because, "canceled", roll_back=True)
+            asyncio.get_running_loop().call_later(canceled_at, cancel)
+        while not self.phase.terminal:
+            await self.reconciler.execute(self.request, stop)
+            if not self.phase.terminal:
+                await self.until(self.request.status.next_attempt_at)
+
+    @property
+    def verdict(self):
+        """How the request has ended, in the terms of the tables of examples."""
+        if self.phase == "Succeeded":
+            is_verified = (self.condition("Verified") or "").startswith("True/")
+            return VERIFIED if is_verified else UNVERIFIED
+        assert self.phase in ("Failed", "Cancelled"), self.message
+        progress = self.request.status.progress
+        if not progress or not progress.rollback:
+            return KEPT
+        return PARTLY_ROLLED_BACK if progress.kept else ROLLED_BACK
 
     async def follow_up(self, seconds=330):
         """Run the tasks after the verdict, among them the later check."""
