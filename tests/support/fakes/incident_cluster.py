@@ -141,11 +141,11 @@ class IncidentCluster:
     def delete_pods(self):
         self.delete(self.active)
 
-    def delete(self, pods):
+    def delete(self, pods, *, get_stuck=False):
         for pod in pods:
             period = pod.template["spec"].get("terminationGracePeriodSeconds", 30)
             pod.deleted = self._now, max(period, self.shutdown)
-            pod.gone_at = self._now + (pod.behavior.stops_after or self.shutdown)
+            pod.gone_at = inf if get_stuck else self._now + self.shutdown
 
     def lose(self, pod, deleted_after=300, gone_after=inf):
         """The pod's node stops reporting. The pod stays terminating until the node is removed."""

@@ -40,8 +40,6 @@ class Behavior:
     crashes_at: Seconds[int] = ()
     evicted_after: float = inf
     """Seconds from its first start until it exceeds its limit for local storage."""
-    stops_after: float | None = None
-    """Seconds from its deletion until it is gone, if that differs from the workload's other pods."""
     init: Behavior | None = None
     sidecar: Behavior | None = None
     """These two apply if the template has such containers."""

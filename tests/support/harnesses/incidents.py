@@ -57,6 +57,11 @@ class IncidentHarness(ReconcilerHarness):
             **{"action": None} | rules.request_spec(self.incident, commands) | self._spec
         )
 
+    def propose(self, commands, **spec):
+        """Before the approval: replace the commands, and fields of the spec."""
+        self._spec |= spec
+        self.request = self._proposal(commands)
+
     def pin(self, node=NODES[-1]):
         """Before `break_it`: let the pods run only on one node."""
         pin(self.objects[-1], node)
@@ -86,7 +91,7 @@ class IncidentHarness(ReconcilerHarness):
         pods = {pod.name: pod.node for pod in self.workload.pods}
         commands = [of.with_names(command, NODES[-1], pods) for command in self._commands]
         if commands != self._commands:
-            self.request = self._proposal(commands)
+            self.propose(commands)
 
     def _create_workload(self):
         return IncidentCluster(self, self.objects, self.service)
