@@ -62,8 +62,8 @@ class IncidentCluster:
         self._cluster, self._numbers, self._behavior = harness.cluster, itertools.count(), behave
         self.pods, self.serving, self.answering, self.desired = [], [], [], []
         self.shutdown, self.pull_fails_until = 1, -inf
-        self.quota = inf
-        """How many pods the workload may have."""
+        self.quota, self.rejected = inf, []
+        """How many pods the workload may have, and the seconds in which that was too few."""
         *settings, live = objects
         for body in objects:
             uid = f"uid-of-{body['metadata']['name']}"
@@ -233,6 +233,7 @@ class IncidentCluster:
     def create(self, revision, slot, name=None):
         """Create a pod for the controller. Return whether the quota admits it."""
         if self.quota < inf and sum(pod.evicted_at is None for pod in self.pods) >= self.quota:
+            self.rejected.append(self._now)
             return False
         name = name or f"{self.name}-{revision}-{next(self._numbers)}"
         pod = Pod(name, self._templates[revision], revision, slot, self._now)

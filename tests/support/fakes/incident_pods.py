@@ -225,6 +225,26 @@ class Pod:
         if is_ready != self.is_ready:
             self.is_ready, self.changed = is_ready, now
 
+    def backdate(self, seconds):
+        """Let all that has happened to it have happened earlier."""
+        self.created -= seconds
+        self.scheduled -= seconds
+        self.changed -= seconds
+        for run in (run for each in self.all_containers for run in each.runs):
+            run.started -= seconds
+            run.listens -= seconds
+            run.ends -= seconds
+
+    def add_restart(self, container, second, lasted):
+        """Let a running container have crashed at an earlier second, after `lasted` seconds."""
+        run, began = container.runs[-1], second - lasted
+        startup = run.listens - run.started
+        first = Run(run.started, run.listens, began - 1, (255, "Unknown"))
+        container.runs[-1:-1] = [first, Run(began, began + startup, second, (1, "Error"))]
+        run.started, run.listens = second + 1, second + 1 + startup
+        if self.is_ready:
+            self.changed = run.listens if "readinessProbe" in container.spec else run.started
+
     def _behavior_of(self, container):
         if container is self.main:
             return self.behavior

@@ -96,13 +96,16 @@ class IncidentHarness(ReconcilerHarness):
     def _create_workload(self):
         return IncidentCluster(self, self.objects, self.service)
 
-    def _start_stuck_rollout(self):
+    def _broken_objects(self):
         down = replace(self.incident, state="down")
         if isinstance(down, StuckStatefulSet):
             down = replace(down, undoes=False)
-        settings, broken = down.objects(NODES[-1])
+        return down.objects(NODES[-1])
+
+    def _start_stuck_rollout(self):
+        settings, broken = self._broken_objects()
         template = copied(broken["spec"]["template"])
-        if down.fault == "config":  # Otherwise, the fault itself makes it a new revision.
+        if self.incident.fault == "config":  # Otherwise, the fault itself makes it a new revision.
             template["metadata"]["annotations"] = {"release": "2"}
         self.workload.settings.update(settings["data"])
         self.workload.roll_out(template)
