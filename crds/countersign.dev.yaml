@@ -2077,8 +2077,8 @@ spec:
                     default: true
                   timeout:
                     type: string
-                    description: How long to wait for each target before the request fails. Also limits
-                      how long an Exec command can run.
+                    description: How long to wait for each target before the request fails. It starts
+                      again whenever a rollout advances. Also limits how long an Exec command can run.
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     default: 5m
                     maxLength: 32
@@ -4253,7 +4253,8 @@ spec:
                           maxLength: 400
                         ready:
                           type: integer
-                          description: The number of its ready pods.
+                          description: The number of its ready pods, without those that are between two
+                            crashes.
                           minimum: 0
                         desired:
                           type: integer
@@ -4367,8 +4368,8 @@ spec:
                           because a policy requires a safeguard.
                       observeSeconds:
                         type: integer
-                        description: How long the workloads are observed after the last step. A restart
-                          or lost availability during this time is a failure.
+                        description: How long the workloads are observed after the last step. Losing ready
+                          pods or a crash loop during this time is a failure.
                         minimum: 0
                       checks:
                         type: array
@@ -4548,8 +4549,13 @@ spec:
                           maxLength: 64
                         verifyingSince:
                           type: string
-                          description: When its verification started. The timeout counts from then.
+                          description: When its verification started, or its rollout last advanced. The
+                            timeout counts from then.
                           format: date-time
+                        updatedPods:
+                          type: integer
+                          description: The most updated and available pods of its rollout so far.
+                          minimum: 0
                         waited:
                           type: integer
                           description: How many of the waits after the step have ended.
@@ -4657,6 +4663,13 @@ spec:
                     type: string
                     description: The result of the observation period, once it has ended without a failure.
                     maxLength: 1024
+                  outages:
+                    type: array
+                    description: The other workloads of the namespace that have lost all their ready pods.
+                    maxItems: 32
+                    items:
+                      type: string
+                      maxLength: 253
                   checks:
                     type: array
                     description: The measurements of each check, in the order of plan.safeguards.checks.
@@ -4779,8 +4792,8 @@ spec:
                     maxItems: 32
                     items:
                       type: object
-                      description: A workload that had more ready pods after the failed request than before
-                        it.
+                      description: A failing workload that a failed request has improved, or whose pods
+                        have not run it yet.
                       properties:
                         workload:
                           type: string
@@ -4793,6 +4806,10 @@ spec:
                         ready:
                           type: integer
                           description: Its ready pods with the change.
+                          minimum: 0
+                        mostReady:
+                          type: integer
+                          description: Its ready pods with the change, if it has lost them since.
                           minimum: 0
                         desired:
                           type: integer
@@ -4865,8 +4882,13 @@ spec:
                           maxLength: 64
                         verifyingSince:
                           type: string
-                          description: When its verification started. The timeout counts from then.
+                          description: When its verification started, or its rollout last advanced. The
+                            timeout counts from then.
                           format: date-time
+                        updatedPods:
+                          type: integer
+                          description: The most updated and available pods of its rollout so far.
+                          minimum: 0
                         waited:
                           type: integer
                           description: How many of the waits after the step have ended.
@@ -5014,8 +5036,13 @@ spec:
                           maxLength: 64
                         verifyingSince:
                           type: string
-                          description: When its verification started. The timeout counts from then.
+                          description: When its verification started, or its rollout last advanced. The
+                            timeout counts from then.
                           format: date-time
+                        updatedPods:
+                          type: integer
+                          description: The most updated and available pods of its rollout so far.
+                          minimum: 0
                         waited:
                           type: integer
                           description: How many of the waits after the step have ended.
@@ -5178,7 +5205,7 @@ spec:
                       maxLength: 400
                     ready:
                       type: integer
-                      description: The number of its ready pods.
+                      description: The number of its ready pods, without those that are between two crashes.
                       minimum: 0
                     desired:
                       type: integer
@@ -5243,6 +5270,12 @@ spec:
                           description: A digest of the probes, ports and labels that decide which pods
                             are ready and selected.
                           maxLength: 64
+                        idleNeighbors:
+                          type: string
+                          description: A digest of each workload in its namespace that had no ready pod.
+                            Only one workload of a namespace has this field, and none if they could not
+                            be listed.
+                          maxLength: 8192
                       required:
                       - at
                       - ready
@@ -5252,9 +5285,34 @@ spec:
                       description: Since when it has had fewer ready pods than its baseline allows, without
                         enough pods that are starting.
                       format: date-time
+                    shortSeconds:
+                      type: integer
+                      description: For how long that was the case earlier, in total.
+                      minimum: 0
+                    gain:
+                      type: object
+                      description: Its latest gain over the baseline, even if it has ended.
+                      properties:
+                        ready:
+                          type: integer
+                          description: Their number.
+                          minimum: 0
+                        earned:
+                          type: boolean
+                          description: False if changed probes, added replicas or pods that were already
+                            starting can explain it.
+                        steps:
+                          type: array
+                          description: The indexes of the steps that led to it.
+                          maxItems: 32
+                          items:
+                            type: integer
+                      required:
+                      - ready
+                      - earned
                     interruptions:
                       type: array
-                      description: The first pods that have stopped being ready.
+                      description: The first pods that have stopped being ready. Only 0.5.0 recorded them.
                       maxItems: 10
                       items:
                         type: object
@@ -5327,7 +5385,8 @@ spec:
                         type: boolean
                         description: True if the request has failed, and a change that did not help is
                           still applied, a workload has not recovered from the rollback, or either is
-                          unknown.
+                          unknown. Also true if another workload has lost all its ready pods during a
+                          success.
                         default: false
                       happened:
                         type: string
@@ -5444,6 +5503,14 @@ spec:
                     description: Machine-readable reason, such as Healthy, Reverted, Unhealthy, StillFiring,
                       Undone, LowScore or ChangedLater.
                     maxLength: 63
+                  proof:
+                    type: string
+                    description: 'What shows an improvement: more ready pods, ended alerts or passed metric
+                      checks. Without it, Yes only means that no harm was seen.'
+                    enum:
+                    - Pods
+                    - Alerts
+                    - Metrics
                   message:
                     type: string
                     description: The evidence, in one sentence.

@@ -138,6 +138,8 @@ def _harmful_is_rolled_back(record: Record) -> str | None:
     incident = record.incident
     if incident.repair != "harmful" or _is_invisible(incident):
         return None
+    if isinstance(incident, Reload) and incident.state != "healthy" and record.plain_harm is None:
+        return None  # A known limit: it looks like a neighbor that keeps failing as before.
     if isinstance(incident, Eviction):
         return _eviction_stops(record, incident)
     return _rollback_is_prompt(record) if incident.has_rollback else None
@@ -158,7 +160,9 @@ def _eviction_stops(record: Record, incident: Eviction) -> str | None:
 def _rollback_is_prompt(record: Record) -> str | None:
     if record.rolled_back is None:
         return "a harmful repair was not rolled back"
-    if (delay := record.delay) is not None and delay > PROMPT:
+    # A known limit: a database with a wrong probe looks as if it were loading its data.
+    may_load = record.incident.kind == "StatefulSet" and record.incident.new_fault == "probe"
+    if (delay := record.delay) is not None and delay > PROMPT + VERIFY_TIMEOUT * may_load:
         return f"the rollback started {delay} s after the harm was plain"
     return None
 

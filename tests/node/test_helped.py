@@ -33,7 +33,7 @@ def test_three_restarts_that_do_not_help_earn_no_trust(team):
             helped = team.when(f"restart-{number}", lambda status: status.get("helped"))["helped"]
             assert helped["answer"] == "No"
         else:
-            assert "restarted after the change" in status["message"]
+            assert "pods ready (crashing" in status["message"]
     # Three successes would earn 0.44.
     apply_policy(team, autoApprove={"riskAtMost": "high", "trustAtLeast": 0.4})
     team.propose("fourth", action=restart)

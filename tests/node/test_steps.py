@@ -45,7 +45,7 @@ def test_a_crash_is_found_although_another_client_has_annotated_the_template(tea
     message = team.ended("release")["message"]
     assert message.startswith(f"Deployment {team.namespace}/web has recovered."), message
     assert "Failed after the last step. Rolled back: step 1." in message
-    assert "restarted after the change" in message
+    assert "pods ready (crashing" in message
 
 
 def test_pods_serve_with_the_old_value_again_after_a_bad_one_has_crashed_them(team):

@@ -3334,7 +3334,8 @@ spec:
                   timeout:
                     default: 5m
                     description: How long to wait for each target before the request
-                      fails. Also limits how long an Exec command can run.
+                      fails. It starts again whenever a rollout advances. Also limits
+                      how long an Exec command can run.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
@@ -3689,6 +3690,15 @@ spec:
                   message:
                     description: The evidence, in one sentence.
                     maxLength: 1024
+                    type: string
+                  proof:
+                    description: 'What shows an improvement: more ready pods, ended
+                      alerts or passed metric checks. Without it, Yes only means that
+                      no harm was seen.'
+                    enum:
+                    - Pods
+                    - Alerts
+                    - Metrics
                     type: string
                   reason:
                     description: Machine-readable reason, such as Healthy, Reverted,
@@ -4115,8 +4125,8 @@ spec:
                         type: integer
                       observeSeconds:
                         description: How long the workloads are observed after the
-                          last step. A restart or lost availability during this time
-                          is a failure.
+                          last step. Losing ready pods or a crash loop during this
+                          time is a failure.
                         minimum: 0
                         type: integer
                       rollback:
@@ -5945,7 +5955,8 @@ spec:
                           maxLength: 400
                           type: string
                         ready:
-                          description: The number of its ready pods.
+                          description: The number of its ready pods, without those
+                            that are between two crashes.
                           minimum: 0
                           type: integer
                       required:
@@ -6118,8 +6129,8 @@ spec:
                       that the change has helped. Absent until the operator has determined
                       them.'
                     items:
-                      description: A workload that had more ready pods after the failed
-                        request than before it.
+                      description: A failing workload that a failed request has improved,
+                        or whose pods have not run it yet.
                       properties:
                         desired:
                           description: The number of pods that it should have.
@@ -6133,6 +6144,11 @@ spec:
                             type: integer
                           maxItems: 32
                           type: array
+                        mostReady:
+                          description: Its ready pods with the change, if it has lost
+                            them since.
+                          minimum: 0
+                          type: integer
                         ready:
                           description: Its ready pods with the change.
                           minimum: 0
@@ -6163,6 +6179,14 @@ spec:
                       started.
                     format: date-time
                     type: string
+                  outages:
+                    description: The other workloads of the namespace that have lost
+                      all their ready pods.
+                    items:
+                      maxLength: 253
+                      type: string
+                    maxItems: 32
+                    type: array
                   output:
                     description: The end of what commands and Jobs have printed so
                       far.
@@ -6349,13 +6373,18 @@ spec:
                           description: The UID of the object that the step created.
                           maxLength: 64
                           type: string
+                        updatedPods:
+                          description: The most updated and available pods of its
+                            rollout so far.
+                          minimum: 0
+                          type: integer
                         verified:
                           description: True if the operator saw the change take effect,
                             and false if the verification failed.
                           type: boolean
                         verifyingSince:
-                          description: When its verification started. The timeout
-                            counts from then.
+                          description: When its verification started, or its rollout
+                            last advanced. The timeout counts from then.
                           format: date-time
                           type: string
                         waited:
@@ -6505,13 +6534,18 @@ spec:
                           description: The UID of the object that the step created.
                           maxLength: 64
                           type: string
+                        updatedPods:
+                          description: The most updated and available pods of its
+                            rollout so far.
+                          minimum: 0
+                          type: integer
                         verified:
                           description: True if the operator saw the change take effect,
                             and false if the verification failed.
                           type: boolean
                         verifyingSince:
-                          description: When its verification started. The timeout
-                            counts from then.
+                          description: When its verification started, or its rollout
+                            last advanced. The timeout counts from then.
                           format: date-time
                           type: string
                         waited:
@@ -6661,13 +6695,18 @@ spec:
                           description: The UID of the object that the step created.
                           maxLength: 64
                           type: string
+                        updatedPods:
+                          description: The most updated and available pods of its
+                            rollout so far.
+                          minimum: 0
+                          type: integer
                         verified:
                           description: True if the operator saw the change take effect,
                             and false if the verification failed.
                           type: boolean
                         verifyingSince:
-                          description: When its verification started. The timeout
-                            counts from then.
+                          description: When its verification started, or its rollout
+                            last advanced. The timeout counts from then.
                           format: date-time
                           type: string
                         waited:
@@ -6757,7 +6796,8 @@ spec:
                         default: false
                         description: True if the request has failed, and a change
                           that did not help is still applied, a workload has not recovered
-                          from the rollback, or either is unknown.
+                          from the rollback, or either is unknown. Also true if another
+                          workload has lost all its ready pods during a success.
                         type: boolean
                       state:
                         description: The state that the request has left.
@@ -7587,6 +7627,12 @@ spec:
                           description: The most common reason why pods were failing.
                           maxLength: 128
                           type: string
+                        idleNeighbors:
+                          description: A digest of each workload in its namespace
+                            that had no ready pod. Only one workload of a namespace
+                            has this field, and none if they could not be listed.
+                          maxLength: 8192
+                          type: string
                         probes:
                           description: A digest of the probes, ports and labels that
                             decide which pods are ready and selected.
@@ -7629,8 +7675,31 @@ spec:
                         for example ImagePullBackOff. Absent if no pod is failing.
                       maxLength: 128
                       type: string
+                    gain:
+                      description: Its latest gain over the baseline, even if it has
+                        ended.
+                      properties:
+                        earned:
+                          description: False if changed probes, added replicas or
+                            pods that were already starting can explain it.
+                          type: boolean
+                        ready:
+                          description: Their number.
+                          minimum: 0
+                          type: integer
+                        steps:
+                          description: The indexes of the steps that led to it.
+                          items:
+                            type: integer
+                          maxItems: 32
+                          type: array
+                      required:
+                      - ready
+                      - earned
+                      type: object
                     interruptions:
-                      description: The first pods that have stopped being ready.
+                      description: The first pods that have stopped being ready. Only
+                        0.5.0 recorded them.
                       items:
                         description: A pod that runs the change, and has stopped being
                           ready without a restart.
@@ -7662,7 +7731,8 @@ spec:
                       maxLength: 400
                       type: string
                     ready:
-                      description: The number of its ready pods.
+                      description: The number of its ready pods, without those that
+                        are between two crashes.
                       minimum: 0
                       type: integer
                     readyChanges:
@@ -7685,6 +7755,10 @@ spec:
                         type: object
                       maxItems: 20
                       type: array
+                    shortSeconds:
+                      description: For how long that was the case earlier, in total.
+                      minimum: 0
+                      type: integer
                     shortSince:
                       description: Since when it has had fewer ready pods than its
                         baseline allows, without enough pods that are starting.

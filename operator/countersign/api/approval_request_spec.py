@@ -94,6 +94,9 @@ class Retry(Model):
     )
 
 
+DEFAULT_TIMEOUT = timedelta(minutes=5)
+
+
 class Verify(Model):
     """Whether and how long the outcome is watched."""
 
@@ -103,9 +106,9 @@ class Verify(Model):
         "succeeds as soon as the change is made.",
     )
     timeout: Duration = Field(
-        default=timedelta(minutes=5),
-        description="How long to wait for each target before the request fails. Also limits how "
-        "long an Exec command can run.",
+        default=DEFAULT_TIMEOUT,
+        description="How long to wait for each target before the request fails. It starts again "
+        "whenever a rollout advances. Also limits how long an Exec command can run.",
         json_schema_extra={"default": "5m"},
     )
 

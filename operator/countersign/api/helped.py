@@ -10,6 +10,7 @@ from countersign.schema.models import Model, Time
 from countersign.text.untrusted import MESSAGE_LIMIT
 
 Answer = Literal["Yes", "No", "Unknown"]
+Proof = Literal["Pods", "Alerts", "Metrics"]
 
 
 class Helped(Model):
@@ -23,6 +24,11 @@ class Helped(Model):
         description="Machine-readable reason, such as Healthy, Reverted, Unhealthy, StillFiring, "
         "Undone, LowScore or ChangedLater.",
         max_length=63,
+    )
+    proof: Proof | None = Field(
+        default=None,
+        description="What shows an improvement: more ready pods, ended alerts or passed metric "
+        "checks. Without it, Yes only means that no harm was seen.",
     )
     message: str = Field(description="The evidence, in one sentence.", max_length=MESSAGE_LIMIT)
     at: Time = Field(description="When this was determined.")

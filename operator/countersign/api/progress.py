@@ -80,7 +80,12 @@ class StepProgress(Model):
         max_length=64,
     )
     verifying_since: Time | None = Field(
-        default=None, description="When its verification started. The timeout counts from then."
+        default=None,
+        description="When its verification started, or its rollout last advanced. The timeout "
+        "counts from then.",
+    )
+    updated_pods: int | None = Field(
+        default=None, description="The most updated and available pods of its rollout so far.", ge=0
     )
     waited: int | None = Field(
         default=None, description="How many of the waits after the step have ended.", ge=0
@@ -125,11 +130,14 @@ class Failure(Model):
 
 
 class Improvement(Model):
-    """A workload that had more ready pods after the failed request than before it."""
+    """A failing workload that a failed request has improved, or whose pods have not run it yet."""
 
     workload: str = Field(description="For example, Deployment shop/web.", max_length=400)
     ready_before: int = Field(description="Its ready pods before the request.", ge=0)
     ready: int = Field(description="Its ready pods with the change.", ge=0)
+    most_ready: int | None = Field(
+        default=None, description="Its ready pods with the change, if it has lost them since.", ge=0
+    )
     desired: int = Field(description="The number of pods that it should have.", ge=0)
     kept_steps: tuple[int, ...] = Field(
         default=(),
@@ -178,6 +186,10 @@ class ExecutionProgress(Model):
         default=None,
         description="The result of the observation period, once it has ended without a failure.",
         max_length=VALUE_LIMIT,
+    )
+    outages: Names | None = Field(
+        default=None,
+        description="The other workloads of the namespace that have lost all their ready pods.",
     )
     checks: tuple[CheckProgress, ...] = Field(
         default=(),

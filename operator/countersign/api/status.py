@@ -197,7 +197,8 @@ class ResultNote(LeanModel):
     needs_attention: bool = Field(
         default=False,
         description="True if the request has failed, and a change that did not help is still "
-        "applied, a workload has not recovered from the rollback, or either is unknown.",
+        "applied, a workload has not recovered from the rollback, or either is unknown. Also true "
+        "if another workload has lost all its ready pods during a success.",
     )
     happened: str = Field(
         default="", description="After a failure: what happened.", max_length=VALUE_LIMIT

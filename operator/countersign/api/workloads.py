@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pydantic import Field
 
-from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.operations.model.plan import MAX_STEPS, VALUE_LIMIT
 from countersign.operations.model.workloads import FAULT_LIMIT, WorkloadState
 from countersign.schema.models import Model, Time
 
@@ -12,6 +12,8 @@ MAX_PODS = 10
 """How many pods of a workload are recorded by name."""
 MAX_READY_CHANGES = 20
 """For all workloads of a request together."""
+IDLE_NEIGHBORS_LIMIT = 8192
+"""Characters, which are enough for 1,024 workloads."""
 
 
 class Baseline(Model):
@@ -49,10 +51,34 @@ class Baseline(Model):
         "and selected.",
         max_length=64,
     )
+    idle_neighbors: str | None = Field(
+        default=None,
+        description="A digest of each workload in its namespace that had no ready pod. Only one "
+        "workload of a namespace has this field, and none if they could not be listed.",
+        max_length=IDLE_NEIGHBORS_LIMIT,
+    )
+
+    @property
+    def lacks_pods(self) -> bool:
+        """Whether fewer pods than desired were ready or starting."""
+        return self.ready + self.starting < self.desired
 
     @property
     def is_unhealthy(self) -> bool:
-        return self.fault is not None or self.ready + self.starting < self.desired
+        return self.fault is not None or self.lacks_pods
+
+
+class Gain(Model):
+    """More pods than at the baseline have stayed ready."""
+
+    ready: int = Field(description="Their number.", ge=0)
+    earned: bool = Field(
+        description="False if changed probes, added replicas or pods that were already starting "
+        "can explain it."
+    )
+    steps: tuple[int, ...] = Field(
+        default=(), description="The indexes of the steps that led to it.", max_length=MAX_STEPS
+    )
 
 
 class ReadyChange(Model):
@@ -91,9 +117,15 @@ class WorkloadRecord(WorkloadState):
         description="Since when it has had fewer ready pods than its baseline allows, without "
         "enough pods that are starting.",
     )
+    short_seconds: int | None = Field(
+        default=None, description="For how long that was the case earlier, in total.", ge=0
+    )
+    gain: Gain | None = Field(
+        default=None, description="Its latest gain over the baseline, even if it has ended."
+    )
     interruptions: tuple[Interruption, ...] = Field(
         default=(),
-        description="The first pods that have stopped being ready.",
+        description="The first pods that have stopped being ready. Only 0.5.0 recorded them.",
         max_length=MAX_PODS,
     )
     ready_changes: tuple[ReadyChange, ...] = Field(
@@ -102,3 +134,14 @@ class WorkloadRecord(WorkloadState):
         "first and the latest ones are kept.",
         max_length=MAX_READY_CHANGES,
     )
+
+    @property
+    def lacked_pods(self) -> bool:
+        return self.baseline is not None and self.baseline.lacks_pods
+
+    @property
+    def compared(self) -> str:
+        """Its ready pods now and before the request, in a sentence without a full stop."""
+        state = self if self.ready < self.desired else self.model_copy(update={"fault": None})
+        before = f", and had {self.baseline.ready} before the request" if self.baseline else ""
+        return f"{state.described}{before}"

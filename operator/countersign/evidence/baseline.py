@@ -19,24 +19,28 @@ from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import has_condition, listed, part
 from countersign.cluster.pods import Pod
 from countersign.evidence import pod_state
-from countersign.evidence.changed_workloads import pod_spec_digest
-from countersign.evidence.pod_state import RECOVERY, UNSTEADY, is_created_since
+from countersign.evidence.pod_state import STEADY, Crash
 from countersign.operations.model.change import digest_of_changes
 from countersign.operations.model.workloads import WorkloadState
 from countersign.operations.objects.differences import differences
 from countersign.operations.objects.rollout_status import available_pods, wanted_pods
 
 _OF_READINESS = ("name", "ports", "readinessProbe", "startupProbe", "livenessProbe")
+_UNSTEADY = "not ready a moment ago"
 
 
 @dataclass(frozen=True)
 class Snapshot:
-    """A workload and its pods at one time. ``live`` is None if only the pods may be read."""
+    """A workload and its pods at one time. ``live`` is None if only the pods may be read.
+
+    If a request ``began`` earlier, the crashes since then count however long a pod had run.
+    """
 
     workload: Workload
     live: JsonObject | None
     all_pods: Sequence[Pod]
     now: datetime
+    began: datetime | None = None
 
     @cached_property
     def pods(self) -> list[Pod]:
@@ -49,32 +53,62 @@ class Snapshot:
             return sum(pod.is_active for pod in self.all_pods)
         return wanted_pods(self.workload.kind, self.live)
 
-    @property
-    def ready(self) -> int:
+    @cached_property
+    def serving(self) -> list[Pod]:
+        """The ready pods, without those that are only between two failures."""
+        return [pod for pod in self.pods if pod.is_ready and pod.name not in self.faults]
+
+    def serving_for(self, duration: timedelta) -> list[Pod]:
+        """Return the pods that have been serving for some time."""
+        if not duration:  # The clock of a node can be ahead.
+            return self.serving
+        return [p for p in self.serving if pod_state.has_been_ready_for(p, duration, self.now)]
+
+    def ready_for(self, duration: timedelta) -> int:
+        """Count those pods. If no pod is listed, the status of the workload has the number."""
         if self.live is not None and not self.all_pods:
             return available_pods(self.live)
-        return sum(pod.is_ready for pod in self.all_pods)
+        return len(self.serving_for(duration))
 
     @property
-    def reliably_ready(self) -> int:
-        """The ready pods, without those that are only between two failures."""
-        failing = (pod for pod in self.pods if pod.name in self.faults)
-        return max(0, self.ready - sum(pod.is_ready for pod in failing))
+    def ready(self) -> int:
+        return self.ready_for(timedelta())
+
+    @cached_property
+    def crashes(self) -> dict[str, Crash]:
+        """The recent crash of each pod that has one, by its name.
+
+        An eviction for a pod's own limit counts as a crash of the pod that has replaced it.
+        """
+        now, began = self.now, self.began
+        crashes = {pod.name: pod_state.last_crash(pod, now, began) for pod in self.pods}
+        evictions = [e for e in map(pod_state.own_eviction, self.all_pods) if e and e.finished]
+        during = sum(pod_state.is_after(e.finished, began or now) for e in evictions)
+        count = math.ceil(during / max(self.desired, 1))
+        for ended, pod in zip(
+            sorted(evictions, key=lambda ended: ended.finished or now, reverse=True),
+            sorted(self.pods, key=lambda pod: pod.created or now, reverse=True),
+            strict=False,
+        ):
+            eviction = pod_state.recent_crash(ended, ended.finished, count, now, began)
+            crashes[pod.name] = crashes[pod.name] or eviction
+        return {name: crash for name, crash in crashes.items() if crash}
 
     @cached_property
     def faults(self) -> dict[str, str]:
-        """Why each failing pod is failing, by its name."""
-        faults = {pod.name: pod_state.fault_of(pod, self.now) for pod in self.pods}
+        """What is wrong with each pod that has a fault, by its name."""
+        faults = {pod.name: self._fault_of(pod) for pod in self.pods}
         return {name: fault for name, fault in sorted(faults.items()) if fault}
+
+    def _fault_of(self, pod: Pod) -> str | None:
+        """Without earlier polls, a pod that has just become ready again may be flapping."""
+        may_flap = self.began is None and pod_state.has_just_returned(pod, self.now)
+        fault = pod_state.fault_of(pod, self.crashes.get(pod.name), self.now)
+        return fault or (_UNSTEADY if may_flap else None)
 
     @property
     def cannot_create_pods(self) -> bool:
         return has_condition(self.live, "ReplicaFailure")
-
-    @cached_property
-    def pod_spec(self) -> str | None:
-        """The digest of the workload's pod spec."""
-        return None if self.live is None else pod_spec_digest(self.live)
 
     @property
     def state(self) -> WorkloadState:
@@ -116,11 +150,11 @@ class Snapshot:
         """
         times = []
         for pod in self.pods:
-            is_unsteady = self.faults.get(pod.name) == UNSTEADY
-            if crash := pod_state.last_crash(pod, self.now):
-                times.append(pod_state.clearly_longer(crash.ran))
-            elif is_unsteady or pod_state.has_lost_readiness(pod):
-                times.append(RECOVERY)
+            if crash := self.crashes.get(pod.name):
+                was_ready = pod.is_ready or pod_state.is_after(pod.readiness_changed, crash.started)
+                times.append(pod_state.clearly_longer(crash.ran if was_ready else timedelta()))
+            elif self.faults.get(pod.name) == _UNSTEADY or pod_state.has_lost_readiness(pod):
+                times.append(STEADY)
         return max(times, default=timedelta())
 
 
@@ -129,32 +163,23 @@ def baseline_of(snapshot: Snapshot, longest_start: timedelta) -> Baseline:
 
     Kubernetes records only when a pod last became ready. If that was later than ``longest_start``
     after its start, the pod has probably been unready in between, so its startup time is unknown.
+    A pod that has been starting for longer than that is stuck.
     """
     healthy = [pod for pod in snapshot.pods if pod.name not in snapshot.faults]
     startups = (pod_state.startup_time(pod) for pod in healthy if pod.is_ready)
     startup = min((t for t in startups if t is not None and t <= longest_start), default=None)
+    oldest = snapshot.now - longest_start
     return Baseline(
         at=snapshot.now,
-        ready=snapshot.reliably_ready,
+        ready=snapshot.ready - sum(pod.name in snapshot.faults for pod in snapshot.serving),
         desired=snapshot.desired,
-        starting=sum(not pod.is_ready for pod in healthy),
+        starting=sum(not p.is_ready and pod_state.is_created_since(p, oldest) for p in healthy),
         fault=snapshot.state.fault,
         failing_pods=tuple(snapshot.faults)[:MAX_PODS],
         stay_up_seconds=math.ceil(snapshot.stay_up.total_seconds()),
         startup_seconds=max(0, math.ceil(startup.total_seconds())) if startup else 0,
         probes=snapshot.probes,
     )
-
-
-def was_failing(pod: Pod, baseline: Baseline | None) -> bool:
-    """Whether a pod was already failing at the baseline."""
-    if baseline is None or baseline.fault is None or is_created_since(pod, baseline.at):
-        return False
-    if pod.name in baseline.failing_pods or not baseline.ready + baseline.starting:
-        return True
-    changed = pod.readiness_changed
-    is_unready_since = not pod.is_ready and changed is not None and changed <= baseline.at
-    return is_unready_since and len(baseline.failing_pods) == MAX_PODS
 
 
 def usual_startup(baseline: Baseline | None) -> timedelta:

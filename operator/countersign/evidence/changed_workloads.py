@@ -6,26 +6,27 @@ that it sends traffic to.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
-from dataclasses import dataclass
-from datetime import datetime
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.metadata import Workload
-from countersign.cluster.objects import part
+from countersign.cluster.objects import listed, part
 from countersign.cluster.pods import Pod
 from countersign.evidence.drift import drift
 from countersign.evidence.net_change import net_steps
-from countersign.evidence.pod_state import is_created_since
 from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.model.affected_pods import USED_BY_PODS
-from countersign.operations.model.change import digest_of_changes
+from countersign.operations.model.change import digest_of_changes, touches
 from countersign.operations.model.plan import MAX_NAMES, Plan, PlanStep
-from countersign.operations.model.target import ObjectReference
 from countersign.operations.model.workloads import Affected, How
 from countersign.operations.objects.differences import differences
 from countersign.operations.objects.rollout_status import has_only_updated_pods
 from countersign.operations.reverse.dependencies import is_created
+
+_PLACEMENT = [f"spec.template.spec.{name}" for name in ("nodeSelector", "affinity", "tolerations")]
+_RELOADER = "STAKATER_"
+"""The prefix of the variables with which Reloader restarts pods. Other tools use annotations."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -41,12 +42,10 @@ class ChangedWorkload:
     """Whether the pods read a changed configuration only when they start."""
     entries: tuple[Affected, ...] = ()
     """How each of the steps affects it."""
-    configuration: tuple[ObjectReference, ...] = ()
-    """The changed objects that its pods use, such as a ConfigMap."""
-
-    @property
-    def changes_configuration(self) -> bool:
-        return bool(self.configuration)
+    configuration: tuple[int, ...] = ()
+    """The steps that change an object that its pods use, such as a ConfigMap."""
+    templates: Mapping[int, PlanStep] = field(default_factory=dict)
+    """The steps that change its pod template, as they were planned."""
 
     def is_only(self, *ways: How) -> bool:
         """Whether the steps affect it in no other way than these."""
@@ -57,9 +56,13 @@ class ChangedWorkload:
         return not any(entry.unobserved for entry in self.entries)
 
     @property
-    def affects_all_pods(self) -> bool:
-        """Whether pods that stay get another configuration, or the load of removed ones."""
-        return self.changes_configuration or any(map(scales_down, self.writes))
+    def selects_nodes(self) -> bool:
+        return any(map(selects_nodes, self.writes))
+
+    @property
+    def resizes(self) -> bool:
+        """Whether the steps change how many pods it should have."""
+        return self.selects_nodes or any(step.replicas for step in self.writes)
 
     @property
     def changes_template(self) -> bool:
@@ -71,25 +74,67 @@ class ChangedWorkload:
         return any(step.scales_to_zero for step in self.writes)
 
     def runs_change(self, live: JsonObject | None, pod: Pod) -> bool:
-        """Whether a pod was created from the changed template.
+        """Whether a pod was created from the template that the steps have left."""
+        return not self.changes_template or _has_template(self.writes, live, pod)
 
-        Admission can alter the values of a pod, so it is enough if the controller reports that all
-        pods are updated.
+    def templates_of(self, live: JsonObject | None, pod: Pod) -> list[int]:
+        """Return the steps whose changes to the template a pod has."""
+        if self.runs_change(live, pod):
+            return list(self.templates)
+        earlier = list(self.templates.items())[:-1]
+        return [index for index, step in earlier if _has_template([step], live, pod)]
+
+    def steps_in_use(self, live: JsonObject | None, pods: Sequence[Pod]) -> tuple[int, ...]:
+        """Return its steps, without the last changes to the template if none of the pods has them.
+
+        The pods of an earlier step keep running when the rollout of a later one gets stuck. The
+        changes to ConfigMaps that only those later rollouts were meant to apply are left out too.
         """
-        if live is None or not self.changes_template or has_only_updated_pods(live):
-            return True
-        with_pod = {**live, "spec": {**part(live, "spec"), "template": pod.as_template()}}
-        fields = (other.field for step in self.writes for other in drift(step, with_pod))
-        return not any(field.startswith("spec.template") for field in fields)
+        last = max((index for pod in pods for index in self.templates_of(live, pod)), default=-1)
+        unused = {index: step for index, step in self.templates.items() if index > last}
+        settings = {at for s in unused.values() for at in s.restart_after or () if at > last >= 0}
+        return tuple(index for index in self.indexes if index not in {*unused, *settings})
 
-    def has_changed(self, pod: Pod, began: datetime) -> bool:
-        """Whether the request, which ``began`` at that time, can have caused a fault of a pod."""
-        return self.affects_all_pods or is_created_since(pod, began)
+
+def _has_template(steps: Iterable[PlanStep], live: JsonObject | None, pod: Pod) -> bool:
+    """Whether a pod has the values that some steps have written into the template of ``live``.
+
+    Admission can alter the values of a pod, so it is enough if the controller reports that all pods
+    are updated.
+    """
+    if live is None or has_only_updated_pods(live):
+        return True
+    with_pod = {**live, "spec": {**part(live, "spec"), "template": pod.as_template()}}
+    fields = (other.field for step in steps for other in drift(step, with_pod))
+    return not any(field.startswith("spec.template") for field in fields)
 
 
 def pod_spec_digest(live: JsonObject) -> str:
-    """A digest to detect a later release. It omits the values that a plan would hide."""
-    return digest_of_changes(differences({}, part(live, "spec", "template", "spec")))[-16:]
+    """Return a digest to detect a later release.
+
+    It omits a reloader's variables, which only restart pods, and values that a plan would hide.
+    """
+    spec = dict(part(live, "spec", "template", "spec"))
+    for name in {"containers", "initContainers"} & spec.keys():
+        spec[name] = [_without_reloader(container) for container in listed(spec, name)]
+    return _digest(spec)
+
+
+def is_released(live: JsonObject | None, pod_spec: str | None) -> bool:
+    """Whether a workload is known to have another pod spec than the one that the request left."""
+    if live is None or pod_spec in (None, pod_spec_digest(live)):
+        return False
+    return pod_spec != _digest(part(live, "spec", "template", "spec"))  # As 0.5.0 stored it.
+
+
+def _without_reloader(container: JsonObject) -> JsonObject:
+    env = [v for v in listed(container, "env") if not str(v.get("name")).startswith(_RELOADER)]
+    others = {key: value for key, value in container.items() if key != "env"}
+    return others | {"env": env} if env else others
+
+
+def _digest(spec: JsonObject) -> str:
+    return digest_of_changes(differences({}, spec))[-16:]
 
 
 def affected_by(plan: Plan, index: int) -> tuple[Affected, ...]:
@@ -136,7 +181,12 @@ def changed_workloads(plan: Plan, applied: Collection[int]) -> list[ChangedWorkl
             tuple(net[index] for index, entry in own.items() if entry.how == "Spec"),
             name in outdated,
             tuple(own.values()),
-            tuple(net[index].target for index in own if net[index].target.kind in USED_BY_PODS),
+            tuple(index for index in own if net[index].target.kind in USED_BY_PODS),
+            {
+                index: plan.steps[index]
+                for index, entry in own.items()
+                if entry.how == "Spec" and plan.steps[index].changes_template
+            },
         )
         for name, own in entries.items()
     ]
@@ -215,6 +265,11 @@ def workload_of(step: PlanStep) -> Workload | None:
     target = step.target
     is_workload = target.kind in WORKLOADS and target.api_version == "apps/v1"
     return Workload(target.namespace or "", target.kind, target.name) if is_workload else None
+
+
+def selects_nodes(step: PlanStep) -> bool:
+    """Whether a step changes the nodes on which a DaemonSet runs."""
+    return step.target.kind == "DaemonSet" and touches(step.in_full, *_PLACEMENT)
 
 
 def scales_down(step: PlanStep) -> bool:

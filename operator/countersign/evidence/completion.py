@@ -12,7 +12,7 @@ from countersign.cluster.objects import number, part
 from countersign.cluster.pods import Pod
 from countersign.evidence import pod_state
 from countersign.evidence.baseline import Snapshot, usual_startup
-from countersign.evidence.changed_workloads import workload_of
+from countersign.evidence.changed_workloads import selects_nodes, workload_of
 from countersign.evidence.pod_state import is_created_since
 from countersign.operations.model.change import touches
 from countersign.operations.model.outcome import Progress
@@ -22,13 +22,13 @@ from countersign.operations.objects.rollout_status import (
     available_pods,
     has_only_updated_pods,
     rollout_progress,
+    updated_and_total_pods,
     wanted_pods,
 )
 
 _NOT_REPLACED = "the replacements are not ready"
 _SHORTEST_READINESS = timedelta(seconds=5)
 """Without a readiness probe, even a container that crashes at startup is ready for a moment."""
-_PLACEMENT = [f"spec.template.spec.{name}" for name in ("nodeSelector", "affinity", "tolerations")]
 
 
 def completion_of(step: PlanStep, live: JsonObject, written: JsonObject | None) -> Progress:
@@ -38,7 +38,7 @@ def completion_of(step: PlanStep, live: JsonObject, written: JsonObject | None) 
         return progress
     if workload_of(step) is None:
         return replace(progress, inconclusive=False) if has_new_error(live, written) else progress
-    if kind == "DaemonSet" and touches(step.in_full, *_PLACEMENT):
+    if selects_nodes(step):
         return progress
     # Do not wait for pods that an autoscaler or a new node has added since.
     available, wanted = available_pods(live), wanted_pods(kind, live)
@@ -47,12 +47,23 @@ def completion_of(step: PlanStep, live: JsonObject, written: JsonObject | None) 
     return progress
 
 
-def removal_of(own_pods: Sequence[Pod], *, is_needed: bool) -> Progress | None:
+def updated_pods(live: JsonObject) -> int | None:
+    """Return how many pods are certainly updated and available; None if the status is outdated."""
+    if (counts := updated_and_total_pods(live)) is None:
+        return None
+    return max(0, available_pods(live) - (counts[1] - counts[0]))
+
+
+def removal_of(
+    own_pods: Sequence[Pod], began: datetime, *, is_needed: bool, is_stop: bool
+) -> Progress | None:
     """The progress of a scale-down whose pods still run; None once they are gone.
 
-    ``is_needed`` means that a later step may rely on that.
+    ``is_needed`` means that a later step may rely on that. A pod whose grace period had ended
+    before the request ``began`` is stuck, and counts only for a scale to zero (``is_stop``).
     """
-    count = sum(pod.is_leaving and not pod.has_ended for pod in own_pods)
+    leaving = (pod for pod in own_pods if pod.is_leaving and not pod.has_ended)
+    count = sum(is_stop or pod_state.is_after(pod.deadline, began) for pod in leaving)
     message = f"{count} surplus replicas are pending termination"
     return Progress("underway", message, inconclusive=not is_needed) if count else None
 
@@ -62,27 +73,27 @@ def replacement_of(
 ) -> Progress:
     """Judge whether the ``deleted`` pods of a workload have ready replacements."""
     named = {step.target.uid for step in (*deleted, *following)}
-    ready = [pod for pod in snapshot.all_pods if pod.is_ready]
+    ready = snapshot.serving
     new = sum(is_created_since(p, began) and p.uid not in named for p in ready)
-    if new >= len(deleted) or (snapshot.live is not None and _ready(snapshot) >= snapshot.desired):
+    if new >= len(deleted) or (snapshot.live is not None and len(ready) >= snapshot.desired):
         return Progress("done", "")
     return Progress("underway", f"{_NOT_REPLACED}: {snapshot.state.described}")
 
 
 def relocation_of(snapshot: Snapshot, baseline: Baseline | None) -> Progress:
     """Judge a workload whose pods had to leave a node. It may lack as many as before."""
-    state, desired = snapshot.state.described, snapshot.desired
+    state, ready, desired = snapshot.state.described, len(snapshot.serving), snapshot.desired
     if snapshot.live is None:
         desired = baseline.desired if baseline else max(desired, 1)
-    if _ready(snapshot) >= desired:
+    if ready >= desired:
         return Progress("done", "")
     lacked = max(0, baseline.desired - baseline.ready) if baseline else 0
-    is_worse, usual = _ready(snapshot) < desired - lacked, usual_startup(baseline)
+    is_worse, usual = ready < desired - lacked, usual_startup(baseline)
     is_starting = any(pod_state.is_starting(pod, snapshot.now, usual) for pod in snapshot.pods)
     if snapshot.state.fault and not (is_worse or is_starting):
         return Progress("unverified", f"{state}, and was unhealthy before the request")
     # Only the workload would show whether a pod is missing because it has been scaled down.
-    may_be_scaled = snapshot.live is None and 0 < _ready(snapshot) == snapshot.desired
+    may_be_scaled = snapshot.live is None and 0 < ready == snapshot.desired
     message = f"{_NOT_REPLACED}: {state}"
     return Progress("underway", message, inconclusive=may_be_scaled or not is_worse)
 
@@ -90,31 +101,18 @@ def relocation_of(snapshot: Snapshot, baseline: Baseline | None) -> Progress:
 def maturity_of(snapshot: Snapshot, began: datetime) -> Progress:
     """Judge whether ready replacements have stayed ready for as long as a rollout would require."""
     least = timedelta(seconds=number(part(snapshot.live, "spec"), "minReadySeconds"))
-    for pod in (pod for pod in snapshot.pods if pod.is_ready and is_created_since(pod, began)):
+    for pod in (pod for pod in snapshot.serving if is_created_since(pod, began)):
         needed = least if pod.spec.has_readiness_probe else max(least, _SHORTEST_READINESS)
         if needed and not pod_state.has_been_ready_for(pod, needed, snapshot.now):
             return Progress("underway", "the replacements have not been ready for long enough")
     return Progress("done", "")
 
 
-def _ready(snapshot: Snapshot) -> int:
-    """Just after the last pod has gone, the status of its workload can still count it."""
-    return snapshot.ready if snapshot.all_pods else 0
-
-
 def interruption_of(plan: Plan, step: PlanStep, live: JsonObject) -> Progress | None:
-    """The result if a planned rollout cannot run anymore; otherwise None."""
-    if not _replaces_pods(plan, step):
-        return None
-    fields, kind, spec = (
-        {change.field for change in step.in_full},
-        step.target.kind,
-        part(live, "spec"),
-    )
-    if kind != "DaemonSet" and step.replicas is None and not wanted_pods(kind, live):
-        return Progress("superseded", "it was scaled to 0 before its rollout was verified")
-    keeps_pods = any(field.startswith(("spec.paused", "spec.strategy")) for field in fields)
-    if kind != "Deployment" or not spec.get("paused") or keeps_pods:
+    """The result if a planned rollout of a Deployment was paused; otherwise None."""
+    spec, keeps_pods = part(live, "spec"), touches(step.in_full, "spec.paused", "spec.strategy")
+    is_paused = step.target.kind == "Deployment" and spec.get("paused") and not keeps_pods
+    if not (is_paused and _replaces_pods(plan, step)):
         return None
     resumed = rollout_progress("Deployment", {**live, "spec": {**spec, "paused": False}})
     seen = number(part(live, "status"), "observedGeneration")

@@ -15,9 +15,9 @@ from countersign.evidence.changed_workloads import (
     scales_down,
     workload_of,
 )
+from countersign.evidence.comparison import Period
 from countersign.evidence.completion import maturity_of, relocation_of, removal_of, replacement_of
-from countersign.evidence.history import Period
-from countersign.evidence.pod_state import RECOVERY
+from countersign.evidence.pod_state import STEADY
 from countersign.evidence.position import Position
 from countersign.evidence.reading import Evidence, leaving_pods, pods_of
 from countersign.evidence.services import ServiceSnapshot, service_progress
@@ -46,7 +46,7 @@ class IndirectEffects:
     async def look(self, own: Progress, live: JsonObject | None, period: Period) -> Progress:
         """Return the progress of the step. ``own`` is that of its target, which is ``live``."""
         try:
-            if waiting := await self._scale_down(live) or await self._taint():
+            if waiting := await self._scale_down(live, period) or await self._taint():
                 return waiting
             due = await self._due()
         except ApiError as error:
@@ -71,7 +71,7 @@ class IndirectEffects:
             return replace(own, message="; ".join(filter(None, parts)))
         return own
 
-    async def _scale_down(self, live: JsonObject | None) -> Progress | None:
+    async def _scale_down(self, live: JsonObject | None, period: Period) -> Progress | None:
         workload = workload_of(self.step)
         # A StatefulSet counts its terminating pods as replicas, so those were waited for.
         if workload is None or workload.kind == "StatefulSet" or not scales_down(self.step):
@@ -79,7 +79,10 @@ class IndirectEffects:
         if live is None or part(live, "status").get("terminatingReplicas") == 0:
             return None
         is_needed = any(s.changes and not scales_down(s) for s in self.position.following)
-        return removal_of(await pods_of(self.api, workload, live), is_needed=is_needed)
+        own_pods = await pods_of(self.api, workload, live)
+        return removal_of(
+            own_pods, period.began, is_needed=is_needed, is_stop=self.step.scales_to_zero
+        )
 
     async def _taint(self) -> Progress | None:
         """Kubernetes evicts pods some time after a taint, depending on their tolerations."""
@@ -137,7 +140,9 @@ class IndirectEffects:
             return unobserved
         started = len(self.plan.steps) - len(self.position.following)
         own = {i: e for i, e in all_affected(self.plan) if e.name == entry.name and i < started}
-        snapshot = await evidence.snapshot(entry.workload, list(own.values()), period.now)
+        snapshot = await evidence.snapshot(
+            entry.workload, list(own.values()), period.now, period.began
+        )
         baseline = evidence.baseline(entry.workload)
         if snapshot is None:
             return _DONE if entry.removes_pods else unobserved
@@ -153,7 +158,7 @@ class IndirectEffects:
             is_unread = snapshot.live is None and entry.how == "Eviction"
             return unobserved if is_unread and progress.state == "done" else progress
         # If no replacement appears, a workload that cannot be read may have been deleted or scaled.
-        is_unknown = snapshot.ready == snapshot.desired and period.now - period.since >= RECOVERY
+        is_unknown = snapshot.ready == snapshot.desired and period.now - period.since >= STEADY
         is_over = is_unknown and not self.position.following
         return unobserved if is_over and snapshot.live is None else progress
 

@@ -1,31 +1,80 @@
-"""What the status of one pod shows: whether it is starting, has been ready, or keeps crashing."""
+"""What the status of one pod shows: whether it is serving, starting, leaving or failing."""
 
 from __future__ import annotations
 
 from datetime import datetime, timedelta
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from countersign.cluster.pods import Exit, Pod
 from countersign.text.untrusted import clip
 
-RECOVERY = timedelta(seconds=30)
-"""How long a pod that stops being ready has to become ready again."""
+STEADY = timedelta(seconds=30)
+"""How long a change in the number of serving pods has to last before it counts."""
 CRASH_LOOP = "CrashLoopBackOff"
-IMAGE_PULL = "ImagePullBackOff"
+CRASH_LOOP_RESTARTS = 3
+"""A container may fail once or twice while it waits for something else to start."""
 NOT_READY = "running, but not ready"
-UNSTEADY = "not ready a moment ago"
-UNSCHEDULABLE = "Unschedulable"
 
+_UNSCHEDULABLE = "Unschedulable"
 _STABLE_RUN = timedelta(minutes=10)
 """A container that runs for longer is not in a crash loop. The kubelet resets its back-off too."""
+_LATE_TERMINATION = timedelta(seconds=10)
+"""How long after its grace period a pod still counts as terminating normally."""
 _REASON_LIMIT = 64
+
+State = Literal["serving", "starting", "failing"]
 
 
 class Crash(NamedTuple):
-    """How long a container ran before it crashed, and why it did."""
+    """A recent crash of a pod: the run that it ended, and the reason.
 
+    ``is_first`` means that it happened during the request, and that no other one did.
+    """
+
+    is_first: bool
     ran: timedelta
+    started: datetime
     reason: str
+
+
+class Allowance(NamedTuple):
+    """How long a new pod may wait for a node, be prepared, and run before it is ready."""
+
+    unscheduled: timedelta
+    pending: timedelta
+    running: timedelta
+
+
+def state_of(
+    pod: Pod, crash: Crash | None, now: datetime, began: datetime, allowance: Allowance
+) -> State:
+    """Return the state of a pod that counts as evidence, during a request that ``began`` earlier.
+
+    One crash can have any cause, so the pod then counts as starting again.
+    """
+    if crash is not None and not crash.is_first:
+        return "failing"
+    if pod.is_ready:
+        return "serving" if crash is None else "starting"
+    obstacle, start = _obstacle(pod), _running_since(pod)
+    if has_lost_readiness(pod) or obstacle not in (None, _UNSCHEDULABLE):
+        return "failing"
+    if not has_started_since(pod, began) and not is_starting(pod, now):
+        return "failing"
+    waiting = allowance.unscheduled if obstacle else allowance.pending
+    is_in_time = now - start < allowance.running if start else is_after(pod.created, now - waiting)
+    return "starting" if is_in_time else "failing"
+
+
+def is_evidence(pod: Pod) -> bool:
+    """Whether a pod shows how its workload is doing. One that is leaving or lost does not."""
+    return pod.is_active and not pod.is_disrupted
+
+
+def is_leaving(pod: Pod, now: datetime) -> bool:
+    """Whether a pod is terminating normally, or Kubernetes has disrupted it."""
+    is_lost = pod.is_disrupted and not pod.has_ended
+    return is_lost or is_after(pod.deadline, now - _LATE_TERMINATION)
 
 
 def is_after(time: datetime | None, moment: datetime) -> bool:
@@ -38,9 +87,10 @@ def is_created_since(pod: Pod, moment: datetime) -> bool:
     return pod.created is None or pod.created >= moment.replace(microsecond=0)
 
 
-def is_evidence(pod: Pod) -> bool:
-    """Whether a pod shows how its workload is doing. One that is leaving or lost does not."""
-    return pod.is_active and not pod.is_disrupted
+def has_started_since(pod: Pod, moment: datetime) -> bool:
+    """Whether a pod was created, or one of its containers started, after a moment."""
+    starts = (last_start(pod), *(ended.started for ended in exits(pod)))
+    return is_created_since(pod, moment) or any(is_after(start, moment) for start in starts)
 
 
 def last_start(pod: Pod) -> datetime | None:
@@ -61,43 +111,68 @@ def has_lost_readiness(pod: Pod) -> bool:
     return (startup_time(pod) or timedelta()) > timedelta()
 
 
+def has_just_returned(pod: Pod, now: datetime) -> bool:
+    """Whether a pod became ready a moment ago, too long after its start to be the first time."""
+    is_late = (startup_time(pod) or timedelta()) > pod.spec.startup_budget + STEADY
+    return pod.is_ready and is_late and not has_been_ready_for(pod, STEADY, now)
+
+
 def has_been_ready_for(pod: Pod, duration: timedelta, now: datetime) -> bool:
     times = filter(None, (pod.readiness_changed, last_start(pod)))
     return pod.is_ready and all(now - time >= duration for time in times)
 
 
 def is_starting(pod: Pod, now: datetime, usual: timedelta = timedelta()) -> bool:
-    """Whether a pod is on its way to becoming ready for the first time.
+    """Whether a pod shows no error, and is within the time that its probes allow for a start.
 
-    Its containers get the time that their probes allow, or the ``usual`` time if that is longer.
-    One crash does not end that.
+    Its containers get the ``usual`` time if that is longer. One crash does not end the start.
     """
     if pod.is_ready or has_lost_readiness(pod) or _obstacle(pod):
         return False
     if any(container.restarts > 1 for container in pod.containers):
         return False
-    start = None if pod.phase == "Pending" else last_start(pod)
+    start = _running_since(pod)
     return start is None or now - start <= max(pod.spec.startup_budget, usual)
 
 
-def last_crash(pod: Pod, now: datetime) -> Crash | None:
-    """Return the crash of a container that is down, or may crash again; None if there is none.
+def last_crash(pod: Pod, now: datetime, began: datetime | None = None) -> Crash | None:
+    """Return the gravest recent crash of a pod's containers; None if there is none."""
+    recent = (
+        recent_crash(ended, c.started, c.restarts + (c.started is None), now, began)
+        for c in pod.containers
+        if (ended := c.last_exit)
+    )
+    return max(filter(None, recent), key=lambda c: (not c.is_first, c.ran), default=None)
 
-    A running container stops counting once it has run clearly longer than it did before the crash.
-    It does not count at all if that run or the present one is longer than ten minutes.
+
+def recent_crash(
+    ended: Exit, restarted: datetime | None, count: int, now: datetime, began: datetime | None
+) -> Crash | None:
+    """Return an exit as a crash, unless the next run has shown that it does not repeat.
+
+    That run has to be clearly longer than the one that crashed. It does not if either run is longer
+    than ten minutes. If the request ``began`` during a run, only the time since then counts.
+    ``count`` is the number of all crashes of the container.
     """
-    recent = []
-    for container in pod.containers:
-        if (ended := container.last_exit) is None or ended.finished is None:
-            continue
-        # A container that could not be started has the start time zero.
-        started = None if ended.reason == "StartError" else ended.started
-        ran = ended.finished - (started or ended.finished)
-        running = now - (container.started or now)
-        is_stable = container.started is not None and max(ran, running) > _STABLE_RUN
-        if not is_stable and running < clearly_longer(ran):
-            recent.append(Crash(ran, exit_reason(ended)))
-    return max(recent, default=None)
+    if ended.finished is None:
+        return None
+    # A container that could not be started has the start time zero.
+    started = (None if ended.reason == "StartError" else ended.started) or ended.finished
+    is_first = False
+    if began is not None and ended.finished > began:
+        is_first, started = count == 1 or started <= began, max(started, began)
+    ran, running = ended.finished - started, now - (restarted or now)
+    is_stable = restarted is not None and max(ran, running) > _STABLE_RUN
+    if is_stable or running >= clearly_longer(ran):
+        return None
+    return Crash(is_first, ran, started, exit_reason(ended))
+
+
+def own_eviction(pod: Pod) -> Exit | None:
+    """Return the end of a pod that the kubelet has evicted for exceeding one of its own limits."""
+    if pod.failure is None or pod.failure.reason != "Evicted" or pod.is_disrupted:
+        return None
+    return Exit(0, pod.failure.reason, "", pod.created, pod.readiness_changed)
 
 
 def clearly_longer(duration: timedelta) -> timedelta:
@@ -122,18 +197,22 @@ def exit_reason(ended: Exit) -> str:
     return f"exit code {ended.code}" if reason in ("Error", "Completed") else reason
 
 
-def fault_of(pod: Pod, now: datetime, usual: timedelta = timedelta()) -> str | None:
-    """Return why a pod is failing; None if it is healthy or starting.
+def fault_of(pod: Pod, crash: Crash | None, now: datetime) -> str | None:
+    """Return what is wrong with a pod; None if it is serving, or starting normally.
 
     The result has only reasons and exit codes, because messages can contain secrets. It does not
     change while the kubelet alternates between an attempt and its back-off.
     """
-    if crash := last_crash(pod, now):
+    if crash is not None:
         return f"crashing: {crash.reason}"
-    if not pod.is_ready:
-        return _obstacle(pod) or (None if is_starting(pod, now, usual) else NOT_READY)
-    is_late = (startup_time(pod) or timedelta()) > pod.spec.startup_budget + RECOVERY
-    return UNSTEADY if is_late and not has_been_ready_for(pod, RECOVERY, now) else None
+    if pod.is_ready or is_starting(pod, now):
+        return None
+    return _obstacle(pod) or NOT_READY
+
+
+def _running_since(pod: Pod) -> datetime | None:
+    """Return when its containers started; None until its init containers have completed."""
+    return None if pod.phase == "Pending" else last_start(pod)
 
 
 def _obstacle(pod: Pod) -> str | None:
@@ -141,7 +220,7 @@ def _obstacle(pod: Pod) -> str | None:
     for container in pod.containers:
         if container.is_blocked:
             reason = container.waiting.reason
-            return IMAGE_PULL if reason == "ErrImagePull" else clip(reason, _REASON_LIMIT)
+            return "ImagePullBackOff" if reason == "ErrImagePull" else clip(reason, _REASON_LIMIT)
         if container.has_failed:
             return CRASH_LOOP
-    return UNSCHEDULABLE if pod.unscheduled and pod.unscheduled.reason == UNSCHEDULABLE else None
+    return _UNSCHEDULABLE if pod.unscheduled and pod.unscheduled.reason == _UNSCHEDULABLE else None

@@ -3,29 +3,31 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from http import HTTPStatus
 from typing import NamedTuple
 
+from countersign.api.approval_request_spec import DEFAULT_TIMEOUT
 from countersign.api.workloads import Baseline, WorkloadRecord
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import part
 from countersign.cluster.pods import Pod, list_pods, selected_pods
 from countersign.errors import ApiError, RejectedError
-from countersign.evidence.baseline import Snapshot, baseline_of, was_failing
+from countersign.evidence.baseline import Snapshot, baseline_of
 from countersign.evidence.changed_workloads import (
     ChangedWorkload,
     existing_workloads,
     is_followed_drain,
+    pod_spec_digest,
 )
+from countersign.evidence.comparison import Comparison, Period, compare
 from countersign.evidence.effect import Effect, effect_of
 from countersign.evidence.events import events_about
-from countersign.evidence.health import FAULTS, Health, health_of
-from countersign.evidence.history import Period, with_poll
-from countersign.evidence.pod_state import is_after
-from countersign.evidence.services import ServiceSnapshot, service_health
+from countersign.evidence.neighbors import idle_neighbors
+from countersign.evidence.pod_state import is_after, is_created_since
+from countersign.evidence.services import ServiceSnapshot, compare_service
 from countersign.evidence.symptoms import reason_to_look_up, with_causes
 from countersign.evidence.waits import matching
 from countersign.operations.bases.pod_template import WORKLOADS
@@ -42,9 +44,9 @@ A container can restart so quickly that the status of its workload does not chan
 
 
 class Quiet(NamedTuple):
-    """The health of a workload, which holds ``until`` some time while it keeps its ``version``."""
+    """A comparison that holds ``until`` some time, while the workload keeps its ``version``."""
 
-    health: Health
+    comparison: Comparison
     version: str
     until: datetime
 
@@ -62,7 +64,7 @@ class Evidence:
     quiet: QuietWorkloads = field(default_factory=dict)
     """The workloads whose pods need not be read. A look that ends a period starts without any."""
     effects: dict[int, Effect] = field(default_factory=dict)
-    health: dict[ChangedWorkload, Health] = field(default_factory=dict)
+    comparisons: dict[ChangedWorkload, Comparison] = field(default_factory=dict)
     snapshots: dict[Workload, Snapshot] = field(default_factory=dict)
     pod_specs: dict[str, str] = field(default_factory=dict)
     """The digests of the workloads that were read."""
@@ -89,7 +91,7 @@ class Evidence:
         return record.baseline if record else None
 
     async def add_baselines(
-        self, plan: Plan, now: datetime, longest_start: timedelta = timedelta()
+        self, plan: Plan, now: datetime, longest_start: timedelta = DEFAULT_TIMEOUT
     ) -> None:
         """Record how the workloads of a plan are doing. Those that cannot be read are left out."""
         for workload, entries in list(existing_workloads(plan).items())[:MAX_NAMES]:
@@ -102,6 +104,18 @@ class Evidence:
                 baseline = baseline_of(snapshot, longest_start)
                 record = WorkloadRecord(**dict(snapshot.state), baseline=baseline)
                 self.records[workload.described] = record
+
+    async def add_neighbors(self, plan: Plan) -> None:
+        """Add the idle workloads of each namespace to a baseline. A drain has too many to list."""
+        owners = {
+            workload.namespace: (self.records[workload.described], baseline)
+            for workload, entries in existing_workloads(plan).items()
+            if (baseline := self.baseline(workload)) and any(e.how != "Eviction" for e in entries)
+        }
+        for namespace, (record, baseline) in owners.items():
+            idle = {"idle_neighbors": await idle_neighbors(self.api, namespace)}
+            update = {"baseline": baseline.model_copy(update=idle)}
+            self.records[record.name] = record.model_copy(update=update)
 
     async def workloads_to_evict(self, plan: Plan) -> list[str]:
         """Return the workloads with pods on the nodes that a plan drains. Raises ``ApiError``."""
@@ -135,48 +149,55 @@ class Evidence:
                 is_managed=plan.may_be_overwritten,
             )
 
-    async def add_health(
+    async def add_comparisons(
         self, changes: Iterable[ChangedWorkload], period: Period, pod_specs: Mapping[str, str]
     ) -> None:
         for change in changes:
             try:
-                self.health[change] = await self._health(change, period, pod_specs)
+                self.comparisons[change] = await self._compare(change, period, pod_specs)
             except ApiError as error:
                 self.errors.append(error)
 
-    async def _health(
+    async def _compare(
         self, change: ChangedWorkload, period: Period, pod_specs: Mapping[str, str]
-    ) -> Health:
+    ) -> Comparison:
         workload, name = change.workload, change.workload.described
         if (quiet := self.quiet.pop(workload, None)) and period.now < quiet.until:
             live = await self._read(_path_of(workload))
             if part(live, "metadata").get("resourceVersion") == quiet.version:
                 self.quiet[workload] = quiet
-                return quiet.health
-        snapshot = await self.snapshot(workload, change.entries, period.now)
+                return quiet.comparison
+        snapshot = await self.snapshot(workload, change.entries, period.now, period.began)
+        record = self.records.get(name)
         if snapshot is None:
-            return Health("released", f"{name} was deleted after this request.")
+            deleted = WorkloadRecord(name=name, ready=0, desired=0)
+            return Comparison("released", f"{name} was deleted after this request.", deleted)
         if isinstance(snapshot, ServiceSnapshot):
-            self.records[name], health = service_health(snapshot, self.records.get(name), period)
-            return health
-        if snapshot.pod_spec is not None:
-            self.pod_specs[name] = snapshot.pod_spec
-        self.records[name] = record = with_poll(self.records.get(name), change, snapshot, period)
-        health = health_of(change, snapshot, period, record, pod_specs.get(name))
-        if snapshot.live is not None and _is_quiet(snapshot, health, record.baseline):
-            until = period.now + min(_REST_PER_POD * len(snapshot.all_pods), _LONGEST_REST)
-            self.quiet[workload] = Quiet(
-                health, snapshot.live["metadata"]["resourceVersion"], until
+            live, comparison = None, compare_service(change, snapshot, period, record)
+        else:
+            live, comparison = (
+                snapshot.live,
+                compare(change, snapshot, period, record, pod_specs.get(name)),
             )
-        return health
+        self.records[name] = comparison.record
+        if live is not None and name not in pod_specs:
+            self.pod_specs[name] = pod_spec_digest(live)
+        if live is not None and _is_quiet(snapshot, comparison, period):
+            until = period.now + min(_REST_PER_POD * len(snapshot.all_pods), _LONGEST_REST)
+            self.quiet[workload] = Quiet(comparison, live["metadata"]["resourceVersion"], until)
+        return comparison
 
     async def snapshot(
-        self, workload: Workload, entries: Sequence[Affected], now: datetime
+        self,
+        workload: Workload,
+        entries: Sequence[Affected],
+        now: datetime,
+        began: datetime | None = None,
     ) -> Snapshot | None:
         """Read a workload and its pods; None if it does not exist. Raises ``ApiError``."""
         read = self._service if any(entry.how == "Traffic" for entry in entries) else self._workload
         if (snapshot := await read(workload, entries, now)) is not None:
-            self.snapshots[workload] = snapshot
+            self.snapshots[workload] = snapshot = replace(snapshot, began=began)
         return snapshot
 
     async def _service(
@@ -185,7 +206,9 @@ class Evidence:
         target = Target(kind=service.kind, name=service.name, namespace=service.namespace)
         async for live in matching(self.api, target):
             planned = [entry.endpoints for entry in entries if entry.endpoints]
-            return ServiceSnapshot(service, live, await selected_pods(self.api, live), now, planned)
+            return ServiceSnapshot(
+                service, live, await selected_pods(self.api, live), now, planned=planned
+            )
         return None
 
     async def _workload(
@@ -251,11 +274,11 @@ async def leaving_pods(api: Api, step: PlanStep) -> list[Pod]:
     )
 
 
-def _is_quiet(snapshot: Snapshot, health: Health, baseline: Baseline | None) -> bool:
+def _is_quiet(snapshot: Snapshot, comparison: Comparison, period: Period) -> bool:
     """Whether a workload would have to lose a ready pod to get worse, which its status shows."""
-    if health.state in (*FAULTS, "settling") or not snapshot.ready:
+    if comparison.is_open or comparison.may_improve or not snapshot.ready:
         return False
-    return all(pod.is_ready or was_failing(pod, baseline) for pod in snapshot.pods)
+    return all(pod.is_ready or not is_created_since(pod, period.began) for pod in snapshot.pods)
 
 
 async def _with_causes(api: Api, pods: Sequence[Pod], now: datetime) -> list[Pod]:

@@ -1,4 +1,4 @@
-"""Has a workload recovered after a rollback? Its rollout is complete, and no pod shows a fault."""
+"""Has a workload recovered after a rollback? Its rollout is complete, and all its pods serve."""
 
 from __future__ import annotations
 
@@ -11,15 +11,9 @@ from countersign.api.workloads import Baseline
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.pods import Pod
 from countersign.evidence.baseline import Snapshot, usual_startup
-from countersign.evidence.changed_workloads import (
-    ChangedWorkload,
-)
-from countersign.evidence.health import CRASH_LOOP_RESTARTS, FAULTS, health_of
-from countersign.evidence.history import Period, with_snapshot
-from countersign.evidence.new_pods import WorkloadPods
 from countersign.evidence.pod_state import (
+    CRASH_LOOP_RESTARTS,
     crashes,
-    has_been_ready_for,
     is_created_since,
     is_starting,
 )
@@ -33,38 +27,28 @@ from countersign.operations.objects.rollout_status import (
     rollout_progress,
 )
 
-_QUIET = timedelta(seconds=10)
-"""How long after its last crash a container counts as recovered."""
 _NAMED = 2
 """How many improved workloads a message names."""
 
 
-def recovery_of(snapshot: Snapshot, began: datetime, stay_up: timedelta) -> Progress:
-    """It is ``degraded`` if all pods created since the rollback ``began`` keep crashing.
+def recovery_of(snapshot: Snapshot, wanted: int, began: datetime, stay_up: timedelta) -> Progress:
+    """Judge whether the ``wanted`` number of pods have served for the time ``stay_up``.
 
-    Pods count as healthy once they have been ready for ``stay_up``.
+    The result is ``degraded`` if waiting cannot help, for example because all pods that were
+    created since the rollback ``began`` keep crashing.
     """
-    workload, live, now = snapshot.workload, snapshot.live or {}, snapshot.now
-    change = ChangedWorkload(workload, ())
     rollout = _rollout(snapshot)
     if rollout is NOT_SEEN:
         return replace(rollout, inconclusive=True)
-    period = Period(began, now - _QUIET, now, timedelta(), is_verified=False)
-    record = with_snapshot(None, snapshot)
-    health = health_of(change, snapshot, period, record, snapshot.pod_spec)
-    if health.state not in FAULTS:
-        is_done = rollout.state == "done"
-        if (
-            is_done
-            and stay_up
-            and not all(has_been_ready_for(p, stay_up, now) for p in snapshot.pods)
-        ):
-            return Progress("underway", "its pods have not been ready for long", inconclusive=True)
-        return Progress("done" if is_done else "underway", rollout.message)
-    new = WorkloadPods.of(change, live, snapshot.all_pods, began).new
+    if rollout.state == "done" and snapshot.desired < wanted:
+        return Progress("degraded", f"{snapshot.ready} of {wanted} pods ready")
+    if rollout.state == "done" and snapshot.ready_for(stay_up) >= snapshot.desired:
+        return rollout
+    if rollout.state == "done" and all(pod.is_ready for pod in snapshot.pods):
+        return Progress("underway", "its pods have not been ready for long", inconclusive=True)
+    new = [pod for pod in snapshot.pods if is_created_since(pod, began)]
     is_final = bool(new) and all(crashes(pod) >= CRASH_LOOP_RESTARTS for pod in new)
-    facts = [rollout.message] if rollout.state != "done" else []
-    message = ". ".join((*facts, health.message.removesuffix(".")))
+    message = ready_pods(snapshot) if snapshot.state.fault else rollout.message
     return Progress("degraded" if is_final else "underway", message)
 
 
@@ -80,7 +64,7 @@ def service_recovery(snapshot: Snapshot, baseline: Baseline | None) -> Progress:
     state = snapshot.state
     if state.ready and not state.fault:
         return Progress("done", "")
-    if baseline is not None and baseline.is_unhealthy and state.ready >= baseline.ready:
+    if is_as_before(snapshot, baseline):
         return Progress("degraded", ready_pods(snapshot))
     return Progress(
         "underway" if state.desired or state.fault else "unverified", ready_pods(snapshot)
@@ -93,45 +77,30 @@ def ready_pods(snapshot: Snapshot) -> str:
     return f"{state.ready} of {state.desired} pods ready{fault}"
 
 
-def is_no_worse(snapshot: Snapshot, baseline: Baseline | None, began: datetime) -> bool:
-    """Whether a workload was unhealthy before the request, and has no fewer ready pods now.
-
-    If the restored template is broken, pods with the change keep running after the rollback
-    ``began``. They count only if they stay up.
-    """
+def is_as_before(snapshot: Snapshot, baseline: Baseline | None) -> bool:
+    """Whether a workload was unhealthy before the request, and no fewer pods stay up now."""
     if baseline is None or not baseline.is_unhealthy:
         return False
-    with_change = (p for p in snapshot.pods if p.is_ready and _has_change(p, baseline, began))
-    stay_up = snapshot.stay_up
-    unproven = sum(not has_been_ready_for(pod, stay_up, snapshot.now) for pod in with_change)
-    return snapshot.ready - unproven >= baseline.ready
+    return snapshot.ready_for(snapshot.stay_up) >= baseline.ready
 
 
-def _has_change(pod: Pod, baseline: Baseline, began: datetime) -> bool:
-    return is_created_since(pod, baseline.at) and not is_created_since(pod, began)
+def has_old_fault(snapshot: Snapshot, baseline: Baseline, began: datetime) -> bool:
+    """Whether no pod is on its way in or out, and one without the change is failing.
 
-
-def has_old_fault(snapshot: Snapshot, baseline: Baseline | None, began: datetime) -> bool:
-    """Whether a rollback that ``began`` at that time has nothing left to wait for.
-
-    That is the case if the workload is no worse than before, no pod is on its way in or out, and
-    a pod without the change is failing.
+    Pods that were created between the baseline and the time that the rollback ``began`` have it.
     """
-    if baseline is None or not is_no_worse(snapshot, baseline, began):
-        return False
-    if _rollout(snapshot) is NOT_SEEN:
-        return False
     usual = usual_startup(baseline)
     if any(p.is_leaving or is_starting(p, snapshot.now, usual) for p in snapshot.all_pods):
         return False
-    if snapshot.desired <= snapshot.ready < len(snapshot.pods):
-        return False  # The failing pods are surplus, and about to be removed.
+    has_surplus = snapshot.desired <= snapshot.ready < len(snapshot.pods)
+    if has_surplus or _rollout(snapshot) is NOT_SEEN:
+        return False
     if snapshot.cannot_create_pods and baseline.fault == snapshot.state.fault:
         return True
     return any(
-        pod.name in snapshot.faults
+        is_created_since(pod, began) or not is_created_since(pod, baseline.at)
         for pod in snapshot.pods
-        if not _has_change(pod, baseline, began)
+        if pod.name in snapshot.faults
     )
 
 
@@ -181,16 +150,21 @@ def recovery_sentences(
 
 
 def _improvement(state: Improvement) -> str:
+    name, before = state.workload, state.ready_before
     counts = f"{state.ready} of {state.desired} pods ready"
-    if state.kept_steps:
+    if not state.kept_steps:
+        counts = f"{state.most_ready or state.ready} of {state.desired} pods ready"
         return (
-            f"The change to {state.workload} was kept: it has {counts}, and had "
-            f"{state.ready_before} before the request."
+            f"The rollback undid a gain: with the change, {name} had {counts}, instead of {before}."
         )
-    return (
-        f"The rollback undid a gain: with the change, {state.workload} had {counts}, instead of "
-        f"{state.ready_before}."
-    )
+    if state.most_ready:
+        return (
+            f"The change to {name} was kept: it has {counts}, but had {state.most_ready} with the "
+            f"change, and {before} before the request."
+        )
+    if state.ready <= before:
+        return f"The change to {name} was kept: it has {counts}, and no pod has run the change yet."
+    return f"The change to {name} was kept: it has {counts}, and had {before} before the request."
 
 
 def _after_rollback(

@@ -8,18 +8,23 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
+from functools import cached_property
 
-from countersign.api.workloads import Baseline, WorkloadRecord
+from countersign.api.workloads import Baseline, Gain, WorkloadRecord
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, part, selects
 from countersign.cluster.pods import Pod
 from countersign.evidence import pod_state
 from countersign.evidence.baseline import Snapshot
-from countersign.evidence.health import OUTAGE, Health
-from countersign.evidence.history import Period, with_snapshot
+from countersign.evidence.changed_workloads import ChangedWorkload
+from countersign.evidence.comparison import Comparison, Period, Result
 from countersign.evidence.pod_state import is_created_since
+from countersign.evidence.records import with_shortage, with_snapshot
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.workloads import Endpoints, WorkloadState
+
+_LONGEST_GAP = timedelta(seconds=20)
+"""How long a Service may have no ready pod, if none is on its way."""
 
 
 def has_selector(service: JsonObject | None) -> bool:
@@ -75,9 +80,9 @@ class ServiceSnapshot(Snapshot):
     def desired(self) -> int:
         return sum(pod.is_active for pod in self.all_pods)
 
-    @property
-    def ready(self) -> int:
-        return len(serving_pods(self.live or {}, self.all_pods, self.required_ports))
+    @cached_property
+    def serving(self) -> list[Pod]:
+        return serving_pods(self.live or {}, self.all_pods, self.required_ports)
 
     @property
     def state(self) -> WorkloadState:
@@ -126,23 +131,32 @@ def service_progress(
     return Progress("degraded", f"{state}, and had {before} before the request", continues=True)
 
 
-def service_health(
-    snapshot: ServiceSnapshot, record: WorkloadRecord | None, period: Period
-) -> tuple[WorkloadRecord, Health]:
-    """Add a poll to the record of a Service, and judge it. A short gap is not harm."""
+def compare_service(
+    change: ChangedWorkload,
+    snapshot: ServiceSnapshot,
+    period: Period,
+    record: WorkloadRecord | None,
+) -> Comparison:
+    """Add a poll to the record of a Service, and compare the Service with its baseline.
+
+    A requester can choose any pods for it, so a gain in ready pods is never earned.
+    """
     record = with_snapshot(record, snapshot)
-    progress = service_progress(snapshot, record.baseline, period)
-    message = f"{progress.message}."
-    if progress.state == "degraded":
-        since = record.short_since or period.now
-        health = Health("recovering" if period.now - since < OUTAGE else "unavailable", message)
-        return record.model_copy(update={"short_since": since, "trouble": message}), health
-    health = Health("healthy" if progress.state == "done" else "no-evidence", message)
-    if progress.state == "underway":
-        health = Health("settling", message)
+    baseline, progress = record.baseline, service_progress(snapshot, record.baseline, period)
+    message, is_short = f"{progress.message}.", progress.state == "degraded"
+    record = with_shortage(record, period.now, is_short=is_short)
+    result: Result = "whole" if progress.state == "done" else "untried"
+    if is_short and period.now - (record.short_since or period.now) >= _LONGEST_GAP:
+        result = "worse"
+    elif is_short or progress.state == "underway":
+        result = "partial"
     elif not snapshot.ready and has_selector(snapshot.live):
-        health = Health("unserved", message)
-    return record.model_copy(update={"short_since": None, "trouble": None}), health
+        result = "down"
+    ready = sum(pod.name not in snapshot.faults for pod in snapshot.serving)
+    had_none = baseline is not None and baseline.is_unhealthy and not baseline.ready
+    gain = Gain(ready=ready, earned=False, steps=change.indexes) if had_none and ready else None
+    record = record.model_copy(update={"trouble": message if is_short else None, "gain": gain})
+    return Comparison(result, message, record, is_open=result == "partial")
 
 
 def _is_on_its_way(snapshot: ServiceSnapshot, pod: Pod, period: Period) -> bool:

@@ -1,15 +1,16 @@
-"""What follows from the effect of a change and from the health of its pods, at each stage."""
+"""What follows from the effect of a change, and from the comparison of its workloads."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Literal, NamedTuple
 
-from countersign.api.helped import Answer
+from countersign.api.helped import Answer, Proof
 from countersign.cluster.interface import FIELD_MANAGER
+from countersign.evidence.changed_workloads import ChangedWorkload
+from countersign.evidence.comparison import Comparison, Result
 from countersign.evidence.effect import Effect, State
-from countersign.evidence.health import Health, HealthState
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.objects.secrets import HIDDEN
@@ -30,6 +31,7 @@ class Finding:
     answer: Answer
     reason: str
     message: str
+    proof: Proof | None = None
 
 
 STILL_IN_EFFECT = Finding("Yes", "InEffect", "The change is still in effect.")
@@ -69,23 +71,43 @@ _CLAUSES: dict[State, str] = {
     "handed-back": "it was changed again after a later step had changed its owner",
     "not-held": "a field that is not held was overwritten",
 }
-_HEALTH: dict[HealthState, tuple[Answer, str]] = {
-    "crash-loop": ("No", "Unhealthy"),
-    "unavailable": ("No", "Unhealthy"),
-    "harm": ("No", "Unhealthy"),
-    "unready": ("No", "Unhealthy"),
-    "untested": ("No", "Unhealthy"),
-    "unserved": ("No", "Unhealthy"),
-    "settling": ("Unknown", "PartlyAvailable"),
-    "interrupted": ("Unknown", "PartlyAvailable"),
-    "recovering": ("Unknown", "PartlyAvailable"),
-    "partly-available": ("Unknown", "PartlyAvailable"),
-    "healthy-in-part": ("Unknown", "PartlyAvailable"),
-    "released": ("Unknown", CHANGED_LATER),
-    "no-evidence": ("Unknown", "NotObservable"),
-    "stopped": ("Unknown", "NotObservable"),
-    "healthy": ("Yes", "Healthy"),
+
+
+class _Consequence(NamedTuple):
+    """Whether the steps on a workload stay verified, and the answer of the later check."""
+
+    verifies: bool
+    answer: Answer
+    reason: str
+
+
+_CONSEQUENCES: dict[Result, _Consequence] = {
+    "worse": _Consequence(False, "No", "Unhealthy"),  # The request fails immediately.
+    "down": _Consequence(False, "No", "Unhealthy"),  # See ``nothing_serves``.
+    "partial": _Consequence(False, "Unknown", "PartlyAvailable"),
+    "whole": _Consequence(True, "Yes", "Healthy"),
+    "stopped": _Consequence(True, "Unknown", "NotObservable"),
+    "untried": _Consequence(False, "Unknown", "NotObservable"),
+    "released": _Consequence(False, "Unknown", CHANGED_LATER),
 }
+Comparisons = Mapping[ChangedWorkload, Comparison]
+
+
+def verifies(comparison: Comparison) -> bool:
+    return _CONSEQUENCES[comparison.result].verifies
+
+
+def nothing_serves(comparisons: Comparisons) -> list[Comparison]:
+    """Return the comparisons of the workloads if all are down, which fails a request at its end.
+
+    One of several can be down for a reason of its own. A drain is not meant to repair anything.
+    """
+    judged = [
+        comparison
+        for change, comparison in comparisons.items()
+        if comparison.result != "stopped" and not change.is_only("Eviction", "Traffic")
+    ]
+    return judged if all(comparison.result == "down" for comparison in judged) else []
 
 
 def progress_of(effect: Effect, stage: Stage) -> Progress | None:
@@ -117,8 +139,24 @@ def finding_of_effect(step: PlanStep, effect: Effect) -> Finding:
     return Finding("No", "Reverted", message) if is_revert else changed_later(message)
 
 
-def finding_of_health(health: Health) -> Finding:
-    return Finding(*_HEALTH[health.state], health.message)
+def findings_of(comparisons: Comparisons, proof: Proof | None = None) -> Iterator[Finding]:
+    """What the comparisons mean for the later check. ``proof`` is other evidence that it helped."""
+    has_failed = bool(nothing_serves(comparisons))
+    for change, comparison in comparisons.items():
+        result, message, is_service = (
+            comparison.result,
+            comparison.message,
+            change.is_only("Traffic"),
+        )
+        gain = None if is_service else comparison.record.gain
+        if result == "down" and not (has_failed or is_service):
+            result = "partial"
+        if result == "whole" and gain and not (gain.earned or proof):
+            result = "untried"
+            message += " Changed probes, added replicas or starting pods can explain that."
+        _, answer, reason = _CONSEQUENCES[result]
+        shown_by: Proof | None = "Pods" if gain and gain.earned else proof
+        yield Finding(answer, reason, message, shown_by if answer == "Yes" else None)
 
 
 def changed_later(message: str) -> Finding:
@@ -136,13 +174,14 @@ def conclusion(findings: Sequence[Finding]) -> Finding:
             finding.answer == "No",
             finding.reason == "NotChecked",
             finding.answer == "Unknown",
+            finding.proof is not None,
             finding is not STILL_IN_EFFECT,
         )
 
     finding = max(findings, key=rank, default=_NOTHING)
     healthy = sum(finding.reason == "Healthy" for finding in findings)
-    if finding.reason == "Healthy" and healthy > 1:
-        return replace(finding, message=f"{healthy} workloads are available, without new restarts.")
+    if finding.reason == "Healthy" and finding.proof != "Pods" and healthy > 1:
+        return replace(finding, message=f"All pods of {healthy} workloads are ready.")
     return finding
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
 
@@ -14,28 +15,32 @@ from countersign.cluster.metadata import Workload
 from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, RejectedError
 from countersign.evidence.changed_workloads import (
-    ChangedWorkload,
-    changed_workloads,
-    pod_spec_digest,
+    is_released,
+    selects_nodes,
     workload_of,
 )
-from countersign.evidence.completion import completion_of, interruption_of
-from countersign.evidence.diagnosis.causes import diagnose, readable_pods
+from countersign.evidence.comparison import Period
+from countersign.evidence.completion import (
+    completion_of,
+    interruption_of,
+    updated_pods,
+)
+from countersign.evidence.diagnosis.causes import diagnose
 from countersign.evidence.diagnosis.next_step import NextStep, continuation, deleting_pods
 from countersign.evidence.effect import effect_of
-from countersign.evidence.forced_rollback import blocking_pods, deletion_of_blocking_pods
-from countersign.evidence.health import CRASH_LOOP_RESTARTS, is_released
-from countersign.evidence.history import Period
+from countersign.evidence.forced_rollback import deletion_of_blocking_pods
 from countersign.evidence.indirect_effects import IndirectEffects
-from countersign.evidence.new_pods import WorkloadPods
-from countersign.evidence.pod_state import crashes
+from countersign.evidence.pod_state import CRASH_LOOP_RESTARTS, crashes
 from countersign.evidence.position import Position
-from countersign.evidence.symptoms import cannot_start
+from countersign.evidence.reading import Evidence
+from countersign.evidence.records import with_snapshot
 from countersign.evidence.verdicts import progress_of, with_advice
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.outcome import Outcome, Progress, StepContext
 from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.workloads import Affected
 from countersign.operations.objects.conventions import UNVERIFIED
+from countersign.operations.objects.rollout_status import has_only_updated_pods
 from countersign.schema.notices import Diagnosis, sentence
 from countersign.text.untrusted import clip, clip_before, clip_words
 from countersign.timing.clock import Clock
@@ -66,6 +71,13 @@ class Verifier:
     """The latest message about the progress."""
     elapsed: float = 0.0
     """The seconds that an earlier attempt has already used of the timeout."""
+    updated_pods: int | None = None
+    """The most updated and available pods that its rollout has had."""
+    on_advance: Callable[[int], None] = lambda _: None
+    """Is called with each new maximum of those, which restarts the timeout."""
+    _deadline: float = 0.0
+    _timeout: float = 0.0
+    _has_advanced: bool = False
     _live: JsonObject | None = None
     """The latest version of the target."""
     _is_target_done: bool = False
@@ -76,15 +88,17 @@ class Verifier:
         If it did not succeed, the message gives the state of the target, the cause that pods and
         Events report, and the next step, in this order.
         """
+        left = max(seconds - self.elapsed, min(seconds, _MAX_POLL_SECONDS))  # Look at least once.
+        self._timeout, self._deadline = seconds, asyncio.get_running_loop().time() + left
         try:
-            progress = await unless_stopped(self._wait(outcome, seconds), stop)
+            progress = await unless_stopped(self._wait(outcome), stop)
         except StoppedError:
             next_step = await self._waits_for_pods(outcome) or self._continues()
             return await self.stop(stop.reason, next_step)
+        if progress.state in ("underway", "degraded") and not progress.overwritten:
+            progress = await self._compared(progress)
         if progress.state in ("done", "unverified"):
             return progress
-        if progress.state in ("underway", "degraded") and not progress.overwritten:
-            progress = await self._attributed(progress)
         if progress.state in ("reverted", "superseded"):
             return with_advice(self.plan, progress)
         continues = (
@@ -104,6 +118,7 @@ class Verifier:
         self._live, step = live, self.position.net or self.step
         if step.is_deletion:
             return completion_of(self.step, live, None)
+        self._note_advance(live)
         effect = effect_of(
             step,
             live,
@@ -116,43 +131,43 @@ class Verifier:
             progress = interruption_of(self.plan, step, live)
         return progress or completion_of(step, live, outcome.live)
 
-    async def _attributed(self, failure: Progress) -> Progress:
-        """A rollout can also fail because of a later release, or of pods that it did not change."""
-        if self._live is None or (change := self._change) is None:
+    def _note_advance(self, live: JsonObject) -> None:
+        """Restart the timeout if a rollout has advanced. The timeout of a wait stays a deadline."""
+        is_extended = workload_of(self.step) is not None and not self.step.timeout_seconds
+        if not is_extended or (count := updated_pods(live)) is None:
+            return
+        if self.updated_pods is not None and count > self.updated_pods:
+            self._deadline = asyncio.get_running_loop().time() + self._timeout
+            self._has_advanced = True
+            self.on_advance(count)
+        self.updated_pods = max(count, self.updated_pods or 0)
+
+    async def _compared(self, failure: Progress) -> Progress:
+        """Compare a workload whose rollout is incomplete with its baseline.
+
+        The step does not fail if it has replaced every pod, and lacks only those that were missing.
+        """
+        step, live, workload = self.step, self._live, workload_of(self.step)
+        if live is None or workload is None or self._is_target_done:
             return failure
-        pod_spec = self.position.pod_specs.get(change.workload.described)
-        is_changed = is_released(pod_spec_digest(self._live), pod_spec)
-        if is_changed and not change.changes_configuration:
+        if is_released(live, self.position.pod_specs.get(step.described)):
             message = "a later release changed its pods before its rollout was complete"
             return Progress("superseded", message, rolls_back=False)
-        if await self._has_not_started(self._live):
-            return replace(failure, rolls_back=False)
-        if change.changes_template or change.affects_all_pods:
+        evidence = Evidence.after(self.position.records, self.api)
+        entries = [Affected(name=step.described, how="Spec")]
+        try:
+            now, began = self.clock.now(), self.context.approved_at
+            snapshot = await evidence.snapshot(workload, entries, now, began)
+        except ApiError:
+            snapshot = None
+        if snapshot is None or (baseline := evidence.baseline(workload)) is None:
             return failure
-        found = await self._pods(self._live)
-        return replace(failure, rolls_back=not found.only_old_are_faulty)
-
-    async def _has_not_started(self, live: JsonObject) -> bool:
-        """Whether the stuck pods that the plan names have kept every pod from getting the change.
-
-        The change then stays, because deleting them would otherwise start the old template again.
-        """
-        entries = self._change.entries if self._change else ()
-        is_named = any(entry.unready_pods for entry in entries if entry.how == "Spec")
-        if not (is_named and self.plan.may_keep_changes) or self.plan.safeguards.rollback_required:
-            return False
-        own_pods = await self._pods(live)
-        return not own_pods.new and bool(blocking_pods(live, own_pods.old))
-
-    @property
-    def _change(self) -> ChangedWorkload | None:
-        """The target, if it is a workload whose rollout is watched."""
-        workload = workload_of(self.step)
-        if workload is None or self.step.is_deletion:
-            return None
-        changes = changed_workloads(self.plan, self.position.applied)
-        own = (change for change in changes if change.workload == workload)
-        return next(own, ChangedWorkload(workload, (), (self.step,)))
+        counts = with_snapshot(evidence.records[step.described], snapshot).compared
+        is_replaced = has_only_updated_pods(live) and len(snapshot.pods) >= snapshot.desired
+        is_no_worse = 0 < baseline.ready <= snapshot.ready - baseline.starting
+        if is_replaced and is_no_worse and not (step.replicas or selects_nodes(step)):
+            return Progress("unverified", counts)
+        return replace(failure, message=f"{failure.message.rstrip('.')}. {counts}")
 
     async def explained(
         self, progress: Progress, outcome: Outcome, continues: NextStep | None = None
@@ -161,27 +176,17 @@ class Verifier:
 
         ``continues`` is the next step, unless the rollout waits for pods to be deleted.
         """
-        state, past, cause = progress.message, progress.message, ""
+        state, cause = progress.message, ""
         # What is left on a drained node does not explain why replacements are not ready.
         is_drained = self._is_target_done and self.step.operation.empties_node
         if outcome.live is not None and not is_drained:
-            found = await self._pods(outcome.live)
-            state, past = found.state() or state, found.state(past=True) or past
-            broken = [pod for pod in found.new if cannot_start(pod)]
-            cause = await diagnose(self.api, self.step, outcome.live, broken)
+            cause = await diagnose(self.api, self.step, outcome.live, self.context.approved_at)
         advice, notices = await self._waits_for_pods(outcome) or continues or NextStep()
         advice = f". {advice[0].upper()}{advice[1:]}" if advice else ""
         text = f"{state.rstrip('.')}. Cause: {cause.rstrip('.')}" if cause else state
         message = clip_before(text, clip(advice, _MESSAGE_LIMIT // 2), _MESSAGE_LIMIT)
-        parts = Diagnosis(cause=clip_words(f"{sentence(past)} {sentence(cause)}"), advice=notices)
+        parts = Diagnosis(cause=clip_words(f"{sentence(state)} {sentence(cause)}"), advice=notices)
         return replace(progress, message=message, diagnosis=parts)
-
-    async def _pods(self, live: JsonObject) -> WorkloadPods:
-        """The pods of a workload whose rollout is watched; none for other targets."""
-        if (change := self._change) is None:
-            return WorkloadPods()
-        own_pods = await readable_pods(self.api, change.workload.kind, live)
-        return WorkloadPods.of(change, self._live or live, own_pods, self.context.approved_at)
 
     async def stop(self, reason: str, continues: NextStep | None = None) -> Progress:
         """Stop work in progress. Returns the reason, what was done, and the progress so far.
@@ -210,65 +215,66 @@ class Verifier:
     def _continues(self) -> NextStep:
         return continuation(self.request, self.plan, self.step)
 
-    async def _wait(self, outcome: Outcome, seconds: float) -> Progress:
+    async def _wait(self, outcome: Outcome) -> Progress:
         """Wait for the target, and then for the other places in which the step takes effect."""
         if self.step.changes and self.position.net and not self.position.net.changes:
             return Progress("done", "")  # Later steps have replaced its values, and were verified.
         loop = asyncio.get_running_loop()
-        deadline = loop.time() + self._left(seconds)
-        own = await self._wait_for_target(outcome, seconds)
+        own = await self._wait_for_target(outcome)
         if own.state not in ("done", "unverified"):
             return own
         self._is_target_done = True
         effects = IndirectEffects(self.api, self.plan, self.step, self.position)
         began, since, pause = self.context.approved_at, self.clock.now(), _POLL_SECONDS
         while True:
-            period = Period(began, since, self.clock.now(), timedelta(seconds=seconds))
+            period = Period(began, since, self.clock.now(), timedelta(seconds=self._timeout))
             progress = await effects.look(own, self._live, period)
             if progress.state != "underway":
                 return progress
-            if loop.time() >= deadline:
-                return self._at_timeout(seconds, progress)
+            if loop.time() >= self._deadline:
+                return self._at_timeout(progress)
             self.seen = progress.message
-            await asyncio.sleep(min(pause, deadline - loop.time()))
+            await asyncio.sleep(min(pause, self._deadline - loop.time()))
             pause = min(_MAX_POLL_SECONDS, pause * 1.5)
 
-    async def _wait_for_target(self, outcome: Outcome, seconds: float) -> Progress:
+    async def _wait_for_target(self, outcome: Outcome) -> Progress:
         if isinstance(self.step.operation, Polled):
-            return await self._poll(self.step.operation, outcome, seconds)
+            return await self._poll(self.step.operation, outcome)
         if outcome.watched is None or outcome.live is None:
             if self.step.operation.writes_subresource:
                 return UNVERIFIED
             return Progress("done", "there is nothing to wait for")
-        try:
-            async with asyncio.timeout(self._left(seconds)):
-                return await self._watch_until_result(outcome, outcome.watched, outcome.live)
-        except TimeoutError:
-            last = await self._read(outcome, outcome.watched)
+        while True:
+            try:
+                async with asyncio.timeout_at(self._deadline):
+                    live = self._live or outcome.live
+                    return await self._watch_until_result(outcome, outcome.watched, live)
+            except TimeoutError:
+                last = await self._read(outcome, outcome.watched)
             if last is not None and last.state != "underway":
                 return last
-            return self._at_timeout(seconds, last or Progress("underway", self.seen))
+            if self._deadline - asyncio.get_running_loop().time() < min(self._timeout, 1) / 2:
+                return self._at_timeout(last or Progress("underway", self.seen))
 
-    def _left(self, seconds: float) -> float:
-        """What is left of the timeout. After a restart, there is always time for another look."""
-        return max(seconds - self.elapsed, min(seconds, _MAX_POLL_SECONDS))
-
-    def _at_timeout(self, seconds: float, last: Progress) -> Progress:
+    def _at_timeout(self, last: Progress) -> Progress:
         if last.inconclusive:
             return Progress("unverified", last.message)
-        return self._timed_out(seconds, last.message)
+        return self._timed_out(last.message)
 
-    def _timed_out(self, seconds: float, seen: str) -> Progress:
+    def _timed_out(self, seen: str) -> Progress:
+        seconds = self._timeout
         late = f"it did not complete within {seconds:g} s (spec.verify.timeout)"
+        if self._has_advanced:
+            late = f"its rollout did not advance for {seconds:g} s (spec.verify.timeout)"
         if self.step.timeout_seconds:
             late = f"it did not complete within {seconds:g} s (the timeout of its wait)"
         return Progress("underway", f"{late}: {seen}" if seen else late)
 
-    async def _poll(self, operation: Polled, outcome: Outcome, seconds: float) -> Progress:
+    async def _poll(self, operation: Polled, outcome: Outcome) -> Progress:
         """Call an operation that works in rounds, such as DrainNode, until it is done."""
         pause = _POLL_SECONDS
         try:
-            async with asyncio.timeout(self._left(seconds)):
+            async with asyncio.timeout_at(self._deadline):
                 while True:
                     try:
                         progress = await operation.poll(
@@ -283,7 +289,7 @@ class Verifier:
                     await asyncio.sleep(pause)
                     pause = min(_MAX_POLL_SECONDS, pause * 1.5)
         except TimeoutError:
-            late = self._timed_out(seconds, self.seen)
+            late = self._timed_out(self.seen)
         return await self.step.operation.with_output(
             self.api, self.step.planned, self.context, late
         )

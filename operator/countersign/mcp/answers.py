@@ -243,6 +243,8 @@ def _helped(request: ApprovalRequest) -> HelpedAnswer | None:
         offer = ""
         if helped.answer == "No" and offers_undo(request):
             offer = " To undo it, call undo_request."
+        if helped.answer == "Yes" and not helped.proof:
+            offer = " No harm was seen, but nothing shows an improvement."
         return HelpedAnswer(answer=helped.answer, message=helped.message + offer)
     if not request.awaits_check:
         return None

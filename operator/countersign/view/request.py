@@ -8,7 +8,7 @@ from dataclasses import replace
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.duration import format_duration
 from countersign.evidence.changed_workloads import changed_workloads
-from countersign.evidence.health import MOUNT_DELAY
+from countersign.evidence.comparison import MOUNT_DELAY
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.plan import MeasuredRadius, Plan

@@ -23,10 +23,9 @@ _OUTCOMES: dict[RollbackOutcome, Phrase] = {
 }
 _ROLLED_BACK = Phrase("Is rolled back on failure.")
 _NOT_ROLLED_BACK = Phrase("Not run: a canceled request or an unknown outcome is not rolled back.")
-_OTHER_PODS = Phrase("Not run: the fault is in pods that the request did not change.")
-_KEEPS = Phrase("Keeps a change that gives an unhealthy workload more ready pods.")
+_KEEPS = Phrase("Keeps a change that gives a workload more ready pods.")
 _KEEPS_IF_EARNED = Phrase(
-    "Keeps a change that gives an unhealthy workload more ready pods, unless it does so through "
+    "Keeps a change that gives a workload more ready pods, unless it does so through "
     "probes or replicas."
 )
 _LASTING = {
@@ -36,8 +35,10 @@ _LASTING = {
 }
 _NOT_RUN = {
     "Superseded": Phrase("Not run: an autoscaler or a later change has superseded the request."),
-    "Degraded": _OTHER_PODS,
-    "Timeout": _OTHER_PODS,
+    **dict.fromkeys(  # Up to 0.5.0.
+        ("Degraded", "Timeout"),
+        Phrase("Not run: the fault is in pods that the request did not change."),
+    ),
 }
 
 
@@ -139,8 +140,8 @@ def _planned(plan: Plan, language: Language) -> Iterator[Phrase]:
         yield Phrase("No step can be rolled back.")
     if observed := _observed(plan, language):
         yield Phrase(
-            "Observes {names} for {period} after the last step. A restart or lost availability "
-            "is a failure."
+            "Observes {names} for {period} after the last step. Losing ready pods, or a crash "
+            "loop, is a failure."
         ).of(**observed)
     elif plan.safeguards.observe_seconds and any(all_affected(plan)):
         yield Phrase("Nothing is observed after the last step.")
@@ -196,7 +197,7 @@ def _after(
     if outcome := progress.rollback_outcome:
         return _OUTCOMES[outcome]
     if progress.kept:
-        return Phrase("Not run: it would leave fewer ready pods.")
+        return Phrase("Not run: it could undo a repair.")
     if progress.possibly_applied:
         return Phrase("Nothing was rolled back.")
     return Phrase("Not needed: nothing was changed.")

@@ -33,7 +33,7 @@ def _timeouts(plan: Plan, verification: Verify) -> Iterator[Phrase]:
     for number, step in enumerate(plan.steps, start=1):
         numbers.setdefault(verification.timeout_of(step), []).append(str(number))
     shortest, *longer = sorted(numbers)
-    fails = Phrase("A step fails if it is not complete within {timeout}.")
+    fails = Phrase("A step fails if it neither completes nor advances for {timeout}.")
     yield fails.of(timeout=format_duration(shortest))
     for timeout in longer:
         own = numbers[timeout]

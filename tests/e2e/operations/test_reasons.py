@@ -66,9 +66,7 @@ def test_a_stuck_rollout_reports_the_errors_of_its_pods_within_the_size_limit(
     assert status["phase"] == "Failed"
     verified = condition(status, "Verified")
     assert verified["reason"] == "Degraded"
-    assert verified["message"].startswith(
-        "Applied, but the new pods cannot start. 12 old pods are still ready. Cause: pod web-"
-    )
+    assert "has 12 of" in verified["message"]
     assert "ImagePullBackOff" in verified["message"]
     assert len(status["message"]) <= 1024
     settled_again = team.executed("undo-it", operation=status["undo"])

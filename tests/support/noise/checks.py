@@ -16,7 +16,8 @@ from tests.support.noise.harness import run
 
 PAST, BETTER = "a past changes no verdict", "a repair that was better stays"
 _TRAFFIC, _REPLACED = "noise changes the traffic", "a second request replaces the pods"
-_POLL, _STEADY, _LONG_RUN, _SLOW_START = 5, 30, 600, 120
+_WAS_CRASHING = "the pod was crashing when the request began"
+_POLL, _STEADY, _LONG_RUN = 5, 30, 600
 _RECOVERY = 15
 """Seconds until a pod answers again, without its init container and its back-off."""
 
@@ -46,7 +47,7 @@ def check(incident, noise):
         findings.tested.append(PAST)
         twin = run(incident, replace(noise, past=noise.past._replace(what="nothing")))
         if twin.verdict != harness.verdict and _was_crashing(noise.past):
-            findings.exemptions[PAST] = "the pod was crashing when the request began"
+            findings.exemptions[PAST] = _WAS_CRASHING
         elif twin.verdict != harness.verdict:
             findings.violations[PAST] = f"without its past, it is {twin.verdict}: {twin.message}"
     if (second := _better_at(harness)) is not None:
@@ -125,16 +126,15 @@ def _explains_timing(harness, rule):
 
 def _explains_delay(harness):
     """These limits allow a later rollback, by as many seconds as they account for."""
-    record, noise, incident = harness.record, harness.noise, harness.incident
+    record, noise = harness.record, harness.noise
     end = _decided(record)
     if harness.phase != "Failed" or (harm := record.plain_harm) is None:
         return None
     down, up = noise.operator_down or (0, 0)
-    is_database = incident.kind == "StatefulSet" and incident.new_fault == "probe"
     allowances = {
         "no operator was running": max(0, min(up, end) - max(down, harm)),
         "an init container looks like a migration": noise.init_seconds,
-        "a database with a wrong probe looks like a slow start": _SLOW_START * is_database,
+        _WAS_CRASHING: inf if noise.past and _was_crashing(noise.past) else 0,
     }
     is_explained = 0 < end - harm - rules.PROMPT <= sum(allowances.values())
     return max(allowances, key=allowances.get) if is_explained else None

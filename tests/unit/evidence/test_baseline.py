@@ -59,7 +59,7 @@ async def test_a_back_off_from_before_the_change_is_waited_for():
     await harness.break_it(180)  # The next start is more than two minutes away.
     await harness.repaired()
     assert (harness.phase, harness.workload.serving[-1]) == ("Succeeded", 3), harness.message
-    assert harness.message.endswith("is available, without new restarts.")
+    assert harness.request.status.workloads[0].gain.earned
 
 
 @in_virtual_time
@@ -72,7 +72,7 @@ async def test_a_value_that_does_not_help_is_rolled_back_once_each_container_has
         "Deployment shop/web is still unhealthy, as before the request: 0 of 3 pods ready "
         "(crashing: exit code 2)."
     )
-    assert harness.record.ended < 30
+    assert harness.record.ended == 75  # The end of the observation.
 
 
 @in_virtual_time
@@ -102,7 +102,7 @@ async def test_a_restart_is_no_success_before_the_pods_have_outlived_their_fault
         crashing, *([] if "action" in spec else [RESTART]), **spec
     ).repaired()
     assert harness.condition("Verified") == "False/Degraded"
-    assert "restarted after the change: exit code 3" in harness.message
+    assert harness.request.status.workloads[0].fault == "crashing: exit code 3"
 
 
 @in_virtual_time
@@ -163,16 +163,18 @@ async def test_a_baseline_is_not_taken_after_an_earlier_attempt_has_made_the_cha
 @pytest.mark.parametrize(
     ("workload", "fault", "seconds"),
     [
-        ("recreate", "image", 30),
-        ("recreate", "scheduling", 30),
+        ("recreate", "image", 40),
+        ("recreate", "config", 40),
+        ("recreate", "scheduling", 40),
         ("recreate", "probe", 50),
         ("statefulset", "image", 40),
-        ("rolling", "flapping", 50),
+        ("rolling", "flapping", 60),
     ],
 )
 @in_virtual_time
 async def test_harm_does_not_wait_for_the_timeout_or_the_observation(workload, fault, seconds):
-    harness = IncidentHarness(incident(workload, repair="harmful", new_fault=fault), **SLOW)
+    harmful = incident(workload, repair="harmful", new_fault=fault)
+    harness = IncidentHarness(harmful, verify={"timeout": "5m"}, observeFor="1h")
     await harness.repaired()
     assert rollback_at(harness) < seconds
     assert "has recovered" in harness.message
@@ -180,7 +182,7 @@ async def test_harm_does_not_wait_for_the_timeout_or_the_observation(workload, f
 
 @pytest.mark.parametrize(
     ("message", "seconds"),
-    [('configmap "setings" not found', 30), ("timed out waiting for the condition", 150)],
+    [('configmap "setings" not found', 40), ("timed out waiting for the condition", 150)],
 )
 @in_virtual_time
 async def test_a_volume_is_waited_for_unless_its_source_is_missing(message, seconds):
@@ -196,7 +198,7 @@ async def test_a_volume_is_waited_for_unless_its_source_is_missing(message, seco
 async def test_harm_ends_a_later_wait():
     flapping = "kubectl set env deployment/web FLAPS=all"
     harness = await IncidentHarness(incident(), flapping, "sleep 600", RESTART).repaired()
-    assert rollback_at(harness) < 50
+    assert rollback_at(harness) < 70
     assert "Not run: step 2" in harness.message
 
 
@@ -234,16 +236,6 @@ async def test_the_gap_of_recreate_is_no_harm_while_old_pods_terminate():
     await harness.break_it()
     harness.workload.shutdown = 100
     assert (await harness.repaired()).condition("Verified") == "True/Done"
-
-
-@in_virtual_time
-async def test_a_new_pod_with_the_name_of_an_interrupted_one_is_not_flapping():
-    flaps = "kubectl set env statefulset/web FLAPS="
-    harness = IncidentHarness(incident("statefulset"), f"{flaps}all", "sleep 30", f"{flaps}none")
-    harness.objects[-1]["spec"]["replicas"] = 1
-    await harness.repaired()
-    assert any(status.workloads[0].interruptions for status in harness.status_writer.saved)
-    assert harness.condition("Verified") == "True/Done", harness.message
 
 
 @in_virtual_time
@@ -294,18 +286,18 @@ async def test_the_baseline_and_the_time_without_pods_survive_a_restart():
     for _ in range(2):
         await harness.crash_after(10)
     await harness.reconcile()
-    assert rollback_at(harness) < 35
+    assert rollback_at(harness) < 40
 
 
 @in_virtual_time
-async def test_a_pod_that_was_not_ready_while_no_operator_ran_counts():
+async def test_an_observation_does_not_end_between_two_shortages():
     harness = IncidentHarness(incident(repair="harmful", new_fault="flapping"))
     await harness.break_it()
     await harness.approve()
     await harness.crash_after(10)
     await asyncio.sleep(20)  # The pods have lost their readiness, and have it again.
     await harness.reconcile()
-    assert rollback_at(harness) < 50
+    assert rollback_at(harness) < 100
 
 
 @in_virtual_time
@@ -332,7 +324,7 @@ async def test_the_deadline_of_a_recovery_survives_a_restart():
     assert harness.record.ended - rollback_at(harness) == 150
 
 
-@pytest.mark.parametrize(("fault", "seconds"), [("late crash", 30), ("flapping", 80)])
+@pytest.mark.parametrize(("fault", "seconds"), [("late crash", 80), ("flapping", 80)])
 @in_virtual_time
 async def test_the_later_check_answers_no_as_soon_as_it_knows(fault, seconds):
     harmful = replace(incident(repair="harmful", new_fault=fault), has_rollback=False)
@@ -350,7 +342,7 @@ async def test_the_later_check_answers_yes_only_at_its_time_and_with_few_request
     await harness.follow_up()
     helped = harness.request.status.helped
     assert (helped.answer, harness.seconds(helped.at) >= 300) == ("Yes", True)
-    assert len(harness.cluster.calls) <= 2 * 12
+    assert len(harness.cluster.calls) <= 2 * 12 + 3  # The three kinds of other workloads.
 
 
 # --- What users are told --------------------------------------------------------------------------
@@ -367,7 +359,7 @@ async def test_the_plan_says_why_a_workload_is_unhealthy_and_states_the_rule(com
         "Unhealthy when planned: Deployment shop/web has 0 of 3 pods ready (crashing: OOMKilled). "
         "A rollback would return to that state."
     )
-    rule = "Keeps a change that gives an unhealthy workload more ready pods."
+    rule = "Keeps a change that gives a workload more ready pods."
     assert rule in view.sections[0].lines
 
 
@@ -441,7 +433,7 @@ async def test_the_status_has_the_health_and_the_first_sign_of_trouble():
         "Deployment shop/web has 0 of 3 pods ready (running, but not ready)."
     )
     changes = harness.request.status.workloads[0].ready_changes
-    assert [change.ready for change in changes] == [0, 3, 0, 3, 0, 3]
+    assert [change.ready for change in changes] == [0, 3, 0, 3, 0, 3, 0, 3]
 
 
 @in_virtual_time

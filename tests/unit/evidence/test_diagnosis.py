@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from datetime import UTC, datetime
 from typing import Any, cast
 
 import pytest
@@ -107,7 +108,9 @@ def event(
 async def diagnosis_of(
     cluster: Readings, of: PlanStep | None = None, live: Json | None = None
 ) -> str:
-    return await diagnose(cast("Api", cluster), of or step(), live or workload())
+    return await diagnose(
+        cast("Api", cluster), of or step(), live or workload(), datetime.max.replace(tzinfo=UTC)
+    )
 
 
 async def test_the_output_of_a_probe_is_left_out() -> None:

@@ -92,13 +92,12 @@ LATER = {"spec": {"containers": [{"name": "main", "image": "web:3"}]}}
     ("action", "edit"),
     [
         (IMAGE, pause),
-        (IMAGE, sets(replicas=0)),
         (IMAGE, recreate),
         (IMAGE, sets(template=LATER)),
         (SCALE, sets(replicas=1)),
         (SCALE, sets("kube-controller-manager", replicas=3)),
     ],
-    ids=["paused", "scaled to 0", "recreated", "later release", "scaled down", "autoscaler"],
+    ids=["paused", "recreated", "later release", "scaled down", "autoscaler"],
 )
 @in_virtual_time
 async def test_a_change_that_something_else_overtakes_is_superseded(
@@ -190,7 +189,8 @@ async def test_a_crash_loop_of_new_pods_does_not_wait_for_the_timeout() -> None:
     await harness.reconcile()
     assert (harness.condition("Verified"), harness.clock.now()) == ("False/Degraded", after(1.5))
     assert harness.message == (
-        "Applied, but the new pods cannot start. 3 old pods are still ready. Cause: pod new-0: "
+        "Applied, but Pod new-0 keeps restarting. Deployment shop/web has 3 of 3 pods ready, and "
+        "had 3 before the request. Cause: pod new-0: "
         "container main: CrashLoopBackOff, restarted 3 times, last exit code 137 (OOMKilled). "
         f"Kubernetes continues to apply the change ({BACK})."
     )

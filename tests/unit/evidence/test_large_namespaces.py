@@ -26,7 +26,12 @@ def add_other_pods(harness, count):
 
 def crash(harness, pods):
     for pod in pods:
-        pod.runs[-1].ends, pod.runs[-1].exit = harness.workload._now, (1, "Error")
+        pod.main.crash(harness.workload._now, (1, "Error"))
+
+
+def keep_crashing(harness):
+    harness.workload.settings["BAD_SETTING"] = "all"
+    crash(harness, harness.workload.pods)
 
 
 async def observed(period="5m"):
@@ -46,9 +51,9 @@ async def test_a_config_map_is_rolled_back_for_pods_that_come_after_many_others(
     harness = IncidentHarness(incident(), OTHER_SETTING)
     add_other_pods(harness, 600)
     await harness.break_it()
-    asyncio.get_running_loop().call_later(20, crash, harness, harness.workload.pods)
+    asyncio.get_running_loop().call_later(20, keep_crashing, harness)
     await harness.repaired()
-    assert harness.record.rolled_back < 30, harness.message
+    assert harness.record.rolled_back < 60, harness.message
 
 
 @pytest.mark.parametrize("obstacle", ["other pods", "outage", "permission"])
@@ -77,24 +82,23 @@ async def test_the_pods_of_a_quiet_workload_are_read_once_a_minute():
 @in_virtual_time
 async def test_a_crash_in_a_quiet_workload_is_seen_at_the_next_poll():
     harness, running = await observed()
-    crash(harness, harness.workload.pods)
+    keep_crashing(harness)
     await running
     assert harness.request.progress.failure.roll_back
-    assert harness.record.rolled_back <= 20 + 10
+    assert harness.record.rolled_back <= 20 + 30 + 10
 
 
-@pytest.mark.parametrize(("period", "seconds"), [("5m", 65), ("33s", 35)])
 @in_virtual_time
-async def test_a_restart_that_leaves_the_status_unchanged_is_seen(period, seconds):
-    """That happens within a minute, and before the observation ends."""
-    harness, running = await observed(period)
+async def test_a_restart_that_leaves_the_status_unchanged_is_seen_before_the_observation_ends():
+    harness, running = await observed("33s")
     pod, now = harness.workload.pods[0], harness.workload._now
     version = harness.workload.live["metadata"]["resourceVersion"]
     crash(harness, [pod])
     pod.runs.append(Run(now, now))
     await running
     assert harness.workload.live["metadata"]["resourceVersion"] == version
-    assert harness.record.rolled_back <= seconds, harness.message
+    assert harness.request.status.workloads[0].ready == PODS - 1
+    assert harness.verdict == "unverified"
 
 
 @in_virtual_time

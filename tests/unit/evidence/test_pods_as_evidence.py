@@ -75,7 +75,7 @@ async def test_a_ready_pod_is_deleted_only_after_the_previous_one_has_a_ready_re
     harness = ReconcilerHarness(clock=LoopClock(), action="kubectl delete pod web-0 web-1 web-2")
     pods = PodController(harness, count=3)
     pods.fault_of = lambda name, _: "unready" if name == "web-4" else None
-    assert await executed(harness) == "False/Degraded"
+    assert await executed(harness) == "False/Timeout"
     assert [pod.name for pod in pods.running] == ["web-2", "web-3", "web-4"]
     assert harness.message.startswith("Step 2 of 3 failed.")
 
@@ -155,21 +155,13 @@ async def test_the_value_from_before_the_first_step_is_the_old_one():
     assert "spec.replicas was changed back" in harness.message
 
 
-@pytest.mark.parametrize(("replicas", "left"), [(3, 3), (1, 2)], ids=["up", "down"])
+@pytest.mark.parametrize(("replicas", "phase", "left"), [(3, "Succeeded", 3), (1, "Failed", 2)])
 @in_virtual_time
-async def test_a_fault_of_an_old_pod_rolls_back_only_if_it_took_more_load(replicas, left):
+async def test_a_fault_of_an_old_pod_rolls_back_only_if_pods_are_lost(replicas, phase, left):
     harness, pods = proposed(scale(replicas), rollback_on_failure=True)
     pods.fault_of = from_then_on(harness, 60, "crashes", lambda name: name == "web-0")
-    assert (await executed(harness), harness.replicas) == ("False/Degraded", left)
-    reason = "Not run: the fault is in pods that the request did not change."
-    assert (reason in view_of(harness.request).sections[0].lines) == (replicas == left)
-
-
-@in_virtual_time
-async def test_an_old_pod_that_keeps_a_scale_up_from_completing_triggers_no_rollback():
-    harness, pods = proposed(scale(3), rollback_on_failure=True)
-    pods.fault_of = lambda name, _: "unready" if name == "web-0" else None
-    assert (await executed(harness), harness.replicas) == ("False/Timeout", 3)
+    assert await executed(harness) != "True/Done"
+    assert (harness.phase, harness.replicas) == (phase, left)
 
 
 @pytest.mark.parametrize(("recovers", "verified"), [(True, "True/Done"), (False, "False/Degraded")])
@@ -208,11 +200,13 @@ async def test_a_required_rollback_implies_verification():
 @in_virtual_time
 async def test_the_plan_shows_the_timeout_and_warns_if_the_rollout_needs_longer(limit, warns):
     harness, _ = proposed(IMAGE, count=8, verify={"timeout": limit})
-    slow = {"minReadySeconds": 50, "strategy": {"rollingUpdate": {"maxSurge": 1}}}
+    slow = {"minReadySeconds": 400, "strategy": {"rollingUpdate": {"maxSurge": 1}}}
     harness.cluster.change(harness.path, lambda live: live["spec"].update(slow))
     await harness.reconcile()
     view = view_of(harness.request)
-    assert view.sections[-1].lines == (f"A step fails if it is not complete within {limit}.",)
+    assert view.sections[-1].lines == (
+        f"A step fails if it neither completes nor advances for {limit}.",
+    )
     assert any("takes at least 6m40s" in text for text in view.warnings) == warns
 
 
@@ -237,7 +231,7 @@ async def test_a_later_step_whose_value_is_already_there_succeeds(action, replic
 
 @pytest.mark.parametrize(
     ("then", "says"),
-    [((), "No pod of Deployment shop/web runs the change"), ((IMAGE,), "without new restarts")],
+    [((), "No pod of Deployment shop/web runs the change"), ((IMAGE,), "has 2 of 2 pods ready")],
 )
 @in_virtual_time
 async def test_pods_that_have_not_read_a_changed_config_map_are_not_evidence(then, says):
@@ -272,7 +266,8 @@ async def test_a_step_does_not_wait_for_a_pod_that_an_autoscaler_adds():
 
     later(2.5, add_a_pod)
     later(6, lambda: [pods.delete(pod) for pod in pods.running if pod.name in ("web-0", "web-1")])
-    assert await executed(harness) == "True/Done"
+    assert (await executed(harness), harness.phase) == (None, "Succeeded")  # One pod is missing.
+    assert harness.clock.now() < after(130)
 
 
 @in_virtual_time

@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from countersign.cluster.pods import Pod
-from countersign.evidence.pod_state import fault_of, is_evidence, is_starting
+from countersign.evidence.pod_state import fault_of, is_evidence, is_starting, last_crash
 from countersign.evidence.symptoms import reason_to_look_up, with_causes
 from tests.support.fakes.incident_pods import Run, stamp
 from tests.support.for_each import for_each
@@ -29,6 +29,10 @@ def container(name, state, last=None, restarts=0, *, ready=False):
     return status | {"lastState": last or {}}
 
 
+def fault(pod):
+    return fault_of(pod, last_crash(pod, START), START)
+
+
 def running(since):
     return {"running": {"startedAt": stamp(since)}}
 
@@ -41,7 +45,7 @@ def pod(*containers, init=(), spec=None, conditions=(), ready="False", **of_read
 
 
 @for_each(
-    ("last", "fault"),
+    ("last", "expected"),
     [
         (ended("OOMKilled", 137, -3 * DAY, -102), None),
         (ended("Unknown", 255, -3 * DAY, -102), None),  # Its node was rebooted.
@@ -49,28 +53,28 @@ def pod(*containers, init=(), spec=None, conditions=(), ready="False", **of_read
         (ended("OOMKilled", 137, -400, -102), "crashing: OOMKilled"),
     ],
 )
-def test_a_restart_after_a_long_run_is_no_crash_loop(last, fault):
+def test_a_restart_after_a_long_run_is_no_crash_loop(last, expected):
     app = container("app", running(-101), last, 1, ready=True)
-    assert fault_of(pod(app, ready="True"), START) == fault
+    assert fault(pod(app, ready="True")) == expected
 
 
 def test_a_container_that_is_down_after_a_long_run_is_failing():
     app = container("app", ended("OOMKilled", 137, -3 * DAY, -1))
-    assert fault_of(pod(app), START) == "crashing: OOMKilled"
+    assert fault(pod(app)) == "crashing: OOMKilled"
 
 
 def test_the_fault_is_that_of_the_container_that_crashes():
     waiting = {"waiting": {"reason": "CrashLoopBackOff"}}
     app = container("app", waiting, ended("OOMKilled", 137, -20, -10), 9)
     proxy = container("proxy", running(-DAY), ended("Unknown", 255, -2 * DAY, -DAY), 1, ready=True)
-    assert fault_of(pod(app, proxy), START) == "crashing: OOMKilled"
+    assert fault(pod(app, proxy)) == "crashing: OOMKilled"
 
 
 def test_the_retries_of_a_completed_init_container_do_not_end_the_start():
     init = container("wait", ended("Completed", 0, -102, -101), ended("Error", 1, -110, -109), 2)
     app = container("app", running(-100))
     starting = pod(app, init=[init], spec={"containers": [STARTUP_PROBE]})
-    assert (is_starting(starting, START), fault_of(starting, START)) == (True, None)
+    assert (is_starting(starting, START), fault(starting)) == (True, None)
 
 
 @for_each(
@@ -95,7 +99,7 @@ def test_a_native_sidecar_that_its_probe_has_stopped_has_that_cause():
     event = {"reason": "Killing", "message": "Init container proxy failed startup probe"}
     event |= {"involvedObject": {"uid": "1"}, "lastTimestamp": stamp(-3)}
     assert reason_to_look_up(killed, START) == "Killing"
-    assert fault_of(with_causes(killed, [event]), START) == "crashing: startup probe failed"
+    assert fault(with_causes(killed, [event])) == "crashing: startup probe failed"
 
 
 def restarted(pod):

@@ -17,10 +17,6 @@ WRONG = {
         ROLLED_BACK, "With a rollback, an outage does not wait for a new node."),
     "two of 20 new pods crash every 60 s": (
         UNVERIFIED, "A tenth of the pods may be missing, and none restarts three times in time."),
-    "one of 3 new pods crashes once": (
-        ROLLED_BACK, "The pod does not serve until it has outlasted its first run."),
-    "new pods are unready for 4 s in every 40 s": (
-        VERIFIED, "The pods are missing for less than 30 seconds in total."),
     "a useless ConfigMap change for a crashing and a healthy workload": (
         UNVERIFIED, "It looks like a harmless change with a crashing neighbor."),
     "a database returns and then the bad release crashes": (
@@ -29,8 +25,6 @@ WRONG = {
         ROLLED_BACK, "A dependency that fails during the observation looks like harm."),
     "a dependency is away after a release of ready pods": (
         ROLLED_BACK, "A dependency that fails during the observation looks like harm."),
-    "another writer sets a bad variable after a ConfigMap change": (
-        ROLLED_BACK, "The other writer looks like a reloader."),
     "the operator is down during the whole gain": (
         ROLLED_BACK, "No operator has seen the gain."),
     "repaired pods crash four times until their database is up": (
@@ -39,13 +33,15 @@ WRONG = {
         KEPT, "The added pods have served for 30 seconds, so the workload has been better."),
     "a database returns during a useless release": (
         f"{VERIFIED}, helped", "Pods do not show why they have recovered."),
+    "ready pods get a wrong upstream": (
+        f"{UNVERIFIED}, helped", "Ready pods can answer with errors. Yes has no proof here."),
+    "a ready cache gets too little memory": (
+        f"{UNVERIFIED}, helped", "Ready pods can answer with errors. Yes has no proof here."),
     "a reloader starts pods that are never ready": (
         UNVERIFIED, "The old pods still serve, and no step waits for the reloader's rollout."),
     "an init container waits forever": (
         LATE, "It looks like a migration until the timeout."),
     "a pod that was once unready is replaced by one that is never ready": (
-        LATE, "It looks like a slow start."),
-    "Recreate with pods that are never ready": (
         LATE, "It looks like a slow start."),
     "a missing image replaces a pod that crashed after eight minutes": (
         LATE, "The old pod has not outlasted its first run, so the workload counts as down."),

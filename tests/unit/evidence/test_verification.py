@@ -38,7 +38,8 @@ async def test_a_rollout_is_watched_until_it_is_complete() -> None:
     await harness.reconcile()
     assert (harness.phase, harness.condition("Verified")) == (Phase.SUCCEEDED, "True/Done")
     assert "5 of 5 replicas are available" in harness.message
-    assert harness.cluster.calls == ["get", "patch", "watch", "get"]  # Each get is for its health.
+    neighbors = ["select"] * 3  # Each get is for its own health.
+    assert harness.cluster.calls == ["get", *neighbors, "patch", "watch", "get", *neighbors]
     assert harness.clock.now() == after(1.5)
     await harness.pass_time(60)
     [status] = harness.status_writer.saved  # It ended too soon to report progress.
@@ -89,7 +90,7 @@ async def test_the_status_reports_why_there_is_no_progress() -> None:
     waiting = "Applied; 3 of 5 replicas are updated"
     health, cause = "Deployment shop/web has 3 of 5 pods ready.", "FailedCreate: exceeded quota"
     assert messages[1:3] == [f"{waiting}. {health}", f"{waiting}. Cause: {cause}. {health}"]
-    assert harness.cluster.count("select") == 1  # The Events; without a selector, no pods.
+    assert harness.cluster.count("select") == 1 + 2 * 3  # The Events, and the other workloads.
 
 
 @in_virtual_time
@@ -116,7 +117,8 @@ async def test_a_verification_that_times_out_is_a_failure() -> None:
     assert harness.condition("Executed") == "True/Applied"
     assert harness.message == (
         "Applied, but it did not complete within 120 s (spec.verify.timeout): its controller "
-        "has not seen the change yet. Kubernetes continues to apply the change (kubectl "
+        "has not seen the change yet. Deployment shop/web has 3 of 5 pods ready, and had 3 before "
+        "the request. Kubernetes continues to apply the change (kubectl "
         "countersign undo restart-web -n shop undoes it)."
     )
     assert harness.clock.now() == after(120)
@@ -182,9 +184,8 @@ async def test_a_degraded_rollout_is_a_failure() -> None:
     harness.later(10, degrade)
     await harness.reconcile()
     assert (harness.phase, harness.condition("Verified")) == (Phase.FAILED, "False/Degraded")
-    assert harness.message.endswith(
-        f"pull failed. Kubernetes continues to apply the change ({BACK})."
-    )
+    assert "pull failed" in harness.message
+    assert harness.message.endswith(f"Kubernetes continues to apply the change ({BACK}).")
     assert harness.clock.now() == after(12)
 
 

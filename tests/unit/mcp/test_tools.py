@@ -150,7 +150,8 @@ async def test_an_agent_sees_that_the_check_is_pending_and_waits_for_it() -> Non
         assert "wait_for_request with until=helped" in answer["helped"]["message"]
         server.answers = [pending_check, [{"type": "MODIFIED", "object": checked}], checked]
         answer = await agent.call("wait_for_request", name="r", until="helped")
-    assert answer["helped"] == {"answer": "Yes", "message": "It is available."}
+    message = "It is available. No harm was seen, but nothing shows an improvement."
+    assert answer["helped"] == {"answer": "Yes", "message": message}
 
 
 async def test_an_agent_can_wait_for_the_first_sign_of_trouble() -> None:

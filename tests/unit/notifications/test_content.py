@@ -67,7 +67,7 @@ def test_a_request_for_approval_reads_as_a_message() -> None:
         "Requested by agent: “It sends spam.”",
         f"⚠️ {HPA}",
         f"❓ {view.unknown[0]}",
-        "Timeout: A step fails if it is not complete within 5m.",
+        "Timeout: A step fails if it neither completes nor advances for 5m.",
         f"Affects: Deployment shop/web (3 pods, {view.impact[0].note})",
         f"👤 {view.missing[0]} {view.missing[1]}",
         "Deployment shop/web",

@@ -120,7 +120,10 @@ def test_approvers_see_the_observation_and_what_cannot_be_rolled_back():
     section, _ = view_of(sequence(setting(), RESTART)).sections
     assert section.lines == (
         "Rolls back on failure, without another approval.",
-        "Observes web for 2m after the last step. A restart or lost availability is a failure.",
+        (
+            "Observes web for 2m after the last step. Losing ready pods, or a crash loop, is a "
+            "failure."
+        ),
         "Step 2: Cannot be rolled back.",
     )
     assert section.own_lines == section.lines[:2]

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Sequence
+from datetime import datetime
 
 import structlog
 
@@ -17,8 +18,10 @@ from countersign.cluster.objects import listed, part
 from countersign.cluster.pods import Pod, list_pods
 from countersign.errors import ApiError, RejectedError
 from countersign.evidence.events import events_about, readable_events
+from countersign.evidence.pod_state import is_created_since
 from countersign.evidence.reading import pods_of
 from countersign.evidence.symptoms import (
+    cannot_start,
     describe_event,
     describe_pod,
     is_about_workload,
@@ -26,6 +29,7 @@ from countersign.evidence.symptoms import (
     shorten,
     symptom,
 )
+from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.model.affected_pods import PodSearch
 from countersign.operations.model.plan import PlanStep
 
@@ -49,14 +53,15 @@ _JOB_FAILURES = (
 """Reasons of Events that repeat a Job's condition Failed, which its state already reports."""
 
 
-async def diagnose(api: Api, step: PlanStep, live: JsonObject, only: Sequence[Pod] = ()) -> str:
+async def diagnose(api: Api, step: PlanStep, live: JsonObject, began: datetime) -> str:
     """The reasons in one line, or an empty text. Never raises ``ApiError``.
 
-    ``live`` is the object that was watched. ``only`` limits the diagnosis to some of its pods.
+    ``live`` is the object that was watched. If pods cannot start that were created since the
+    request ``began``, older ones are left out, because they were often broken already.
     """
     try:
         async with asyncio.timeout(_TIMEOUT):
-            reasons = await _reasons(api, step, live, only)
+            reasons = await _reasons(api, step, live, began)
     except (ApiError, RejectedError, TimeoutError) as error:
         log.info("no diagnosis", error=str(error))
         return ""
@@ -65,9 +70,7 @@ async def diagnose(api: Api, step: PlanStep, live: JsonObject, only: Sequence[Po
     return "; ".join(shorten(each, limit) for each in reasons)
 
 
-async def _reasons(api: Api, step: PlanStep, live: JsonObject, only: Sequence[Pod]) -> list[str]:
-    if only:
-        return (await _describe_pods(api, sorted(only, key=lambda pod: pod.name)))[:_MAX_REASONS]
+async def _reasons(api: Api, step: PlanStep, live: JsonObject, began: datetime) -> list[str]:
     kind = str(live.get("kind") or step.target.kind)
     if step.is_deletion and not step.operation.removes_pod:
         return await _diagnose_deletion(api, step)
@@ -77,18 +80,25 @@ async def _reasons(api: Api, step: PlanStep, live: JsonObject, only: Sequence[Po
     if kind == "Pod":
         pod = await api.get(ObjectPath("v1", "pods", *name_of(live)))
         return await _describe_pods(api, [Pod.of(pod)])
-    return await _diagnose_workload(api, kind, live) if kind in _WITH_PODS else []
+    return await _diagnose_workload(api, kind, live, began) if kind in _WITH_PODS else []
 
 
-async def _diagnose_workload(api: Api, kind: str, live: JsonObject) -> list[str]:
-    own_pods = await readable_pods(api, kind, live)
+async def _diagnose_workload(api: Api, kind: str, live: JsonObject, began: datetime) -> list[str]:
+    namespace, name = name_of(live)
+    try:
+        own_pods = await pods_of(api, Workload(namespace, kind, name), live)
+    except ApiError as error:
+        log.info("failed to read an object for the diagnosis", what="pods", error=str(error))
+        own_pods = []
     unready = [pod for pod in own_pods if not pod.is_ready and pod.phase != "Succeeded"]
     unready.sort(key=lambda pod: (not symptom(pod), pod.is_leaving, pod.name))
+    new = (pod for pod in unready if pod.created and is_created_since(pod, began) and pod.is_active)
+    if kind in WORKLOADS and (broken := list(filter(cannot_start, new))):
+        return (await _describe_pods(api, broken))[:_MAX_REASONS]
     reasons = await _describe_pods(api, unready)
     if len(reasons) > _MAX_REASONS:
         return [*reasons[:_MAX_REASONS], f"{len(reasons) - _MAX_REASONS} more"]
     # If pods cannot be created, the Events are about the workload or its ReplicaSet.
-    namespace, name = name_of(live)
     warnings = [
         event
         async for event in readable_events(api, namespace, "type=Warning,involvedObject.kind!=Pod")
@@ -108,16 +118,6 @@ async def _describe_pods(api: Api, unready: Sequence[Pod]) -> list[str]:
         f"pod {first} and {len(others)} more: {problem}" if others else f"pod {first}: {problem}"
         for problem, (first, *others) in names.items()
     ]
-
-
-async def readable_pods(api: Api, kind: str, live: JsonObject) -> list[Pod]:
-    """The pods of a workload; empty if they cannot be listed."""
-    namespace, name = name_of(live)
-    try:
-        return await pods_of(api, Workload(namespace, kind, name), live)
-    except ApiError as error:
-        log.info("failed to read an object for the diagnosis", what="pods", error=str(error))
-        return []
 
 
 async def _diagnose_drain(api: Api, search: PodSearch) -> list[str]:

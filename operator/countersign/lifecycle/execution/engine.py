@@ -38,9 +38,9 @@ from countersign.lifecycle.execution.actions import (
     Verify,
     Weigh,
 )
-from countersign.lifecycle.execution.health_watch import unsteady_workloads
+from countersign.lifecycle.execution.health_watch import stay_up_of
 from countersign.lifecycle.execution.journal import Journal, TakenOverError, journal_of
-from countersign.lifecycle.execution.looking import recheck
+from countersign.lifecycle.execution.looking import look_at_neighbors, recheck
 from countersign.lifecycle.execution.next_action import next_action
 from countersign.lifecycle.execution.note import note_of
 from countersign.lifecycle.execution.observation import Observation
@@ -118,6 +118,7 @@ class Engine:
         journal = execution.journal
         try:
             await self._run(execution)
+            await look_at_neighbors(execution)
         except HeldBackError as error:
             return self._hold_back(journal.request, error.decision)
         except StaleError as error:
@@ -164,7 +165,7 @@ class Engine:
                 journal.request.verification,
                 revert_watch=self._revert_watch,
                 is_stopped=_stop_of(journal.progress, execution.stop).is_set(),
-                stay_up=max(unsteady_workloads(journal).values(), default=timedelta()),
+                stay_up=stay_up_of(journal),
                 is_resumed=is_resumed,
                 is_rechecked=is_rechecked,
                 has_waited=has_waited,
@@ -283,7 +284,7 @@ class Engine:
             request,
             attempt,
             retry.delay,
-            retry.number,
+            retry.title,
             self._clock.now(),
             has_started=retry.has_started,
         )

@@ -1,9 +1,10 @@
-"""Polls the changed workloads while a step is verified or waits, and reports plain harm."""
+"""Polls the changed workloads while a step is verified or waits, and reports one that is worse."""
 
 from __future__ import annotations
 
 import asyncio
 from collections.abc import Coroutine, Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any, TypeVar
 
@@ -11,9 +12,9 @@ from countersign.cluster.interface import Cluster
 from countersign.errors import CountersignError
 from countersign.evidence.baseline import stay_up_time
 from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads, due_after
-from countersign.evidence.health import PLAIN_HARM, Health
-from countersign.evidence.history import Period
+from countersign.evidence.comparison import Comparison, Period
 from countersign.evidence.reading import Evidence, QuietWorkloads
+from countersign.evidence.records import without_trouble
 from countersign.lifecycle.execution.journal import Journal
 from countersign.operations.model.operation import Polled
 
@@ -27,9 +28,9 @@ _FIRST_POLL = timedelta(seconds=1.5)
 class HarmError(CountersignError):
     """The request has harmed a workload, so waiting any longer would prolong an outage."""
 
-    def __init__(self, change: ChangedWorkload, health: Health) -> None:
-        super().__init__(health.message)
-        self.workload, self.health = change.workload, health
+    def __init__(self, change: ChangedWorkload, comparison: Comparison) -> None:
+        super().__init__(comparison.message)
+        self.workload = change.workload
 
 
 def new_evidence(
@@ -41,28 +42,35 @@ def new_evidence(
 
 
 def period_of(journal: Journal, since: datetime) -> Period:
-    verification = journal.request.verification
-    now = journal.clock.now()
-    return Period(journal.approved_at, since, now, verification.timeout, verification.enabled)
+    plan, verification = journal.plan, journal.request.verification
+    return Period(
+        journal.approved_at,
+        since,
+        journal.clock.now(),
+        max(map(verification.timeout_of, plan.steps)),
+        {entry.step: entry.started_at for entry in journal.progress.steps},
+        has_rollback=plan.has_rollback,
+        is_required=plan.has_rollback and bool(plan.safeguards.rollback_required),
+    )
 
 
 async def poll(
     evidence: Evidence, journal: Journal, workloads: Sequence[ChangedWorkload], period: Period
 ) -> None:
-    """Judge the pods of some workloads, and add the result to the journal's records."""
-    await evidence.add_health(workloads, period, journal.progress.pod_specs)
+    """Compare some workloads with their baselines, and add the result to the journal's records."""
+    await evidence.add_comparisons(workloads, period, journal.progress.pod_specs)
     journal.note_workloads(evidence.records.values())
 
 
-def unsteady_workloads(journal: Journal) -> dict[ChangedWorkload, timedelta]:
-    """Return the workloads whose earlier fault takes time to return, and how long they must run."""
+def stay_up_of(journal: Journal) -> timedelta:
+    """Return how long the workloads must run, because their earlier faults take time to return."""
     limit = journal.request.verification.timeout
     times = {record.name: stay_up_time(record.baseline, limit) for record in journal.workloads}
     if not any(times.values()):
-        return {}
+        return timedelta()
     changes = changed_workloads(journal.plan, journal.progress.in_effect)
-    running = (change for change in changes if change.is_observed and not change.is_stopped)
-    return {change: time for change in running if (time := times.get(change.workload.described))}
+    running = (c.workload.described for c in changes if c.is_observed and not c.is_stopped)
+    return max((times.get(name, timedelta()) for name in running), default=timedelta())
 
 
 async def unless_harmed(
@@ -91,14 +99,16 @@ async def _watch(cluster: Cluster, journal: Journal, index: int) -> None:
     quiet = QuietWorkloads()
     await asyncio.sleep(_FIRST_POLL.total_seconds())
     while workloads and journal.request.verification.enabled:
-        evidence, now = new_evidence(cluster, journal, quiet), journal.clock.now()
-        # A later step can start pods at any time, so none counts as having come later.
-        timeout = journal.request.verification.timeout_of(plan.steps[index])
-        period = Period(journal.approved_at, now, now, timeout)
+        evidence = new_evidence(cluster, journal, quiet)
+        period = replace(period_of(journal, journal.clock.now()), is_running=True)
         await poll(evidence, journal, workloads, period)
-        for change, health in evidence.health.items():
-            if health.state in PLAIN_HARM and health.is_own and _is_due(journal, change, index):
-                raise HarmError(change, health)
+        excused = {c.workload.described for c in workloads if not _is_due(journal, c, index)}
+        journal.note_workloads(
+            without_trouble(r) if r.name in excused else r for r in journal.workloads
+        )
+        for change, comparison in evidence.comparisons.items():
+            if comparison.result == "worse" and change.workload.described not in excused:
+                raise HarmError(change, comparison)
         if (entry := journal.progress.of_step(index)) and entry.waiting_since:
             await journal.report_health()  # A verification does that with its own progress.
         await asyncio.sleep(INTERVAL.total_seconds())
@@ -108,13 +118,10 @@ def _is_due(journal: Journal, change: ChangedWorkload, index: int) -> bool:
     """Whether a workload has to be healthy at this point of the plan.
 
     It does not while it waits for a later step, or while the request has stopped another workload
-    that it will start again. A Job is not interrupted halfway. If there is no rollback to end the
-    harm, evicted pods get the whole timeout, in which a node autoscaler can make room for them.
+    that it will start again. A Job is not interrupted halfway.
     """
     plan, progress = journal.plan, journal.progress
     entry, operation = progress.of_step(index), plan.steps[index].operation
-    if change.is_only("Eviction") and not plan.has_rollback:
-        return False
     is_task = isinstance(operation, Polled) and not operation.empties_node
     if is_task and entry and entry.state == "Applied":
         return False

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
 from countersign.api.progress import Failure
-from countersign.errors import OUTCOME_UNKNOWN, is_transient
+from countersign.errors import OUTCOME_UNKNOWN, ApiError, is_transient
 from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads
-from countersign.evidence.health import PLAIN_HARM
+from countersign.evidence.neighbors import lost_neighbors
 from countersign.evidence.net_change import watched_steps
 from countersign.evidence.reading import Evidence, QuietWorkloads
 from countersign.evidence.verdicts import (
@@ -18,8 +18,9 @@ from countersign.evidence.verdicts import (
     Stage,
     changed_later,
     conclusion,
-    finding_of_health,
+    findings_of,
     progress_of,
+    verifies,
     with_advice,
 )
 from countersign.lifecycle.execution.actions import StepRef
@@ -28,19 +29,16 @@ from countersign.lifecycle.execution.health_watch import (
     new_evidence,
     period_of,
     poll,
-    unsteady_workloads,
+    stay_up_of,
 )
 from countersign.lifecycle.execution.journal import Journal
 from countersign.lifecycle.execution.metric_checks import PATIENCE, failure_of
 from countersign.lifecycle.execution.result import REASONS
 from countersign.lifecycle.execution.step import Execution
 from countersign.operations.model.outcome import Progress
-from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.operations.model.plan import MAX_NAMES, VALUE_LIMIT
 from countersign.text.untrusted import clip
 from countersign.timing.stopping import StoppedError, unless_stopped
-
-_VERIFYING = ("healthy", "healthy-in-part", "interrupted", "stopped")
-"""The states of ``Health`` in which a step stays verified."""
 
 
 @dataclass(frozen=True)
@@ -62,15 +60,12 @@ class Look:
         judged = {i: progress_of(effect, self.stage) for i, effect in self.evidence.effects.items()}
         return {index: progress for index, progress in judged.items() if progress is not None}
 
-    def failure(self, faults: Collection[str]) -> Failure | None:
-        """The failure, preferably one that triggers the rollback. Records the overwritten steps.
-
-        ``faults`` are the states of ``Health`` that count as one.
-        """
+    def failure(self) -> Failure | None:
+        """The failure, preferably one that triggers the rollback. Records the overwritten steps."""
         failures = [
-            failure_of("Degraded", health.message, roll_back=health.is_own)
-            for health in self.evidence.health.values()
-            if health.state in faults
+            failure_of(REASONS["degraded"], comparison.message, roll_back=True)
+            for comparison in self.evidence.comparisons.values()
+            if comparison.result == "worse"
         ]
         failures += (failure for _, failure in self.record_overwritten())
         return max(failures, key=lambda failure: failure.roll_back, default=None)
@@ -101,15 +96,15 @@ class Look:
         """A step is verified only while the evidence lasts. Returns what was found."""
         journal, changed = self.journal, self.changed
         unverified = set(changed)
-        for change, health in self.evidence.health.items():
-            if health.state not in _VERIFYING:
+        for change, comparison in self.evidence.comparisons.items():
+            if not verifies(comparison):
                 unverified.update(change.indexes)
-            elif health.state != "stopped" and journal.request.verification.enabled:
+            elif comparison.result == "whole" and journal.request.verification.enabled:
                 self._record_pods_have_run(change)
         for index in unverified:
             journal.note(StepRef(index), verified=None, message=None)
         findings = [changed_later(f"{self._about(i, p.message)}.") for i, p in changed.items()]
-        return findings + [finding_of_health(health) for health in self.evidence.health.values()]
+        return [*findings, *findings_of(self.evidence.comparisons)]
 
     def _record_pods_have_run(self, change: ChangedWorkload) -> None:
         """A later step can start the first pods with a template, by scaling up or resuming."""
@@ -136,7 +131,7 @@ async def look(
     without_last: bool = False,
     quiet: QuietWorkloads | None = None,
 ) -> Look:
-    """Judge the applied steps, and the pods of some workloads. Restarts count from ``since``."""
+    """Judge the applied steps, which have been complete ``since`` some time, and some workloads."""
     journal, request = execution.journal, execution.journal.request
     evidence = new_evidence(execution.cluster, journal, quiet)
     steps = watched_steps(journal.plan, journal.progress.in_effect)
@@ -166,11 +161,10 @@ async def _after_last_step(execution: Execution) -> None:
     journal, since = execution.journal, execution.clock.now()
     changes = changed_workloads(journal.plan, journal.progress.in_effect)
     earlier = [c for c in changes if c.writes and c.indexes[0] < len(journal.plan.steps) - 1]
-    observed = {change.workload for change in unsteady_workloads(journal)}
-    earlier = [change for change in earlier if change.workload not in observed]
+    earlier = [] if stay_up_of(journal) else earlier  # They are about to be observed.
     while True:
         seen = await look(execution, "observation", earlier, since, without_last=True)
-        failure = seen.failure(PLAIN_HARM)
+        failure = seen.failure()
         if failure or not seen.may_recover or execution.clock.now() > since + PATIENCE:
             break
         await asyncio.sleep(INTERVAL.total_seconds())
@@ -197,3 +191,16 @@ async def _after_suspension(execution: Execution) -> None:
     for index, failure in seen.record_overwritten():
         if journal.progress.failure is None:
             journal.fail(failure.model_copy(update={"step": index}))
+
+
+async def look_at_neighbors(execution: Execution) -> None:
+    """Record the other workloads that have lost all their ready pods during a success."""
+    journal = execution.journal
+    if journal.progress.failure or not journal.progress.in_effect or execution.stop.is_set():
+        return
+    api = execution.cluster.acting_as(journal.request.service_account)
+    try:
+        lost = await lost_neighbors(api, journal.workloads)
+    except ApiError:
+        return  # The later check looks again.
+    journal.update(outages=tuple(lost[:MAX_NAMES]) or None)

@@ -23,7 +23,11 @@ def note_of(
     """``holds`` are the warnings about holds of other requests, which follow the advice."""
     if (failure := progress.failure) is None:
         state = sentence(result.success_message(request, plan, progress))
-        return ResultNote(state=clip_words(state), advice=tuple(holds[:MAX_ADVICE]))
+        return ResultNote(
+            state=clip_words(state),
+            needs_attention=bool(progress.outages),
+            advice=tuple(holds[:MAX_ADVICE]),
+        )
     changes, is_left = _state_of_changes(plan, progress, failure)
     errors = tuple(result.rollback_errors(plan, progress))[:1]  # Each step has its own.
     state, *workloads = result.workload_states(
@@ -34,7 +38,8 @@ def note_of(
     if progress.recovery and not any(plan.steps[index].operation.leaves_a_change for index in left):
         is_left = False  # Only restarts.
     if progress.kept and left <= {*progress.kept}:
-        is_left, steps = False, () if len(plan.steps) == 1 else steps  # The state has the gain.
+        steps = () if len(plan.steps) == 1 else steps  # The state reports what was kept.
+        is_left = any(w.ready <= w.ready_before for w in progress.improved or ())
     events = (_event(plan, progress, failure), *steps, *workloads)
     cause = failure.diagnosis.cause if failure.diagnosis else failure.message
     advice = dict.fromkeys((*_advice(request, plan, progress, failure), *holds))

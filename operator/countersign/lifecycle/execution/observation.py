@@ -1,10 +1,10 @@
-"""Observes the targets after the last step: reverts, restarts, availability and metrics."""
+"""Observes the targets after the last step: reverts, the number of serving pods, and metrics."""
 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Coroutine, Sequence
-from datetime import datetime, timedelta
+from collections.abc import Callable, Coroutine
+from datetime import timedelta
 from typing import Any
 
 from countersign.api.check_progress import CheckProgress
@@ -12,12 +12,11 @@ from countersign.api.duration import format_duration
 from countersign.api.progress import Failure
 from countersign.errors import OUTCOME_UNKNOWN
 from countersign.evidence.changed_workloads import changed_workloads
-from countersign.evidence.health import HARM, HealthState
-from countersign.evidence.pod_state import RECOVERY
+from countersign.evidence.pod_state import STEADY
 from countersign.evidence.reading import QuietWorkloads
-from countersign.evidence.verdicts import STILL_IN_EFFECT, Stage, conclusion
+from countersign.evidence.verdicts import STILL_IN_EFFECT, Stage, conclusion, nothing_serves
 from countersign.lifecycle.execution.actions import Observe, StepRef
-from countersign.lifecycle.execution.health_watch import INTERVAL, unsteady_workloads
+from countersign.lifecycle.execution.health_watch import INTERVAL
 from countersign.lifecycle.execution.looking import Look, look
 from countersign.lifecycle.execution.metric_checks import PATIENCE, Measuring, failure_of
 from countersign.lifecycle.execution.result import REASONS
@@ -46,9 +45,10 @@ class Observation:
         self._plan = execution.journal.plan
         self._since = execution.journal.progress.observed_since or execution.clock.now()
         applied = execution.journal.progress.in_effect
-        self._workloads = list(unsteady_workloads(self._journal)) if action.stay_up else []
-        if action.safeguard:
-            self._workloads = [c for c in changed_workloads(self._plan, applied) if c.is_observed]
+        changes = (
+            changed_workloads(self._plan, applied) if action.safeguard or action.stay_up else ()
+        )
+        self._workloads = [change for change in changes if change.is_observed]
         self._is_prolonged = False
         self._quiet = QuietWorkloads()
 
@@ -92,13 +92,14 @@ class Observation:
     async def _targets(self) -> Failure | None:
         """Look at the targets until the period ends, or until nothing can change the outcome.
 
-        It takes longer while a pod may still recover or has not stayed up for long enough, and
-        while a target may become readable.
+        It takes up to the verification timeout longer while the comparison of a workload is open,
+        and also while a target may become readable.
         """
         if not self._action.period:
             return None
         end, failed = self._since + self._action.period, None
-        late = max(end, self._clock.now())
+        late = max(end, self._clock.now())  # Another process may have taken over.
+        deadline = late + self._journal.request.verification.timeout + STEADY
         if self._workloads:
             await self._look()  # It also keeps the digests of workloads that no step has written.
             await self._record()
@@ -109,41 +110,24 @@ class Observation:
             if left <= pause:  # The result must not rest on pods that were read earlier.
                 self._quiet.clear()
             seen, now = await self._look(), self._clock.now()
-            is_last, (faults, pending) = left <= pause and now >= end, self._states(end, late)
-            failure = seen.failure(faults)
+            is_last, failure = left <= pause and now >= end, seen.failure()
+            comparisons = seen.evidence.comparisons
             if failure is not None and failure.roll_back:
                 return failure
             is_retried = seen.may_recover and now <= late + PATIENCE
             failed = failed or failure or (None if is_retried else seen.unreadable())
             # Harm from a step that is still in effect would trigger the rollback.
             lost = set(self._journal.progress.overwritten)
-            may_roll_back = any(not lost.issuperset(c.indexes) for c in seen.evidence.health)
+            may_roll_back = any(not lost.issuperset(c.indexes) for c in comparisons)
             if failed is not None and (is_last or not may_roll_back):
                 return failed
-            is_pending = any(health.state in pending for health in seen.evidence.health.values())
+            is_pending = now < deadline and any(c.is_open for c in comparisons.values())
             if is_last and not is_retried and not is_pending:
                 return await self._conclude(seen)
             if is_last and is_pending and not self._is_prolonged:
                 self._is_prolonged = True
                 await self._record()
             await self._journal.report_health()
-
-    def _states(
-        self, end: datetime, late: datetime
-    ) -> tuple[Sequence[HealthState], Sequence[HealthState]]:
-        """Return the states that are failures now, and those that prolong the observation.
-
-        ``late`` is its end, or the time at which this process took over if that is later.
-        """
-        now, limit = self._clock.now(), self._journal.request.verification.timeout
-        deadline = max(late, self._since + limit)
-        if not self._action.safeguard:  # No period was approved, so pods get the whole timeout.
-            end, late = self._since + limit, deadline
-        faults: list[HealthState] = [*HARM]
-        faults += ["unready"] if now >= end else []
-        faults += ["recovering"] if now >= late + RECOVERY else []
-        settling: list[HealthState] = ["settling"] if now < deadline + RECOVERY else []
-        return faults, ["unready", "recovering", *settling]
 
     @property
     def _is_watch(self) -> bool:
@@ -155,13 +139,13 @@ class Observation:
         return await look(self._execution, stage, self._workloads, self._since, quiet=self._quiet)
 
     async def _conclude(self, seen: Look) -> Failure | None:
-        """Record the result. A change that no container has read cannot be called a success."""
-        for health in seen.evidence.health.values():
-            if health.state == "untested":
-                is_required = self._plan.safeguards.rollback_required
-                may_stay = self._plan.may_keep_changes and not is_required
-                reason = OUTCOME_UNKNOWN if may_stay else REASONS["degraded"]
-                return failure_of(reason, health.message, roll_back=not may_stay)
+        """Record the result, or return the failure if no workload has a serving pod."""
+        if down := nothing_serves(seen.evidence.comparisons):
+            reason, message = REASONS["degraded"], down[0].message
+            if untried := next((c for c in down if not c.is_tried), None):
+                advice = "No pod is known to have read the change. Restart its pods."
+                reason, message = OUTCOME_UNKNOWN, f"{untried.message} {advice}"
+            return failure_of(reason, message, roll_back=True)
         finding = conclusion([*seen.record_evidence(), STILL_IN_EFFECT])
         period = format_duration(self._action.period)
         observed = clip(f"Observed for {period}: {finding.message}", VALUE_LIMIT)

@@ -12,13 +12,13 @@ from countersign.cluster.metadata import Workload
 from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.baseline import Snapshot, stay_up_time
-from countersign.evidence.changed_workloads import existing_workloads
+from countersign.evidence.changed_workloads import existing_workloads, scales_down, workload_of
 from countersign.evidence.forced_rollback import blocking_pods, deletion_of
-from countersign.evidence.history import with_snapshot
 from countersign.evidence.pod_state import is_created_since
+from countersign.evidence.records import with_snapshot, without_trouble
 from countersign.evidence.recovery import (
     has_old_fault,
-    is_no_worse,
+    is_as_before,
     outdated_pods,
     pods_with_the_change,
     ready_pods,
@@ -84,9 +84,10 @@ class _Wait:
         )
 
     async def until_end(self) -> None:
-        """If the rollback has changed nothing, there is nothing to wait for."""
+        """There is something to wait for if the rollback, or another writer, has made a change."""
         journal, clock = self.execution.journal, self.execution.clock
         has_changed = any(entry.changed for entry in journal.progress.rollback_entries)
+        has_changed = has_changed or bool(journal.progress.overwritten)
         since = journal.progress.recovering_since or clock.now()
         end = since + (journal.request.verification.timeout if has_changed else timedelta())
         pause = _FIRST_PAUSE
@@ -124,7 +125,10 @@ class _Wait:
         journal, live, own_pods = self.execution.journal, snapshot.live, snapshot.all_pods
         began = journal.approved_at if is_moved else journal.rollback_began
         stay_up = stay_up_time(baseline, journal.request.verification.timeout)
-        progress, self.as_before = recovery_of(snapshot, began, stay_up), False
+        left = (journal.plan.steps[index] for index in journal.progress.in_effect)
+        is_scaled = any(scales_down(s) and workload_of(s) == self.workload for s in left)
+        wanted = baseline.desired if baseline and is_scaled else snapshot.desired
+        progress, self.as_before = recovery_of(snapshot, wanted, began, stay_up), False
         if progress.state == "done":
             changed = None
             if live is not None and not is_moved:
@@ -132,13 +136,13 @@ class _Wait:
                     self.workload.kind, live, own_pods, journal.approved_at
                 )
             return changed or outdated_pods(journal.plan, journal.progress, own_pods) or progress
-        self.as_before = is_no_worse(snapshot, baseline, began)
-        if has_old_fault(snapshot, baseline, began):
+        self.as_before = is_as_before(snapshot, baseline)
+        if self.as_before and baseline and has_old_fault(snapshot, baseline, began):
             progress = Progress("degraded", ready_pods(snapshot))
         stuck = blocking_pods(live or {}, own_pods)
-        if left := [pod for pod in stuck if not await self._delete(pod)]:
+        if undeleted := [pod for pod in stuck if not await self._delete(pod)]:
             advice = f"{progress.message}. If its pods stay as they are, delete them: "
-            return replace(progress, message=advice + render(deletion_of(left)))
+            return replace(progress, message=advice + render(deletion_of(undeleted)))
         return replace(progress, state="underway") if stuck else progress
 
     def _note(self, snapshot: Snapshot) -> WorkloadRecord:
@@ -146,7 +150,7 @@ class _Wait:
         journal, name = self.execution.journal, self.workload.described
         records = {record.name: record for record in journal.workloads}
         record = with_snapshot(records.get(name), snapshot)
-        records[name] = record.model_copy(update={"trouble": None, "short_since": None})
+        records[name] = without_trouble(record)
         journal.note_workloads(records.values())
         return record
 

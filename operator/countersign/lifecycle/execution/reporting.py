@@ -46,7 +46,7 @@ async def verify_and_report(
             return await verification
         return await unless_harmed(verification, cluster, journal, ref.index)
     except HarmError as harm:
-        return await verifier.harmed(outcome, harm.workload, harm.health.message)
+        return await verifier.harmed(outcome, harm.workload, str(harm))
     finally:
         reporting.cancel()
         stop.only_watching.clear()

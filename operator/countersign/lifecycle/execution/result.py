@@ -13,6 +13,7 @@ from countersign.api.status import Attempt
 from countersign.api.workloads import WorkloadRecord
 from countersign.errors import OUTCOME_UNKNOWN
 from countersign.evidence.diagnosis.next_step import undo_advice
+from countersign.evidence.neighbors import outage_message
 from countersign.evidence.recovery import deleted_pods, recovery_sentences
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.rollback_order import (
@@ -59,7 +60,8 @@ def ending_of(
     failure = progress.failure
     verified: bool | None
     if failure is None:
-        verified = (request.verification.enabled and not _unverified(plan, progress)) or None
+        is_in_doubt = _unverified(plan, progress) or progress.outages
+        verified = (request.verification.enabled and not is_in_doubt) or None
     else:
         verified = False if progress.failed_verification else None
     message = outcome_message(request, plan, progress)
@@ -111,7 +113,8 @@ def success_message(request: ApprovalRequest, plan: Plan, progress: ExecutionPro
     is_one_step = len(plan.steps) == 1
     start = _action_done(request, plan, progress) if is_one_step else _steps_done(plan, progress)
     checks = "All metric checks passed." if progress.checks else ""
-    sentences = (start, *deleted_pods(progress.steps), progress.observation, checks)
+    outages = outage_message(progress.outages) if progress.outages else ""
+    sentences = (start, outages, *deleted_pods(progress.steps), progress.observation, checks)
     return " ".join(filter(None, sentences))
 
 

@@ -123,17 +123,16 @@ def retrying(
     request: ApprovalRequest,
     attempt: Attempt,
     delay: timedelta,
-    number: int,
+    retry: str,
     now: datetime,
     *,
     has_started: bool = True,
 ) -> ApprovalRequestStatus:
-    """An attempt met a transient error; the next one follows after ``delay``.
+    """An attempt met a transient error; the next one, named ``retry``, follows after ``delay``.
 
     Unless the step has started, the phase stays Approved, so that the approval is checked again.
     """
     draft = StatusDraft(request, now)
-    retry = f"Retry {number}/{request.spec.retry.limit}"
     message = f"{retry} in {delay.total_seconds():g} s: {attempt.error}"
     executed = request.status.condition(ConditionType.EXECUTED)
     if has_started and (executed is None or executed.status != "True"):

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from typing import Any
 
+from countersign.api.approval_request_spec import DEFAULT_TIMEOUT, Retry
 from countersign.api.phase import Phase
 from countersign.api.progress import Failure, Reversal, StepProgress
 from countersign.cluster.interface import Api, Cluster, JsonObject
@@ -48,15 +49,16 @@ from countersign.timing.stopping import Stop, StoppedError, unless_stopped
 _NO_ROLLBACK = (STOPPED, OUTCOME_UNKNOWN)
 """A user who cancels wants nothing more to happen. A command of unknown outcome may still run."""
 _INTERRUPTED = "the operator was stopped while it ran"
+_ROLLBACK_RETRY = Retry(delay=timedelta(seconds=10))
 
 
 class RetryError(CountersignError):
-    """A transient ``error`` ends the attempt. Retry ``number`` follows after ``delay``."""
+    """A transient ``error`` ends the attempt. The retry named ``title`` follows after ``delay``."""
 
     def __init__(
-        self, error: Exception, delay: timedelta, number: int, *, has_started: bool
+        self, error: Exception, delay: timedelta, title: str, *, has_started: bool
     ) -> None:
-        self.error, self.delay, self.number, self.has_started = error, delay, number, has_started
+        self.error, self.delay, self.title, self.has_started = error, delay, title, has_started
 
 
 class SuspendedError(CountersignError):
@@ -139,7 +141,14 @@ class StepRunner:
                 since = (entry.verifying_since if entry else None) or now
                 self._note(verifying_since=since)
                 await journal.checkpoint(result.verifying_message(journal.plan, self._ref, ""))
-                verifier = replace(self._verifier(step), elapsed=(now - since).total_seconds())
+                verifier = replace(
+                    self._verifier(step),
+                    elapsed=(now - since).total_seconds(),
+                    updated_pods=entry.updated_pods if entry else None,
+                    on_advance=lambda count: self._note(
+                        updated_pods=count, verifying_since=journal.clock.now()
+                    ),
+                )
                 async with self._replacing_stuck_pods():
                     progress = await verify_and_report(
                         verifier, outcome, self._execution.cluster, journal, self._ref, self._stop
@@ -199,6 +208,7 @@ class StepRunner:
         journal.plan = with_arrivals(journal.plan, evicted)
         timeout = max(map(journal.request.verification.timeout_of, journal.plan.steps))
         await evidence.add_baselines(journal.plan, journal.clock.now(), timeout)
+        await evidence.add_neighbors(journal.plan)
         journal.note_workloads(evidence.records.values())
         return True
 
@@ -312,21 +322,34 @@ class StepRunner:
         may_repeat = entry is None or self._operation.repeatable
         if not may_repeat and isinstance(error, ApiError) and error.code is None:
             return self._fail_unknown(str(error))
-        # A rollback has retries of its own, because the steps may have used up the request's.
         retries = (entry.retries if entry else None) or 0
         number = (retries if self._ref.is_rollback else len(request.status.attempts)) + 1
-        if may_repeat and (delay := retry_delay(error, number, request.spec.retry)) is not None:
+        title = f"Retry {number}/{request.spec.retry.limit}"
+        delay = retry_delay(error, number, request.spec.retry)
+        if self._ref.is_rollback:
+            title, delay = f"Retry {number}", self._rollback_delay(error)
+        if may_repeat and delay is not None:
             if has_started := entry is not None or self._ref.is_rollback:
                 self._note(retries=retries + 1)
                 await journal.checkpoint(result.error_message(journal.plan, self._ref, error))
-            raise RetryError(error, delay, number, has_started=has_started)
+            raise RetryError(error, delay, title, has_started=has_started)
         reason, message = explanation(request, self._operation, error)
         if may_repeat and is_transient(error):
             reason = "RetriesExhausted"
-            message = f"Gave up after {request.spec.retry.limit} retries: {error}"
+            message = f"Gave up after {number - 1} retries: {error}"
         if reason == result.COMMAND_FAILED:  # It has run.
             self._note(changed=True)
         return await self._fail(reason, message)
+
+    def _rollback_delay(self, error: Exception) -> timedelta | None:
+        """Return the time until the next attempt of a rollback; None if there is none.
+
+        ``spec.retry`` does not apply, because a requester must not be able to weaken a rollback.
+        """
+        entry, now = self._entry, self._journal.clock.now()
+        period = max(self._journal.request.verification.timeout, DEFAULT_TIMEOUT)
+        is_over = entry is not None and entry.retries and now >= entry.started_at + period
+        return None if is_over else retry_delay(error, 1, _ROLLBACK_RETRY)
 
     async def _fail(self, reason: str, message: str) -> None:
         """Fail, and record what was changed in spite of the error."""

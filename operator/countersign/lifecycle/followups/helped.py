@@ -7,20 +7,21 @@ from dataclasses import replace
 from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.helped import Helped
+from countersign.api.helped import Helped, Proof
 from countersign.api.tasks import TaskResult, TaskState
-from countersign.errors import is_transient
+from countersign.errors import ApiError, is_transient
 from countersign.evidence.changed_workloads import all_affected, changed_workloads, with_arrivals
-from countersign.evidence.health import HARM
-from countersign.evidence.history import Period, bounded
+from countersign.evidence.comparison import Period
+from countersign.evidence.neighbors import lost_neighbors, outage_message
 from countersign.evidence.net_change import watched_steps
 from countersign.evidence.reading import Evidence, QuietWorkloads
+from countersign.evidence.records import bounded
 from countersign.evidence.verdicts import (
     Finding,
     changed_later,
     conclusion,
     finding_of_effect,
-    finding_of_health,
+    findings_of,
 )
 from countersign.incidents.knowledge import finished_at
 from countersign.incidents.repair import ExecutedRequest
@@ -28,24 +29,26 @@ from countersign.incidents.withdrawal import is_routine
 from countersign.operations.model.plan import Plan
 from countersign.text.untrusted import clip
 
+_ALERTS_ENDED = Finding("Yes", "AlertsEnded", "")
+
 
 def task_result(finding: Finding, now: datetime, state: TaskState) -> TaskResult:
     """The result of the check, which sets ``status.helped``."""
     message = clip(finding.message)
-    helped = Helped(answer=finding.answer, reason=finding.reason, message=message, at=now)
+    helped = Helped(
+        answer=finding.answer, reason=finding.reason, proof=finding.proof, message=message, at=now
+    )
     return TaskResult(state, message, helped=helped)
 
 
 async def preview_helped(executed: ExecutedRequest, quiet: QuietWorkloads) -> TaskResult:
     """Look before the check is due. Only the answer No is final, and only for plain evidence."""
     evidence, findings = await _look(executed, quiet)
-    plain = [
-        health for health in evidence.health.values() if health.state in HARM and health.is_own
-    ]
+    worse = {change: c for change, c in evidence.comparisons.items() if c.result == "worse"}
     reverts = [finding for finding in findings if finding.reason == "Reverted"]
     result = TaskResult(TaskState.PENDING)
-    if plain or reverts:
-        finding = conclusion([*reverts, *map(finding_of_health, plain)])
+    if worse or reverts:
+        finding = conclusion([*reverts, *findings_of(worse)])
         result = task_result(finding, executed.now, TaskState.DONE)
     return replace(result, workloads=bounded(evidence.records.values()))
 
@@ -53,12 +56,23 @@ async def preview_helped(executed: ExecutedRequest, quiet: QuietWorkloads) -> Ta
 async def check_helped(executed: ExecutedRequest) -> TaskResult:
     """Look at the planned values, the workloads and the incident's alerts again."""
     evidence, findings = await _look(executed, {})
+    progress = executed.request.progress
+    try:
+        if lost := await lost_neighbors(evidence.api, evidence.records.values()):
+            findings.append(Finding("Unknown", "PartlyAvailable", outage_message(lost)))
+    except ApiError as unread:
+        evidence.errors.append(unread)
     for error in evidence.errors:
         if is_transient(error):
             raise error
         findings.append(Finding("Unknown", "NotChecked", f"It could not be checked: {error}"))
-    if alerts := await _alerts(executed, finished_at(executed.request) or executed.now):
+    proof: Proof | None = "Metrics" if progress and progress.checks else None
+    alerts = await _alerts(executed, finished_at(executed.request) or executed.now)
+    if alerts is _ALERTS_ENDED:
+        proof = "Alerts"
+    elif alerts is not None:
         findings.append(alerts)
+    findings += findings_of(evidence.comparisons, proof)
     state = TaskState.SKIPPED if evidence.errors else TaskState.DONE
     result = task_result(conclusion(findings), executed.now, state)
     return replace(result, workloads=bounded(evidence.records.values()))
@@ -82,10 +96,12 @@ async def _read(
     status, verification, applied = request.status, request.verification, range(len(plan.steps))
     await evidence.add_effects(plan, watched_steps(plan, applied), request.metadata.uid)
     began = status.approved_at or since
-    period = Period(began, since, now, verification.timeout, verification.enabled)
+    entries = request.progress.steps if request.progress else ()
+    starts = {entry.step: entry.started_at for entry in entries}
+    period = Period(began, since, now, verification.timeout, starts)
     pod_specs = status.result.pod_specs if status.result else {}
     observed = (change for change in changed_workloads(plan, applied) if change.is_observed)
-    await evidence.add_health(observed, period, pod_specs)
+    await evidence.add_comparisons(observed, period, pod_specs)
 
 
 def _findings(evidence: Evidence, request: ApprovalRequest, plan: Plan) -> Iterator[Finding]:
@@ -93,19 +109,18 @@ def _findings(evidence: Evidence, request: ApprovalRequest, plan: Plan) -> Itera
         finding = finding_of_effect(plan.steps[index], effect)
         is_expected = is_routine(request) and not plan.may_be_overwritten
         yield changed_later(finding.message) if finding.answer == "No" and is_expected else finding
-    yield from map(finding_of_health, evidence.health.values())
     for name in (entry.name for _, entry in all_affected(plan) if entry.unobserved):
         yield Finding("Unknown", "NotObservable", f"{name} is not observed.")
 
 
 async def _alerts(executed: ExecutedRequest, since: datetime) -> Finding | None:
-    """Judge the incident's alerts. Their end is not evidence, because requesters can edit it."""
+    """Judge the incident's alerts. Their end alone is no success: requesters can edit it."""
     incident = await executed.incident()
     if incident is None or await executed.undoes_repair():
         return None
     signals, name = incident.spec.signals, executed.incident_name
     if signals and all(each.ends_at for each in signals):
-        return None
+        return _ALERTS_ENDED
     reported = await executed.repository.last_reported(incident)
     # An alert needs time to end. An early report could also have been followed by a silence.
     if signals and reported is not None and reported > since + (executed.now - since) / 2:

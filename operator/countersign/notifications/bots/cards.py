@@ -102,7 +102,9 @@ def _record(message: Notification, language: Language) -> Iterator[ChatLine]:
     """Whether the request helped, and who proposed and approved it."""
     request = message.approval_request
     if (helped := request.status.helped) is not None and helped.answer != "No":
-        answer = Phrase("It helped. {evidence}")
+        answer = (
+            Phrase("It helped. {evidence}") if helped.proof else Phrase("No harm seen. {evidence}")
+        )
         if helped.answer != "Yes":
             answer = Phrase("Whether it helped is unknown. {evidence}")
         yield ChatLine(language.word(answer.of(evidence=language.translate(helped.message))))

@@ -1,11 +1,8 @@
-"""The shortest time in which a workload can make the pods of a change available."""
+"""The shortest time in which a workload can make a pod with a change available."""
 
 from __future__ import annotations
 
-from math import ceil
-
-from countersign.cluster.interface import JsonObject
-from countersign.cluster.objects import int_or_percent, listed, number, part
+from countersign.cluster.objects import listed, number, part
 from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.model.affected_pods import continued_rollout, rollout
 from countersign.operations.model.operation import Draft
@@ -13,35 +10,22 @@ from countersign.operations.objects.rollout_status import wanted_pods
 
 
 def least_seconds(draft: Draft) -> int:
-    """A lower bound from the workload's own delays. Pulling images and starting take longer."""
+    """Return a lower bound from the workload's own delays; zero if the change starts no pod.
+
+    Only the first pod matters, because each available one restarts the timeout.
+    """
     kind, live, after = draft.target.kind, draft.live, draft.after
     if after is None or kind not in WORKLOADS or draft.target.api_version != "apps/v1":
         return 0
-    spec = part(after, "spec")
-    added = max(0, wanted_pods(kind, after) - (wanted_pods(kind, live) if live else 0))
-    is_ordered = kind == "StatefulSet" and spec.get("podManagementPolicy") != "Parallel"
-    rounds, replaced = added if is_ordered else min(added, 1), 0
-    if live is not None and part(live, "spec", "template") != part(spec, "template"):
-        replaced = min(rollout(kind, after).pods, wanted_pods(kind, after))
-    elif live is not None:
-        replaced = continued_rollout(kind, draft.changes, live).pods
-    rounds = max(rounds, ceil(replaced / _at_once(kind, after)))
+    spec, started = part(after, "spec"), wanted_pods(kind, after)
+    if live is not None and started <= wanted_pods(kind, live):
+        is_new = part(live, "spec", "template") != part(spec, "template")
+        replaced = rollout(kind, after) if is_new else continued_rollout(kind, draft.changes, live)
+        started = min(started, replaced.pods)
     probes = (
         part(container, probe)
         for container in listed(part(spec, "template", "spec"), "containers")
         for probe in ("readinessProbe", "startupProbe")
     )
     delay = max((number(probe, "initialDelaySeconds") for probe in probes), default=0)
-    return rounds * (delay + number(spec, "minReadySeconds"))
-
-
-def _at_once(kind: str, live: JsonObject) -> int:
-    """How many pods a rollout may replace at the same time."""
-    wanted = wanted_pods(kind, live)
-    strategy = part(live, "spec", "strategy" if kind == "Deployment" else "updateStrategy")
-    if strategy.get("type") == "Recreate":
-        return max(wanted, 1)
-    rolling = part(strategy, "rollingUpdate")
-    surge = int_or_percent(rolling.get("maxSurge"), wanted, up=True)
-    unavailable = int_or_percent(rolling.get("maxUnavailable"), wanted, up=kind != "Deployment")
-    return max((surge or 0) + (unavailable or 0), 1)
+    return delay + number(spec, "minReadySeconds") if started else 0

@@ -40,8 +40,8 @@ class Safeguards(LeanModel):
     )
     observe_seconds: int | None = Field(
         default=None,
-        description="How long the workloads are observed after the last step. A restart or lost "
-        "availability during this time is a failure.",
+        description="How long the workloads are observed after the last step. Losing ready pods "
+        "or a crash loop during this time is a failure.",
         ge=0,
     )
     checks: tuple[PlannedCheck, ...] = Field(

@@ -24,7 +24,10 @@ class WorkloadState(Model):
     """The health of a workload at one time."""
 
     name: str = Field(description="For example, Deployment shop/web.", max_length=400)
-    ready: int = Field(description="The number of its ready pods.", ge=0)
+    ready: int = Field(
+        description="The number of its ready pods, without those that are between two crashes.",
+        ge=0,
+    )
     desired: int = Field(description="The number of pods that it should have.", ge=0)
     fault: str | None = Field(
         default=None,

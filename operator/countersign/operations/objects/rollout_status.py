@@ -82,13 +82,22 @@ def available_pods(live: JsonObject) -> int:
     return number(status, "availableReplicas") or number(status, "numberAvailable")
 
 
+def updated_and_total_pods(live: JsonObject) -> tuple[int, int] | None:
+    """Return how many pods have the present template, and how many there are.
+
+    The result is None until the workload's controller has seen the latest change.
+    """
+    status = part(live, "status")
+    if number(status, "observedGeneration") < number(part(live, "metadata"), "generation"):
+        return None
+    updated = number(status, "updatedReplicas") or number(status, "updatedNumberScheduled")
+    return updated, number(status, "replicas") or number(status, "currentNumberScheduled")
+
+
 def has_only_updated_pods(live: JsonObject) -> bool:
     """Whether the workload's controller reports pods, and that all have the present template."""
-    status = part(live, "status")
-    is_seen = number(status, "observedGeneration") >= number(live["metadata"], "generation")
-    updated = number(status, "updatedReplicas") or number(status, "updatedNumberScheduled")
-    total = number(status, "replicas") or number(status, "currentNumberScheduled")
-    return is_seen and updated >= max(total, 1)
+    updated, total = updated_and_total_pods(live) or (0, 0)
+    return updated >= max(total, 1)
 
 
 def change_progress(planned: PlannedChange, live: JsonObject) -> Progress:

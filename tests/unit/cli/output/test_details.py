@@ -46,7 +46,7 @@ Plan 1, made 3m ago
     - 3
     + 5
   Impact      Services: shop/web
-  Timeout     A step fails if it is not complete within 5m.
+  Timeout     A step fails if it neither completes nor advances for 5m.
 
 Signatures (0/1)
   - bob (sre) approves: ok - does not count: it is for another plan

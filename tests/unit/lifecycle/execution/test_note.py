@@ -42,7 +42,7 @@ async def test_a_recovery_is_one_calm_line_and_the_rest_is_in_the_past():
     note = request.status.result.note
     assert (note.state, note.needs_attention) == ("Deployment shop/web has recovered.", False)
     assert note.happened == "Step 2 of 2 failed. Rolled back: step 1, step 2."
-    assert note.cause.startswith("The new pods could not start.")
+    assert "keeps restarting" in note.cause
     assert note.advice == ()
     page = await request_page.request(user_who_sees(request.to_json()), request.metadata.name)
     assert 'class="alarm"' not in page

@@ -211,7 +211,8 @@ async def test_a_single_action_stores_no_progress_and_writes_its_status_twice_if
         (Phase.EXECUTING, None),
         (Phase.SUCCEEDED, None),
     ]
-    assert harness.cluster.calls == ["get", "patch", "watch", *["get"] * 10]
+    neighbors = ["select"] * 3
+    assert harness.cluster.calls == ["get", *neighbors, "patch", "watch", *["get"] * 10, *neighbors]
 
 
 @pytest.mark.parametrize(

@@ -66,19 +66,20 @@ async def test_the_old_version_starts_only_after_the_new_one_has_stopped():
     assert harness.message.startswith("Deployment shop/web has recovered.")
 
 
+@pytest.mark.parametrize(
+    ("limit", "errors", "outcome"),
+    [("15s", 29, "rolled back"), ("15s", 32, "rollback failed"), ("10m", 55, "rolled back")],
+)
 @in_virtual_time
-async def test_a_rollback_is_retried_although_the_steps_have_used_up_the_retries():
-    harness, pods = proposed(IMAGE, retry={"limit": 1, "delay": "5s"})
+async def test_a_rollback_is_retried_for_minutes_whatever_the_request_says(limit, errors, outcome):
+    harness, pods = proposed(IMAGE, retry={"limit": 0, "delay": "1h"}, verify={"timeout": limit})
     pods.fault_of = crashes_with_the_new_image(harness)
     await harness.approve()
-    faults = harness.cluster.faults["patch"]
-    faults.append(unavailable())
-    await harness.until((await harness.reconcile()).requeue_at)
-    asyncio.get_running_loop().call_later(20, faults.append, unavailable())
-    await harness.until((await harness.reconcile()).requeue_at)
-    await harness.reconcile()
-    assert (harness.request.rollback_outcome, pods.container["image"]) == ("rolled back", "web:1")
-    assert [entry.retries for entry in harness.request.progress.rollback] == [1]
+    harness.cluster.faults["patch"].extend([None, *[unavailable()] * errors])
+    while (again := (await harness.reconcile()).requeue_at) and not harness.phase.terminal:
+        await harness.until(again)
+    assert harness.request.rollback_outcome == outcome
+    assert (pods.container["image"] == "web:1") == (outcome == "rolled back")
 
 
 @pytest.mark.parametrize(("fault", "seconds"), [("crashes", 120), ("unready", 450)])

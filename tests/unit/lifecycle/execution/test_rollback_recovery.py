@@ -10,7 +10,7 @@ from countersign.cluster.interface import ObjectPath
 from countersign.schema.models import format_seconds
 from tests.support.fakes.api_server import forbidden, unavailable
 from tests.support.harnesses.reconciler import ReconcilerHarness
-from tests.support.objects.builders import after, workload
+from tests.support.objects.builders import after, policy, under, workload
 from tests.support.virtual_time import LoopClock, in_virtual_time
 
 POD = ObjectPath("v1", "pods", "shop", "db-0")
@@ -77,6 +77,7 @@ async def test_a_stuck_pod_that_may_not_be_deleted_is_left_to_the_user(obstacle)
     harness = stateful_set()
     cluster = harness.cluster
     cluster.allowed_operations = ("SetImage",) if obstacle == "not approved" else None
+    harness.policies.circumstances = under(policy(rollbackOnFailure=True))  # Nothing is kept.
     await harness.approve()
     if obstacle == "older":  # It breaks after the plan was made, so the plan does not name it.
         pod = cluster.objects[POD]

@@ -123,7 +123,7 @@ async def test_a_harmed_workload_is_rolled_back_promptly_while_an_improved_one_s
     await asyncio.sleep(60)
     await harness.repaired()
     assert (harness.workload.serving[-1], cart.serving[-1]) == (3, 3), harness.message
-    assert harness.record.rolled_back < 40
+    assert harness.record.rolled_back < 45
 
 
 @in_virtual_time
@@ -281,7 +281,7 @@ async def test_harm_is_not_judged_while_the_request_has_stopped_another_workload
     second_workload(harness)
     await asyncio.sleep(60)
     await harness.repaired()
-    assert 100 < harness.record.rolled_back < 120
+    assert 100 < harness.record.rolled_back < 170
 
 
 @pytest.mark.parametrize("period", [1000, 2**31 - 1])

@@ -57,8 +57,12 @@ class Repair(OperatorHarness):
         about = {"name": name, "namespace": "shop", "labels": labels, "ownerReferences": [owner]}
         about |= {"uid": name, "creationTimestamp": self.time(created)}
         ended = {"terminated": {"reason": "OOMKilled", "finishedAt": self.time(seconds)}}
-        status: dict[str, Any] = {"containerStatuses": [{"lastState": ended}]}
-        status |= {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}
+        state = {"running": {"startedAt": self.time(seconds)}}
+        if seconds > 0:  # It keeps crashing.
+            state = {"waiting": {"reason": "CrashLoopBackOff"}}
+        container = {"state": state, "lastState": ended, "restartCount": 3}
+        ready = {"type": "Ready", "status": str(seconds < 0)}
+        status = {"phase": "Running", "containerStatuses": [container], "conditions": [ready]}
         pod = {"apiVersion": "v1", "kind": "Pod", "spec": {"containers": [{"name": "web"}]}}
         self.cluster.put({**pod, "metadata": about, "status": status})
 
@@ -102,7 +106,8 @@ class Repair(OperatorHarness):
 async def test_trust_is_earned_only_after_the_check_even_with_a_new_operator() -> None:
     repair = Repair(incident="inc-2031")
     await repair.succeed()
-    repair.restart_pod(-60)
+    for number in range(5):
+        repair.restart_pod(-60, f"web-{number}")
     assert repair.incident_repository.incidents[INCIDENT].phase == "Resolved"
     assert (await repair.trust(), repair.counts) == (0, (0, 0))
     repair.status_writer.watchers = []
@@ -132,8 +137,8 @@ async def test_the_evidence_covers_every_workload() -> None:
     repair.cluster.change(cart, roll_out)
     assert await repair.answer() == "Yes/Healthy"
     evidence = repair.request.status.helped.message
-    assert evidence == "2 workloads are available, without new restarts."
-    assert Language(Locale.ZH_TW).translate(evidence).startswith("2 個工作負載可用")
+    assert evidence == "All pods of 2 workloads are ready."
+    assert Language(Locale.ZH_TW).translate(evidence).startswith("2 個工作負載的所有")
 
 
 @in_virtual_time
@@ -144,7 +149,7 @@ async def test_a_label_is_not_checked() -> None:
 
 
 @in_virtual_time
-async def test_a_restart_withdraws_the_success_everywhere() -> None:
+async def test_a_crash_loop_withdraws_the_success_everywhere() -> None:
     repair = Repair(incident="inc-2031")
     await repair.succeed()
     repair.restart_pod()
@@ -153,7 +158,8 @@ async def test_a_restart_withdraws_the_success_everywhere() -> None:
     assert (await repair.trust(), repair.counts) == (0, (0, 1))
     status = repair.incident_repository.incidents[INCIDENT].status
     assert (status.phase, status.dispositions) == ("Open", ())
-    evidence = "Pod web-1 restarted after the change: OOMKilled."
+    evidence = repair.request.status.helped.message
+    assert "crashing: OOMKilled" in evidence
     entry = await repair.entry()
     assert entry is not None
     assert "failure" in entry.tags
@@ -293,5 +299,5 @@ async def test_a_deleted_pod_is_judged_by_the_other_pods_if_its_workload_must_no
     repair.restart_pod(-60, "web-2")
     await repair.succeed()
     repair.restart_pod(restarted, "web-2", created)
-    repair.cluster.faults["get"].append(forbidden())
+    repair.cluster.faults["get"].extend([forbidden()] * 20)
     assert await repair.answer() == answer

@@ -1,0 +1,350 @@
+"""Compares a workload with its baseline, by the number of its serving pods.
+
+Pods do not show why they fail, so no single pod decides. ``verdicts.py`` has the consequences.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from functools import cached_property
+from typing import Literal
+
+from countersign.api.approval_request_spec import DEFAULT_TIMEOUT
+from countersign.api.duration import format_duration
+from countersign.api.workloads import Baseline, Gain, WorkloadRecord
+from countersign.cluster.pods import Pod
+from countersign.evidence import pod_state
+from countersign.evidence.baseline import Snapshot, stay_up_time, usual_startup
+from countersign.evidence.changed_workloads import ChangedWorkload, is_released
+from countersign.evidence.pod_state import (
+    CRASH_LOOP_RESTARTS,
+    NOT_READY,
+    STEADY,
+    Allowance,
+    State,
+    has_started_since,
+    is_after,
+    is_created_since,
+)
+from countersign.evidence.records import with_shortage, with_snapshot, without_trouble
+from countersign.operations.objects.rollout_status import has_only_updated_pods
+
+MOUNT_DELAY = timedelta(minutes=2)
+"""How long pods need to react to a mounted file. The kubelet updates it every 60 to 90 seconds."""
+_LOADING = timedelta(minutes=2)
+"""How long a pod with its own data may load it, even during an outage."""
+_REPLACEMENT = timedelta(seconds=10)
+"""Pods that are created later than this after a step are not its own."""
+
+Result = Literal["worse", "down", "partial", "whole", "stopped", "untried", "released"]
+
+
+@dataclass(frozen=True)
+class Period:
+    """The circumstances of a comparison.
+
+    The request ``began`` at one time, and its steps have been complete ``since`` another, unless it
+    ``is_running`` them. ``starts`` has the start of each step, and ``limit`` is their timeout.
+    """
+
+    began: datetime
+    since: datetime
+    now: datetime
+    limit: timedelta
+    starts: Mapping[int, datetime] = field(default_factory=dict)
+    is_running: bool = False
+    has_rollback: bool = False
+    is_required: bool = False
+    """Whether a policy requires the rollback."""
+
+
+@dataclass(frozen=True)
+class Comparison:
+    """How a workload is doing, compared with its baseline.
+
+    ``worse``: it has lost pods for too long, or a new pod keeps crashing.
+    ``down``, ``partial``, ``whole``: it is no worse, and none, some or all of its pods serve.
+    ``stopped``: it has no pods, as planned. ``untried``: no pod runs the change.
+    ``released``: another writer has changed its pod spec, so its pods are no evidence.
+    """
+
+    result: Result
+    message: str
+    record: WorkloadRecord
+    """What all polls so far have shown, including the baseline and any gain over it."""
+    is_open: bool = False
+    """Whether the result can still change in a short time."""
+    may_improve: bool = False
+    is_tried: bool = True
+    """Whether any pod is known to have run the change."""
+
+
+def compare(
+    change: ChangedWorkload,
+    snapshot: Snapshot,
+    period: Period,
+    record: WorkloadRecord | None,
+    pod_spec: str | None,
+) -> Comparison:
+    """Add a poll to the record of a workload, and compare the workload with its baseline.
+
+    ``pod_spec`` is the digest of the pod spec that the request left. Without it, pods that came
+    later may belong to another release.
+    """
+    record, name, live = with_snapshot(record, snapshot), change.workload.described, snapshot.live
+    is_known = change.configuration or (live is not None and pod_spec is not None)
+    has_later_pods = any(is_after(p.created, period.since + _REPLACEMENT) for p in snapshot.pods)
+    if is_released(live, pod_spec) or (has_later_pods and not is_known):
+        message = f"{name} was changed after this request."
+        return Comparison("released", message, without_trouble(record))
+    count = _Count(change, snapshot, period, record.baseline)
+    record = with_shortage(record, period.now, is_short=count.is_short)
+    present = count.gain
+    is_earned_before = period.is_required and record.gain is not None and record.gain.earned
+    gain = present if present and (present.earned or not is_earned_before) else record.gain
+    record = record.model_copy(update={"gain": gain, "trouble": count.trouble})
+    may_improve = present is None and count.may_improve
+    # After a shortage, pods also have to stay ready for some time.
+    steady = snapshot.ready_for(max(count.stay_up, STEADY * bool(record.short_seconds)))
+    result = _result(count, record, steady)
+    is_open = count.is_unsettled or steady < snapshot.ready or (may_improve and record.lacked_pods)
+    message, is_tried = _message(result, count, record), count.is_tried or gain is not None
+    return Comparison(result, message, record, is_open, may_improve, is_tried)
+
+
+def _result(count: _Count, record: WorkloadRecord, steady: int) -> Result:
+    change, snapshot = count.change, count.snapshot
+    if count.is_worse(record) or count.looping_pod:
+        return "worse"
+    # After a quota has blocked its pods, a controller can back off for many minutes.
+    if not snapshot.desired or (change.is_only("Unblocking") and snapshot.cannot_create_pods):
+        return "stopped" if change.is_stopped else "untried"
+    # Pods of a failing workload are also ready between two failures.
+    is_unproven = count.lacked_pods and record.gain is None
+    if not snapshot.ready_for(max(STEADY, count.stay_up) if is_unproven else timedelta()):
+        return "down"
+    if steady < max(snapshot.desired, len(snapshot.pods)):
+        return "partial"
+    return "whole" if count.is_tried or record.gain else "untried"
+
+
+def _message(result: Result, count: _Count, record: WorkloadRecord) -> str:
+    period, counts = count.period, f"{record.compared}."
+    if result == "stopped":
+        return f"{record.name} has no pods, as planned."
+    if result == "untried" and not record.fault:
+        return f"No pod of {record.name} runs the change."
+    if pod := count.looping_pod:
+        return f"Pod {pod.name} keeps restarting. {counts}"
+    if result == "whole" and stay_up_time(record.baseline, timedelta.max) > period.limit:
+        watched = format_duration(timedelta(seconds=(period.now - period.began).seconds))
+        counts += f" It was watched for {watched}, and its earlier fault can take longer to return."
+    return counts
+
+
+@dataclass(frozen=True)
+class _Count:
+    """The pods of one poll, by their states and by whether they have the change."""
+
+    change: ChangedWorkload
+    snapshot: Snapshot
+    period: Period
+    baseline: Baseline | None
+
+    # --- The state of each pod --------------------------------------------------------------------
+
+    @cached_property
+    def states(self) -> dict[str, State]:
+        now, began, crashes = self.period.now, self.period.began, self.snapshot.crashes
+        return {
+            pod.name: pod_state.state_of(pod, crashes.get(pod.name), now, began, self._allowed(pod))
+            for pod in self.snapshot.pods
+        }
+
+    def _allowed(self, pod: Pod) -> Allowance:
+        """Return how long a pod may start. If a rollback can end an outage, that time is short."""
+        period, limit = self.period, self.period.limit
+        is_patient = limit > DEFAULT_TIMEOUT and not period.is_required
+        if is_patient or not (period.has_rollback and self.is_outage):
+            return Allowance(limit, limit, limit)
+        claims = pod.spec.references("PersistentVolumeClaim")
+        loading = _LOADING if claims or self.change.workload.kind == "StatefulSet" else timedelta()
+        running = max(pod.spec.startup_budget, usual_startup(self.baseline), loading)
+        return Allowance(timedelta(), limit, running)
+
+    @cached_property
+    def starting(self) -> int:
+        """The pods that are starting, and those that are leaving or about to be created."""
+        snapshot = self.snapshot
+        starting = sum(state == "starting" for state in self.states.values())
+        is_leaving = any(pod_state.is_leaving(pod, snapshot.now) for pod in snapshot.all_pods)
+        is_coming = starting or is_leaving or (snapshot.ready and not snapshot.cannot_create_pods)
+        missing = snapshot.desired - max(len(snapshot.pods), snapshot.ready)
+        return starting + (max(0, missing) if is_coming else 0)
+
+    # --- Which pods have the change ---------------------------------------------------------------
+
+    @cached_property
+    def _configured(self) -> datetime:
+        """When the request last changed an object that the pods use."""
+        starts = (self.period.starts.get(index) for index in self.change.configuration)
+        return max(filter(None, starts), default=self.period.began)
+
+    @cached_property
+    def changed(self) -> dict[str, Pod]:
+        """The pods that have the change. The others are the control group."""
+        return {pod.name: pod for pod in self.snapshot.pods if self._has_change(pod)}
+
+    def _has_change(self, pod: Pod) -> bool:
+        change = self.change
+        if change.configuration and has_started_since(pod, self._configured):
+            return True
+        if change.changes_template:
+            return bool(change.templates_of(self.snapshot.live, pod))
+        is_mounted = bool(change.configuration) and not change.needs_restart
+        return bool(change.writes) or is_mounted or is_created_since(pod, self.period.began)
+
+    @property
+    def _readable(self) -> datetime:
+        """From when a container that restarts certainly gets the changed configuration."""
+        return self._configured + (timedelta() if self.change.needs_restart else MOUNT_DELAY)
+
+    def _may_still_read(self, pod: Pod) -> bool:
+        """Whether a failing pod has yet to fail with a changed configuration, and will get it."""
+        if not self.change.configuration or is_created_since(pod, self._configured):
+            return False
+        if crash := self.snapshot.crashes.get(pod.name):
+            return crash.started <= self._readable
+        is_blocked = any(container.is_blocked for container in pod.containers)
+        return is_blocked or self.period.now < self._readable
+
+    @property
+    def is_tried(self) -> bool:
+        """Whether a pod is known to have run the change."""
+        change, pods = self.change, self.changed.values()
+        if not self.snapshot.all_pods and self.snapshot.ready:  # Only its status is known.
+            return has_only_updated_pods(self.snapshot.live or {}) or not change.changes_template
+        if change.changes_template:  # The serving pods can have a template that was restored.
+            return bool(self.new_pods if self.lacked_pods else pods)
+        if change.configuration:
+            is_new = any(is_created_since(pod, self._configured) for pod in pods)
+            return is_new or any(has_started_since(pod, self._readable) for pod in pods)
+        return True
+
+    # --- Worse ------------------------------------------------------------------------------------
+
+    @cached_property
+    def expected(self) -> int:
+        """How many pods should serve. Fewer desired pods lower the number, no matter who set them.
+
+        If a policy requires the rollback, restarting pods beforehand does not lower it.
+        """
+        desired, baseline, period = self.snapshot.desired, self.baseline, self.period
+        if baseline is None:
+            return 0 if period.is_running else desired
+        before = baseline.ready + (baseline.starting if period.is_required else 0)
+        must_select_a_node = period.has_rollback and self.change.selects_nodes
+        return min(before, max(desired, must_select_a_node))
+
+    @property
+    def needed(self) -> int:
+        return self.expected - self.expected // 10
+
+    @property
+    def is_outage(self) -> bool:
+        """Whether it has lost pods, and fewer than half of those that it wants serve."""
+        ready, desired = self.snapshot.ready, self.snapshot.desired
+        wanted = min(desired, self.baseline.desired) if self.baseline else desired
+        return ready < self.expected and 2 * ready < wanted
+
+    @cached_property
+    def is_short(self) -> bool:
+        """Whether too few pods are serving or starting, and not only in the control group."""
+        if self.snapshot.ready + self.starting >= self.needed:
+            return False
+        has_control_group = len(self.changed) < len(self.states)
+        return not has_control_group or any(self.states[n] == "failing" for n in self.changed)
+
+    @property
+    def is_unsettled(self) -> bool:
+        """Whether more time will show if pods return that are missing, or that have crashed."""
+        is_in_doubt = self.is_outage or bool(self.snapshot.crashes)
+        return self.is_short or (self.snapshot.ready < self.needed and is_in_doubt)
+
+    def is_worse(self, record: WorkloadRecord) -> bool:
+        """Whether it is short now, and has been for long enough in total.
+
+        A pod that has crashed again has been failing since its previous crash.
+        """
+        if record.short_since is None:
+            return False
+        crashes = (self.snapshot.crashes.get(name) for name in self.changed)
+        starts = (c.started for c in crashes if c and not c.is_first)
+        since = min((record.short_since, *(at for at in starts if at > self.period.began)))
+        earlier = timedelta(seconds=record.short_seconds or 0)
+        return earlier + (self.period.now - since) >= STEADY
+
+    @cached_property
+    def new_pods(self) -> list[Pod]:
+        """The pods that the request has started, and that it is expected to keep from failing.
+
+        A workload that was failing and only shares a ConfigMap or a node has no such pods.
+        """
+        if self.lacked_pods and self.change.is_only("Configuration", "Eviction", "Unblocking"):
+            return []
+        return [pod for pod in self.changed.values() if is_created_since(pod, self.period.began)]
+
+    @property
+    def looping_pod(self) -> Pod | None:
+        return next((p for p in self.new_pods if pod_state.crashes(p) >= CRASH_LOOP_RESTARTS), None)
+
+    @property
+    def trouble(self) -> str | None:
+        """The first sign that the request may fail."""
+        for pod in self.new_pods:
+            fault = self.snapshot.faults.get(pod.name)
+            if fault and (fault != NOT_READY or self.states[pod.name] == "failing"):
+                return f"Pod {pod.name} is failing ({fault})."
+        return f"{self.snapshot.state.described}." if self.is_short else None
+
+    # --- Better -----------------------------------------------------------------------------------
+
+    @property
+    def lacked_pods(self) -> bool:
+        return self.baseline is not None and self.baseline.lacks_pods
+
+    @property
+    def stay_up(self) -> timedelta:
+        return stay_up_time(self.baseline, self.period.limit)
+
+    def _is_more(self, pods: int) -> bool:
+        """Whether that many pods would be a gain. Those that an autoscaler has added are none."""
+        if (baseline := self.baseline) is None:
+            return False
+        planned = self.snapshot.desired if self.change.resizes else baseline.desired
+        recovered = sum(pod.name not in self.changed for pod in self.snapshot.serving)
+        return recovered <= baseline.ready < min(pods, planned)
+
+    @property
+    def gain(self) -> Gain | None:
+        """The gain in pods that have served for longer than the failing ones did, if any."""
+        snapshot, baseline = self.snapshot, self.baseline
+        steady = snapshot.serving_for(max(STEADY, self.stay_up))
+        if baseline is None or not self._is_more(len(steady)):
+            return None
+        added = max(0, snapshot.desired - baseline.desired) if self.change.resizes else 0
+        is_explained = len(steady) <= baseline.ready + baseline.starting + added
+        has_same_probes = baseline.probes is not None and baseline.probes == snapshot.probes
+        return Gain(
+            ready=len(steady),
+            earned=has_same_probes and not is_explained,
+            steps=self.change.steps_in_use(snapshot.live, steady),
+        )
+
+    @property
+    def may_improve(self) -> bool:
+        failing = (pod for pod in self.snapshot.pods if self.states[pod.name] == "failing")
+        unread = sum(map(self._may_still_read, failing))
+        return self._is_more(self.snapshot.ready + self.starting + unread)

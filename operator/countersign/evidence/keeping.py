@@ -1,0 +1,118 @@
+"""Decides which steps of a failed request stay, because a rollback could undo a repair."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from countersign.api.progress import Improvement
+from countersign.api.workloads import Gain
+from countersign.cluster.metadata import Workload
+from countersign.cluster.objects import part
+from countersign.cluster.pod_spec import references
+from countersign.evidence.changed_workloads import ChangedWorkload, workload_of
+from countersign.evidence.pod_state import is_created_since
+from countersign.evidence.reading import Evidence
+from countersign.operations.model.affected_pods import USED_BY_PODS
+from countersign.operations.model.plan import Plan
+from countersign.operations.reverse.dependencies import with_needed
+
+
+@dataclass(frozen=True)
+class Keeping:
+    """One comparison of all changed workloads. The rollout of one can have ``timed_out``."""
+
+    plan: Plan
+    applied: tuple[int, ...]
+    changes: Sequence[ChangedWorkload]
+    evidence: Evidence
+    timed_out: Workload | None
+
+    @property
+    def is_urgent(self) -> bool:
+        """Whether a workload has lost pods for too long, so that its rollback must not wait."""
+        comparisons = self.evidence.comparisons.values()
+        return any(c.result == "worse" and c.record.short_since for c in comparisons)
+
+    @property
+    def is_open(self) -> bool:
+        """Whether a workload can still become better, or a shortage that would undo a gain end."""
+        comparisons = self.evidence.comparisons
+        has_gain = any(map(self._gain, comparisons))
+        return any(
+            (c.may_improve and (c.record.lacked_pods or self._has_failed(change)))
+            or (has_gain and c.record.short_since)
+            for change, c in comparisons.items()
+        )
+
+    def improvements(self) -> Iterator[Improvement]:
+        """Yield the workloads that keep their steps, and those that lose a gain.
+
+        Steps stay for a better workload, and for a failing one whose pods have not run them yet.
+        They do not stay if they are involved in harm. A required rollback spares only earned gains.
+        """
+        harmful = {at for c in self.changes if self._is_harmed(c) for at in self._steps_of(c)}
+        for change, comparison in self.evidence.comparisons.items():
+            record, gain, steps = comparison.record, self._gain(change), self._steps_of(change)
+            if record.baseline is None:
+                continue
+            is_ahead = record.ready > record.baseline.ready
+            if gain is not None:
+                steps -= {*change.indexes}.difference(gain.steps)
+            # If the rollback cannot wait, pods count that have only just become ready.
+            is_early = self.is_urgent and comparison.may_improve and is_ahead
+            is_failing = record.lacked_pods or comparison.result == "down"
+            may_stay = gain is not None or (is_failing and (is_early or not comparison.is_tried))
+            if self.plan.safeguards.rollback_required:
+                may_stay = gain is not None and gain.earned
+            is_kept = may_stay and not steps & harmful
+            if steps and (gain or is_kept):
+                yield Improvement(
+                    workload=record.name,
+                    ready_before=record.baseline.ready,
+                    ready=record.ready,
+                    most_ready=gain.ready if gain and not is_ahead else None,
+                    desired=record.desired,
+                    kept_steps=tuple(sorted(steps)) if is_kept else (),
+                )
+
+    def _gain(self, change: ChangedWorkload) -> Gain | None:
+        """Return the gain of a workload.
+
+        One that the request has started from zero does not keep running after a failure elsewhere,
+        because the rollback may start its predecessor again.
+        """
+        record = self.evidence.comparisons[change].record
+        was_stopped = record.baseline and not (record.baseline.desired or record.baseline.fault)
+        return None if was_stopped and not self._has_failed(change) else record.gain
+
+    def _has_failed(self, change: ChangedWorkload) -> bool:
+        is_worse = self.evidence.comparisons[change].result == "worse"
+        return is_worse or change.workload == self.timed_out
+
+    def _is_harmed(self, change: ChangedWorkload) -> bool:
+        """Whether a workload has lost pods, was healthy and has failed, or cannot be read."""
+        if (comparison := self.evidence.comparisons.get(change)) is None:
+            return True
+        was_healthy = not (comparison.record.lacked_pods or self._gain(change))
+        return bool(comparison.record.short_since) or (was_healthy and self._has_failed(change))
+
+    def _steps_of(self, change: ChangedWorkload) -> set[int]:
+        """Return the reversible steps on a workload, and on the objects that its pods use.
+
+        A Service also needs the steps that have started its ready pods.
+        """
+        plan, workload, needed = self.plan, change.workload, {*change.indexes}
+        if (snapshot := self.evidence.snapshots.get(workload)) and snapshot.live is not None:
+            spec = part(snapshot.live, "spec", "template", "spec")
+            new = (pod for pod in snapshot.serving if is_created_since(pod, plan.planned_at))
+            owners = {workload, *(pod.workload for pod in new if pod.workload)}
+
+            def is_needed(index: int) -> bool:
+                step, target = plan.steps[index], plan.steps[index].target
+                if target.kind in USED_BY_PODS and target.namespace == workload.namespace:
+                    return target.name in references(spec, target.kind)
+                return index in change.indexes or workload_of(step) in owners
+
+            needed = set(filter(is_needed, self.applied))
+        return {at for at in with_needed(plan, self.applied, needed) if plan.steps[at].rollback}
