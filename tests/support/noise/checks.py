@@ -105,23 +105,25 @@ def _better_at(harness):
 
 def _limit(incident, harness, rule):
     """Return the name of the limit that explains a broken rule, or None."""
-    if name := _explains_timing(harness, rule):
+    if name := _explains_harm(harness, rule):
         return name
     if not (name := _explains_pods(harness, rule)):
         return None
     calm = run(incident, harness.noise.calm)  # The rule has to hold without that noise.
-    is_kept = rule not in rules.violations(calm.record) or _explains_timing(calm, rule)
+    is_kept = rule not in rules.violations(calm.record) or _explains_harm(calm, rule)
     return name if is_kept else None
 
 
-def _explains_timing(harness, rule):
+def _explains_harm(harness, rule):
+    """These limits of rule 2 need no twin. The first two come from a workload's small size."""
     if rule != 2:
         return None
-    return (
-        "a step removes an unready pod"
-        if _removes_unready_pod(harness)
-        else _explains_delay(harness)
-    )
+    if _removes_unready_pod(harness):
+        return "a step removes an unready pod"
+    is_alone = harness.incident.state == "partly down" and harness.incident.replicas == 1
+    if is_alone and not min(harness.record.during(-_STEADY, 0)):
+        return "a workload that was down cannot be worse"
+    return _explains_delay(harness)
 
 
 def _explains_delay(harness):

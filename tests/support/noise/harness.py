@@ -10,7 +10,7 @@ from benchmarks.incidents import rules
 from benchmarks.incidents.incident import Incident
 from benchmarks.incidents.indirect import Drain, Eviction, StuckStatefulSet
 from tests.support.fakes.api_server.patches import copied
-from tests.support.fakes.incident_cluster import IncidentCluster, as_daemon_set
+from tests.support.fakes.incident_cluster import NODES, IncidentCluster, as_daemon_set
 from tests.support.fakes.incident_pods import Behavior, add_container, scripted
 from tests.support.harnesses.incidents import IncidentHarness
 from tests.support.noise.generator import DAY, OUTAGE
@@ -96,6 +96,8 @@ class NoisyHarness(IncidentHarness):
             # Its pods were created long ago, so do not wait for them one by one.
             live["spec"]["podManagementPolicy"] = "Parallel"
             events = [(1, lambda cluster: cluster.live["spec"].update(podManagementPolicy=policy))]
+        if isinstance(incident, Drain) and incident.replicas == 1:  # It has to be on that node.
+            events.append((1, lambda cluster: setattr(cluster.pods[0], "node", NODES[-1])))
         return IncidentCluster(
             self,
             self.objects,
