@@ -252,7 +252,7 @@ class _Count:
     def needed(self) -> int:
         return self.expected - self.expected // 10
 
-    @property
+    @cached_property
     def is_outage(self) -> bool:
         """Whether it has lost pods, and fewer than half of those that it wants serve."""
         ready, desired = self.snapshot.ready, self.snapshot.desired

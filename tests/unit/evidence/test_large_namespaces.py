@@ -24,14 +24,10 @@ def add_other_pods(harness, count):
         harness.cluster.put({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": {}})
 
 
-def crash(harness, pods):
-    for pod in pods:
-        pod.main.crash(harness.workload._now, (1, "Error"))
-
-
 def keep_crashing(harness):
     harness.workload.settings["BAD_SETTING"] = "all"
-    crash(harness, harness.workload.pods)
+    for pod in harness.workload.pods:
+        pod.main.crash(harness.workload._now, (1, "Error"))
 
 
 async def observed(period="5m"):
@@ -93,7 +89,7 @@ async def test_a_restart_that_leaves_the_status_unchanged_is_seen_before_the_obs
     harness, running = await observed("33s")
     pod, now = harness.workload.pods[0], harness.workload._now
     version = harness.workload.live["metadata"]["resourceVersion"]
-    crash(harness, [pod])
+    pod.runs[-1].ends, pod.runs[-1].exit = now, (1, "Error")
     pod.runs.append(Run(now, now))
     await running
     assert harness.workload.live["metadata"]["resourceVersion"] == version
