@@ -61,7 +61,7 @@ VerifyTimeout = Annotated[
     Field(
         ge=1,
         le=86_400,
-        description="How long each step may take before it fails, for example for a slow rollout. "
+        description="How long each step may take without progress, for example for slow pods. "
         "Defaults to 300.",
     ),
 ]

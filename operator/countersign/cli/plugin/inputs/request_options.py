@@ -116,7 +116,7 @@ class RequestFields:
         str | None,
         typer.Option(
             metavar="DURATION",
-            help="How long each step may take, for example for a rollout. Defaults to 5m.",
+            help="How long each step may take without progress. Defaults to 5m.",
         ),
     ] = None
     hold: Annotated[
