@@ -22,7 +22,6 @@ from countersign.evidence.pod_state import (
     CRASH_LOOP_RESTARTS,
     NOT_READY,
     STEADY,
-    Allowance,
     State,
     has_started_since,
     is_after,
@@ -157,22 +156,25 @@ class _Count:
 
     @cached_property
     def states(self) -> dict[str, State]:
-        now, began, crashes = self.period.now, self.period.began, self.snapshot.crashes
+        now, crashes = self.period.now, self.snapshot.crashes
         return {
-            pod.name: pod_state.state_of(pod, crashes.get(pod.name), now, began, self._allowed(pod))
+            pod.name: pod_state.state_of(pod, crashes.get(pod.name), now, self._allowance(pod))
             for pod in self.snapshot.pods
         }
 
-    def _allowed(self, pod: Pod) -> Allowance:
+    def _allowance(self, pod: Pod) -> timedelta:
         """Return how long a pod may start. If a rollback can end an outage, that time is short."""
-        period, limit = self.period, self.period.limit
-        is_patient = limit > DEFAULT_TIMEOUT and not period.is_required
+        period = self.period
+        if pod.name in self.snapshot.faults and not has_started_since(pod, period.began):
+            return timedelta()  # The request has not given it a new start.
+        is_patient = period.limit > DEFAULT_TIMEOUT and not period.is_required
         if is_patient or not (period.has_rollback and self.is_outage):
-            return Allowance(limit, limit, limit)
+            return period.limit
+        if pod.phase == "Pending":
+            return timedelta() if pod.name in self.snapshot.faults else period.limit
         claims = pod.spec.references("PersistentVolumeClaim")
         loading = _LOADING if claims or self.change.workload.kind == "StatefulSet" else timedelta()
-        running = max(pod.spec.startup_budget, usual_startup(self.baseline), loading)
-        return Allowance(timedelta(), limit, running)
+        return max(pod.spec.startup_budget, usual_startup(self.baseline), loading)
 
     @cached_property
     def starting(self) -> int:

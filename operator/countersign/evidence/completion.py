@@ -124,9 +124,7 @@ def interruption_of(plan: Plan, step: PlanStep, live: JsonObject) -> Progress | 
 def _replaces_pods(plan: Plan, step: PlanStep) -> bool:
     """Whether the plan states that the step starts or resumes a rollout."""
     radius, target = plan.blast_radius, step.target
-    if radius is None or not target.api_version.startswith("apps/"):
-        return False
-    if not step.starts_rollout:
+    if radius is None or not target.api_version.startswith("apps/") or not step.starts_rollout:
         return False
     if step.pods is not None:
         return step.pods > 0

@@ -8,26 +8,15 @@ from __future__ import annotations
 import asyncio
 import hashlib
 from collections.abc import Collection, Iterable
-from typing import NamedTuple
+from datetime import datetime
 
 from countersign.api.workloads import IDLE_NEIGHBORS_LIMIT, WorkloadRecord
 from countersign.cluster.interface import Api, ObjectPath
-from countersign.cluster.metadata import Workload, name_of
-from countersign.cluster.objects import number, part
+from countersign.cluster.metadata import Workload
+from countersign.cluster.objects import part
 from countersign.errors import ApiError
 from countersign.operations.objects.rollout_status import wanted_pods
 from countersign.schema.models import format_seconds
-
-_KINDS = ("Deployment", "StatefulSet", "DaemonSet")
-
-
-class _Idle(NamedTuple):
-    """A workload without ready pods. ``digest`` is that of its UID."""
-
-    name: str
-    digest: str
-    created: str
-    wanted: int
 
 
 async def idle_neighbors(api: Api, namespace: str) -> str | None:
@@ -36,7 +25,7 @@ async def idle_neighbors(api: Api, namespace: str) -> str | None:
     The result has digests instead of names, because users may read only the request.
     """
     try:
-        digests = " ".join(idle.digest for idle in await _without_ready_pods(api, namespace))
+        digests = " ".join(await _without_ready_pods(api, namespace))
     except ApiError:
         return None
     return digests if len(digests) <= IDLE_NEIGHBORS_LIMIT else None
@@ -47,36 +36,36 @@ async def lost_neighbors(api: Api, records: Collection[WorkloadRecord]) -> list[
 
     Raises ``ApiError``.
     """
-    own, lost = {record.name for record in records}, list[str]()
+    lost: list[str] = []
     for record in records:
         if (baseline := record.baseline) is None or baseline.idle_neighbors is None:
             continue
-        before, at = set(baseline.idle_neighbors.split()), format_seconds(baseline.at)
-        lost += (
-            idle.name
-            for idle in await _without_ready_pods(api, Workload.parse(record.name).namespace)
-            if idle.wanted and idle.created < at
-            if idle.digest not in before and idle.name not in own
-        )
-    return sorted(lost)
+        idle = await _without_ready_pods(api, Workload.parse(record.name).namespace, baseline.at)
+        lost += (idle[digest] for digest in idle.keys() - baseline.idle_neighbors.split())
+    return sorted({*lost} - {record.name for record in records})
 
 
 def outage_message(names: Iterable[str]) -> str:
     return f"Lost all ready pods during the request: {', '.join(names)}."
 
 
-async def _without_ready_pods(api: Api, namespace: str) -> list[_Idle]:
-    async def of_kind(kind: str) -> list[_Idle]:
-        return [
-            _Idle(
-                Workload(namespace, kind, name_of(live)[1]).described,
-                hashlib.sha256(str(live["metadata"].get("uid")).encode()).hexdigest()[:7],
-                str(live["metadata"].get("creationTimestamp", "")),
-                wanted_pods(kind, live),
-            )
-            async for live in api.select(ObjectPath("apps/v1", f"{kind.lower()}s", namespace))
-            if not number(part(live, "status"), "readyReplicas")
-            if not number(part(live, "status"), "numberReady")
-        ]
+async def _without_ready_pods(
+    api: Api, namespace: str, since: datetime | None = None
+) -> dict[str, str]:
+    """Return the workloads without ready pods, by a digest of their UIDs.
 
-    return [idle for own in await asyncio.gather(*map(of_kind, _KINDS)) for idle in own]
+    With ``since``, it omits those that want no pods, or that were created after that time.
+    """
+    idle = {}
+
+    async def add(kind: str) -> None:
+        async for live in api.select(ObjectPath("apps/v1", f"{kind.lower()}s", namespace)):
+            metadata, status = live["metadata"], part(live, "status")
+            is_old = since and metadata.get("creationTimestamp", "") < format_seconds(since)
+            has_ready_pods = status.get("readyReplicas") or status.get("numberReady")
+            if not has_ready_pods and (since is None or (is_old and wanted_pods(kind, live))):
+                digest = hashlib.sha256(str(metadata.get("uid")).encode()).hexdigest()[:7]
+                idle[digest] = Workload(namespace, kind, metadata["name"]).described
+
+    await asyncio.gather(*map(add, ("Deployment", "StatefulSet", "DaemonSet")))
+    return idle

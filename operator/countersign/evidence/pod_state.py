@@ -37,18 +37,8 @@ class Crash(NamedTuple):
     reason: str
 
 
-class Allowance(NamedTuple):
-    """How long a new pod may wait for a node, be prepared, and run before it is ready."""
-
-    unscheduled: timedelta
-    pending: timedelta
-    running: timedelta
-
-
-def state_of(
-    pod: Pod, crash: Crash | None, now: datetime, began: datetime, allowance: Allowance
-) -> State:
-    """Return the state of a pod that counts as evidence, during a request that ``began`` earlier.
+def state_of(pod: Pod, crash: Crash | None, now: datetime, allowance: timedelta) -> State:
+    """Return the state of a pod that counts as evidence, and may need the ``allowance`` to start.
 
     One crash can have any cause, so the pod then counts as starting again.
     """
@@ -56,14 +46,9 @@ def state_of(
         return "failing"
     if pod.is_ready:
         return "serving" if crash is None else "starting"
-    obstacle, start = _obstacle(pod), _running_since(pod)
-    if has_lost_readiness(pod) or obstacle not in (None, _UNSCHEDULABLE):
-        return "failing"
-    if not has_started_since(pod, began) and not is_starting(pod, now):
-        return "failing"
-    waiting = allowance.unscheduled if obstacle else allowance.pending
-    is_in_time = now - start < allowance.running if start else is_after(pod.created, now - waiting)
-    return "starting" if is_in_time else "failing"
+    has_error = has_lost_readiness(pod) or _obstacle(pod) not in (None, _UNSCHEDULABLE)
+    is_in_time = is_after(_running_since(pod) or pod.created, now - allowance)
+    return "starting" if is_in_time and not has_error else "failing"
 
 
 def is_evidence(pod: Pod) -> bool:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
 
@@ -14,17 +15,9 @@ from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.metadata import Workload
 from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, RejectedError
-from countersign.evidence.changed_workloads import (
-    is_released,
-    selects_nodes,
-    workload_of,
-)
+from countersign.evidence.changed_workloads import is_released, selects_nodes, workload_of
 from countersign.evidence.comparison import Period
-from countersign.evidence.completion import (
-    completion_of,
-    interruption_of,
-    updated_pods,
-)
+from countersign.evidence.completion import completion_of, interruption_of, updated_pods
 from countersign.evidence.diagnosis.causes import diagnose
 from countersign.evidence.diagnosis.next_step import NextStep, continuation, deleting_pods
 from countersign.evidence.effect import effect_of
@@ -38,7 +31,6 @@ from countersign.evidence.verdicts import progress_of, with_advice
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.outcome import Outcome, Progress, StepContext
 from countersign.operations.model.plan import Plan, PlanStep
-from countersign.operations.model.workloads import Affected
 from countersign.operations.objects.conventions import UNVERIFIED
 from countersign.operations.objects.rollout_status import has_only_updated_pods
 from countersign.schema.notices import Diagnosis, sentence
@@ -148,19 +140,17 @@ class Verifier:
         The step does not fail if it has replaced every pod, and lacks only those that were missing.
         """
         step, live, workload = self.step, self._live, workload_of(self.step)
-        if live is None or workload is None or self._is_target_done:
+        if live is None or workload is None or step.is_deletion or self._is_target_done:
             return failure
         if is_released(live, self.position.pod_specs.get(step.described)):
             message = "a later release changed its pods before its rollout was complete"
             return Progress("superseded", message, rolls_back=False)
         evidence = Evidence.after(self.position.records, self.api)
-        entries = [Affected(name=step.described, how="Spec")]
-        try:
+        baseline, snapshot = evidence.baseline(workload), None
+        with suppress(ApiError):
             now, began = self.clock.now(), self.context.approved_at
-            snapshot = await evidence.snapshot(workload, entries, now, began)
-        except ApiError:
-            snapshot = None
-        if snapshot is None or (baseline := evidence.baseline(workload)) is None:
+            snapshot = await evidence.snapshot(workload, (), now, began) if baseline else None
+        if snapshot is None or baseline is None:
             return failure
         counts = with_snapshot(evidence.records[step.described], snapshot).compared
         is_replaced = has_only_updated_pods(live) and len(snapshot.pods) >= snapshot.desired

@@ -32,10 +32,7 @@ _REVERT_INTERVAL = timedelta(seconds=2)
 
 
 class Observation:
-    """The time between the last step and the end of the request.
-
-    Kubernetes records restarts, so those are also found if no operator ran when they happened.
-    """
+    """The time between the last step and the end of the request."""
 
     def __init__(
         self, execution: Execution, action: Observe, prometheus: Prometheus | None
@@ -45,9 +42,8 @@ class Observation:
         self._plan = execution.journal.plan
         self._since = execution.journal.progress.observed_since or execution.clock.now()
         applied = execution.journal.progress.in_effect
-        changes = (
-            changed_workloads(self._plan, applied) if action.safeguard or action.stay_up else ()
-        )
+        is_observed = action.safeguard or action.stay_up
+        changes = changed_workloads(self._plan, applied) if is_observed else ()
         self._workloads = [change for change in changes if change.is_observed]
         self._is_prolonged = False
         self._quiet = QuietWorkloads()
@@ -99,7 +95,7 @@ class Observation:
             return None
         end, failed = self._since + self._action.period, None
         late = max(end, self._clock.now())  # Another process may have taken over.
-        deadline = late + self._journal.request.verification.timeout + STEADY
+        deadline = max(late, end + self._journal.request.verification.timeout) + STEADY
         if self._workloads:
             await self._look()  # It also keeps the digests of workloads that no step has written.
             await self._record()

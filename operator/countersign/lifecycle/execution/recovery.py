@@ -129,6 +129,8 @@ class _Wait:
         is_scaled = any(scales_down(s) and workload_of(s) == self.workload for s in left)
         wanted = baseline.desired if baseline and is_scaled else snapshot.desired
         progress, self.as_before = recovery_of(snapshot, wanted, began, stay_up), False
+        if progress.state == "done" and baseline and baseline.ready and not snapshot.desired:
+            return Progress("unverified", ready_pods(snapshot))  # Someone has stopped it.
         if progress.state == "done":
             changed = None
             if live is not None and not is_moved:
