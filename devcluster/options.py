@@ -9,6 +9,9 @@ from pathlib import Path
 
 from devcluster.errors import UnsupportedError
 
+EXTRA_IMAGE = "COUNTERSIGN_EXTRA_IMAGE"
+"""The variable with the path of one more image archive for real nodes, confined or of kind."""
+
 
 class Source(StrEnum):
     """Where the control plane comes from."""

@@ -18,7 +18,7 @@ from devcluster.credentials.users import PEOPLE, new_tokens, token_file
 from devcluster.errors import AddressInUseError, MissingToolError
 from devcluster.kind import KindCluster
 from devcluster.kubectl import Kubectl
-from devcluster.options import Options, Source
+from devcluster.options import EXTRA_IMAGE, Options, Source
 from devcluster.programs.binaries import Binaries, find_binaries
 from devcluster.programs.builder import build
 from devcluster.system.processes import Guard
@@ -44,9 +44,9 @@ def start(options: Options | None = None, binaries: Binaries | None = None) -> C
             with _new_state(on_end=kind.deletion()) as (state, guard):
                 kubeconfig, tokens = state / "kind.kubeconfig", new_tokens(PEOPLE)
                 file = write_private(state / "tokens.csv", token_file(PEOPLE, tokens))
-                kind.create(
-                    kubeconfig, file, workers=options.kind_workers, images=options.kind_images
-                )
+                extra = [Path(path)] if (path := os.environ.get(EXTRA_IMAGE)) else []
+                images = [*options.kind_images, *extra]
+                kind.create(kubeconfig, file, workers=options.kind_workers, images=images)
                 return _use_existing(kubeconfig, state, guard, options, tokens)
         case Source.AUTO | Source.BUILD:
             return _start_control_plane(options, binaries)

@@ -13,6 +13,7 @@ from pathlib import Path
 
 from devcluster.errors import MissingToolError, StartError, UnsupportedError
 from devcluster.nodes import cgroups, machine
+from devcluster.options import EXTRA_IMAGE
 from devcluster.programs.binaries import cache_root
 from devcluster.programs.packages import conda_programs, debian_packages
 from devcluster.programs.pins import NODE_PACKAGES
@@ -99,6 +100,7 @@ def _environment(state: Path, images: Path) -> Mapping[str, str]:
         "SCRIPTS": str(_SCRIPTS),
         "STATE": str(state),
         "IMAGES": str(images),
+        "EXTRA_IMAGE": os.environ.get(EXTRA_IMAGE, ""),
         "CNI_PLUGINS": str(packages / "usr/lib/cni"),
         "HIERARCHIES": " ".join(cgroups.HIERARCHIES),
     }

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import hashlib
+import json
 import platform
 import shutil
 import subprocess
 import tempfile
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from devcluster.errors import MissingToolError
@@ -56,6 +58,31 @@ def debian_packages(*names: str) -> Path:
             _run(work, "dpkg-deb", "--extract", str(package), str(target))
 
     return _cached(_folder("_".join(names)), download)
+
+
+def debian_image(name: str, packages: Sequence[str], command: Sequence[str]) -> Path:
+    """Return the archive of an image with BusyBox and Debian packages. Raises MissingToolError.
+
+    The packages are only extracted, which keeps the image small. One of them must depend on Python.
+    """
+    contents = (
+        "--variant=extract",
+        f"--include=base-files,busybox-static,{','.join(packages)}",
+        *(f"--dpkgopt=path-exclude=/usr/share/{folder}/*" for folder in ("doc", "man", "locale")),
+        '--extract-hook=chroot "$1" /usr/bin/busybox --install -s /usr/bin',
+        '--extract-hook=chroot "$1" python3 -m compileall -q /usr/lib',
+        "trixie",
+    )
+    settings = ("USER 65534", "ENV PATH=/usr/sbin:/usr/bin", f"CMD {json.dumps(command)}")
+
+    def build(work: Path, target: Path) -> None:
+        _run(work, "mmdebstrap", *contents, "root.tar")
+        _run(work, "podman", "import", *(f"--change={each}" for each in settings), "root.tar", name)
+        _run(work, "podman", "save", f"--output={target / 'image.tar'}", name)
+        _run(work, "podman", "rmi", name)
+
+    digest = hashlib.sha256(repr((name, contents, settings)).encode()).hexdigest()[:12]
+    return _cached(_folder(f"image-{digest}"), build) / "image.tar"
 
 
 def _folder(name: str, root: Path | None = None) -> Path:
