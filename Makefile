@@ -166,7 +166,7 @@ lint-workflows: $(SYNCED) ## Run actionlint (built on first use)
 bench: $(SYNCED) ## Measure approvals, compared with a bare client and a plain Kopf operator (ARGS="--release 0.3.0")
 	@$(RUN)/python -m benchmarks.approval $(ARGS)
 
-bench-incidents: $(SYNCED) ## Repair generated incidents on real nodes, judged by traffic (ARGS="--seed 1 --count 12")
+bench-incidents: $(SYNCED) ## Repair incidents on real nodes, judged by traffic (ARGS="--kinds shop")
 	@! docker info > /dev/null 2>&1 || GOBIN=$(CURDIR)/$(RUN) $(RUN)/go install sigs.k8s.io/kind@v$(KIND_VERSION)
 	@$(RUN)/python -m benchmarks.incidents $(ARGS)
 

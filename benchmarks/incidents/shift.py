@@ -2,39 +2,70 @@
 
 from __future__ import annotations
 
+import argparse
 import json
 import shlex
 import sys
 import threading
 import time
 import traceback
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
 from datetime import datetime
 from statistics import median
 
-from benchmarks.incidents import rules
+from benchmarks.incidents import rules, stage
 from benchmarks.incidents.incident import UNRELATED, Incident, JsonObject
 from benchmarks.incidents.indirect import Drain, Reload
 from benchmarks.incidents.options import parse, selected
 from benchmarks.incidents.rules import Record, violations
+from benchmarks.incidents.shop import run as shop
+from benchmarks.incidents.shop.scenario import Result, Scenario, summary
 from benchmarks.incidents.traffic import Traffic
 from devcluster import Cluster, Options, Source, start
 from tests.node.suite import install
-from tests.support.cluster.team import TERMINAL, Team
+from tests.support.cluster.team import Team
 from tests.support.objects.workloads import is_ready
 
 _STARTUP = 15
 """Seconds until the pods of a new workload show its state."""
-_LONGEST = 900
-"""Seconds after which a request that has not ended is an error."""
 _CORDONED = "node.kubernetes.io/unschedulable"
 
 
 def main(arguments: Sequence[str]) -> int:
     options = parse(arguments)
-    incidents = selected(options)
+    with start(Options(Source.CURRENT, install=False)) as cluster:
+        install(cluster, later_check=rules.LATER_CHECK)
+        # One set after the other, because drains would affect the shop.
+        passed = [_run_shop(cluster, options), _run_generated(cluster, options)]
+    return 0 if all(passed) else 1
+
+
+def _run_shop(cluster: Cluster, options: argparse.Namespace) -> bool:
+    """Return whether all selected incidents of the shop end as expected, or at a known limit."""
+    if not options.scenarios:
+        return True
+    errors: list[str] = []
+
+    def run(scenario: Scenario) -> Result | None:
+        try:
+            return shop.run(cluster, scenario, details=options.details)
+        except Exception:  # noqa: BLE001 - the other incidents continue
+            print(f"{scenario.name}: FAILED WITH AN ERROR\n{traceback.format_exc()}", flush=True)
+            errors.append(scenario.name)
+            return None
+
+    with ThreadPoolExecutor(options.parallel or 8) as pool:
+        results = [result for result in pool.map(run, options.scenarios) if result]
+    print("", *summary(results, errors), sep="\n", flush=True)
+    return not errors and not any(result.fails for result in results)
+
+
+def _run_generated(cluster: Cluster, options: argparse.Namespace) -> bool:
+    """Return whether all selected generated incidents keep the rules."""
+    if not (incidents := selected(options)):
+        return True
     # Drains share a node, so one thread runs them in turn. It takes the longest, and starts first.
     queues: list[list[Incident]] = [[each for each in incidents if isinstance(each, Drain)]]
     queues += [[each] for each in incidents if not isinstance(each, Drain)]
@@ -47,23 +78,18 @@ def main(arguments: Sequence[str]) -> int:
             except Exception:  # noqa: BLE001 - the other incidents continue
                 print(f"{incident}\n  FAILED WITH AN ERROR\n{traceback.format_exc()}", flush=True)
 
-    with start(Options(Source.CURRENT, install=False)) as cluster:
-        install(cluster, later_check=rules.LATER_CHECK)
-        with ThreadPoolExecutor(options.parallel) as pool:
-            list(pool.map(run_in_turn, queues))
+    with ThreadPoolExecutor(options.parallel or 6) as pool:
+        list(pool.map(run_in_turn, queues))
     records = [results[each] for each in incidents if each in results]
     errors = [each.name for each in incidents if each not in results]
     print("", *_summary(records, errors), sep="\n")
-    return 1 if errors or any(map(violations, records)) else 0
+    return not errors and not any(map(violations, records))
 
 
 def _run(cluster: Cluster, incident: Incident, *, details: bool) -> Record:
-    team = Team.new(cluster, "all")
-    last = max(team.every("Node"), key=lambda node: node["metadata"]["name"])
-    node = last["metadata"]["name"]
-    address = next(a["address"] for a in last["status"]["addresses"] if a["type"] == "InternalIP")
     with ExitStack() as stack:
-        stack.callback(team.kubectl, "delete", "namespace", team.namespace, "--wait=false")
+        team = stack.enter_context(stage.namespace(cluster))
+        node, address = stage.last_node(team)
         port = team.create(incident.service)["spec"]["ports"][0]["nodePort"]
         traffic = stack.enter_context(Traffic((address, port)))
         if isinstance(incident, Drain):
@@ -87,8 +113,11 @@ def _run(cluster: Cluster, incident: Incident, *, details: bool) -> Record:
 def _uncordon(team: Team, node: str) -> None:
     """Wait for the taint to go too, or the next drain would find no pods on the node."""
     team.kubectl("uncordon", node)
-    _until(
-        lambda: all(t["key"] != _CORDONED for t in team.get("Node", node)["spec"].get("taints", ()))
+    stage.until(
+        lambda: all(
+            t["key"] != _CORDONED for t in team.get("Node", node)["spec"].get("taints", ())
+        ),
+        "the taint to be removed",
     )
 
 
@@ -126,10 +155,13 @@ def _break(team: Team, incident: Incident, node: str) -> None:
         workload["spec"]["template"]["spec"]["tolerations"] = [toleration]
     team.create(UNRELATED, settings, workload)
     if incident.starts_healthy:
-        _until(lambda: sum(map(is_ready, team.every("Pod"))) == incident.replicas)
+        stage.until(lambda: sum(map(is_ready, team.every("Pod"))) == incident.replicas, "the pods")
     elif incident.breaking_commands:
         time.sleep(_STARTUP)
-        _until(lambda: all(pod["status"]["phase"] == "Running" for pod in team.every("Pod")))
+        stage.until(
+            lambda: all(pod["status"]["phase"] == "Running" for pod in team.every("Pod")),
+            "the pods",
+        )
     for command in incident.breaking_commands:
         team.kubectl(*shlex.split(command)[1:])
     time.sleep(rules.BEFORE + (0 if incident.state == "healthy" else _STARTUP))
@@ -137,26 +169,12 @@ def _break(team: Team, incident: Incident, node: str) -> None:
 
 def _repair(team: Team, incident: Incident, node: str) -> JsonObject:
     """Propose and approve the repair. Return its status some time after the verdict."""
-
-    def status() -> JsonObject:
-        return dict(team.request("repair")["status"])
-
     pods = {pod["metadata"]["name"]: pod["spec"].get("nodeName") for pod in team.every("Pod")}
     commands = [incident.with_names(command, node, pods) for command in incident.runbook]
-    team.propose("repair", **rules.request_spec(incident, commands))
-    team.planned("repair")
-    team.approve("repair")
-    _until(lambda: status()["phase"] in TERMINAL)
+    stage.approve(team, "repair", rules.request_spec(incident, commands))
+    stage.wait_for_the_end(team, "repair")
     time.sleep(rules.recorded_after(incident) + 3)
-    return status()
-
-
-def _until(is_done: Callable[[], bool]) -> None:
-    deadline = time.monotonic() + _LONGEST
-    while not is_done():
-        if time.monotonic() > deadline:
-            raise TimeoutError(f"an incident has not advanced for {_LONGEST} s")
-        time.sleep(1)
+    return dict(team.request("repair")["status"])
 
 
 def _report(record: Record) -> list[str]:

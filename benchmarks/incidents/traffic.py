@@ -6,12 +6,15 @@ import socket
 import threading
 import time
 from dataclasses import dataclass, field
-from typing import Self
+from typing import Literal, Self
 
-_PER_SECOND = 12
+Level = Literal["up", "degraded", "down"]
+"""At least nine of ten requests succeed, some do, or at most one of ten does."""
+
 _WINDOW = 4
 """Seconds. Of four pods, one gets none of 48 requests about once in 250,000 windows."""
-_TIMEOUT = 0.25
+_OUTAGE = 3
+"""How many requests must fail in a row."""
 
 
 @dataclass
@@ -19,6 +22,8 @@ class Traffic:
     """Sends requests in a thread of its own, until the block ends."""
 
     address: tuple[str, int]
+    per_second: int = 12
+    timeout: float = 0.25
     answers: list[tuple[float, bytes | None]] = field(default_factory=list)
     """The time of each request, and the name of the pod that answered."""
     _stop: threading.Event = field(default_factory=threading.Event)
@@ -47,13 +52,31 @@ class Traffic:
         pods = [pod for at, pod in list(self.answers) if start <= at <= end]
         return pods.count(None), len(pods)
 
+    def level(self, seconds: int) -> Level:
+        """Return how well the requests of the last seconds were served."""
+        failed, sent = self.failed(time.time() - seconds, time.time())
+        return "down" if failed >= 0.9 * sent else "up" if failed <= 0.1 * sent else "degraded"
+
+    def shares(self, start: float) -> list[int]:
+        """Return the percentage of requests that succeeded in each five seconds since ``start``."""
+        periods = (self.failed(at, at + 5) for at in range(int(start), int(time.time()), 5))
+        return [100 * (sent - failed) // max(1, sent) for failed, sent in periods]
+
+    def first_outage(self, start: float, end: float) -> float | None:
+        """Return when several requests in a row first failed in a period."""
+        answers = [(at, pod) for at, pod in list(self.answers) if start <= at <= end]
+        for index, (at, _) in enumerate(answers):
+            if [pod for _, pod in answers[index : index + _OUTAGE]] == [None] * _OUTAGE:
+                return at
+        return None
+
     def _send(self) -> None:
-        while not self._stop.wait(1 / _PER_SECOND):
+        while not self._stop.wait(1 / self.per_second):
             self.answers.append((time.time(), self._request()))
 
     def _request(self) -> bytes | None:
         try:
-            with socket.create_connection(self.address, _TIMEOUT) as connection:
+            with socket.create_connection(self.address, self.timeout) as connection:
                 connection.sendall(b"GET /hostname HTTP/1.0\r\n\r\n")
                 with connection.makefile("rb") as response:
                     head, _, body = response.read().partition(b"\r\n\r\n")

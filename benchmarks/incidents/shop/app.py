@@ -1,0 +1,35 @@
+"""The shop's application, which counts orders in Redis. Its pods mount this file."""
+
+from __future__ import annotations
+
+import os
+import socket
+from collections.abc import Callable
+from pathlib import Path
+
+
+def app(request: dict[str, str], respond: Callable[[str, list[str]], object]) -> list[bytes]:
+    """A WSGI application. `/livez` always succeeds, and `/readyz` requires Redis."""
+    if os.environ.get("LOG_LEVEL") == "debug":
+        with Path("/scratch/debug.log").open("ab") as log:
+            log.write(b"." * 100_000)
+    match request["PATH_INFO"]:
+        case "/livez":
+            works = True
+        case "/readyz":
+            works = _redis("PING")
+        case _:
+            works = os.environ["CURRENCY"] == "EUR" and _redis("INCR orders")
+    respond("200 OK" if works else "503 Service Unavailable", [])
+    return [socket.gethostname().encode()]
+
+
+def _redis(command: str) -> bool:
+    """Return whether Redis has accepted the password and the command."""
+    address = ("store", int(os.environ["STORE_PORT"]))
+    try:
+        with socket.create_connection(address, 1) as store, store.makefile("rb") as replies:
+            store.sendall(f"AUTH {os.environ['STORE_PASSWORD']}\r\n{command}\r\n".encode())
+            return all(replies.readline().startswith((b"+", b":")) for _ in range(2))
+    except OSError:
+        return False

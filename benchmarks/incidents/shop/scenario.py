@@ -1,0 +1,149 @@
+"""An incident of the shop as data, and the comparison of its result with its expectation."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Literal
+
+import yaml
+from pydantic import BaseModel, ConfigDict, TypeAdapter
+
+from benchmarks.incidents import rules
+from benchmarks.incidents.incident import JsonObject
+from benchmarks.incidents.traffic import Level
+
+Outcome = Literal["verified", "unverified", "failed", "rolled back"]
+"""The first two have succeeded. After ``failed``, the whole change is still applied."""
+BUILT_IN = Path(__file__).with_name("incidents.yaml")
+
+
+class _Fields(BaseModel):
+    model_config = ConfigDict(extra="forbid", frozen=True)
+
+
+class Expectation(_Fields):
+    """What users expect. A field that you omit allows everything."""
+
+    outcome: tuple[Outcome, ...] = ()
+    helped: bool | None = None
+    """Whether ``status.helped`` is Yes."""
+    traffic: Level | None = None
+    """After the request has ended."""
+    rollback_within: int | None = None
+    """Seconds from the start of the outage, which must occur, to the start of the rollback."""
+    second_request: Outcome | None = None
+
+    def __str__(self) -> str:
+        parts = {
+            " or ".join(self.outcome): bool(self.outcome),
+            f"within {self.rollback_within} s": self.rollback_within is not None,
+            "helped" if self.helped else "not helped": self.helped is not None,
+            f"traffic {self.traffic}": self.traffic is not None,
+            f"second request {self.second_request}": self.second_request is not None,
+        }
+        return ", ".join(text for text, is_set in parts.items() if is_set)
+
+
+class Meanwhile(_Fields):
+    """What happens when the repaired shop has served for ``after`` seconds."""
+
+    after: int
+    commands: tuple[str, ...] = ()
+    request: tuple[str, ...] = ()
+    """The steps of a second request."""
+
+
+class Scenario(_Fields):
+    """An incident, in the order of events. A command is kubectl or ``sleep SECONDS``."""
+
+    name: str
+    setup: tuple[str, ...] = ()
+    """Commands that run before there are pods."""
+    replicas: dict[Literal["store", "api", "front", "mailer"], int] = {}
+    """By default, there are two pods of api, one each of store and front, and no mailer."""
+    fault: tuple[str, ...] = ()
+    """Commands that run when the pods have started."""
+    before: Level = "up"
+    """The traffic that the repair waits for."""
+    repair: tuple[str, ...]
+    """The steps of the request, which has a rollback."""
+    timeout: int = rules.VERIFY_TIMEOUT
+    observe_for: int = rules.OBSERVE_FOR
+    meanwhile: Meanwhile | None = None
+    expect: Expectation
+    known_limit: str | None = None
+    """The documented limit because of which a missed expectation does not fail the benchmark."""
+
+
+def read(file: Path) -> list[Scenario]:
+    """Read a list of incidents. Raises OSError, YAMLError or ValidationError."""
+    return TypeAdapter(list[Scenario]).validate_python(yaml.safe_load(file.read_text("utf-8")))
+
+
+def outcome_of(status: JsonObject) -> Outcome:
+    """Classify a request that has ended. A partial or failed rollback counts as a rollback."""
+    if status.get("progress", {}).get("rollback"):
+        return "rolled back"
+    if status["phase"] != "Succeeded":
+        return "failed"
+    conditions = {condition["type"]: condition["status"] for condition in status["conditions"]}
+    return "verified" if conditions.get("Verified") == "True" else "unverified"
+
+
+@dataclass(frozen=True)
+class Result:
+    """What happened in one incident."""
+
+    scenario: Scenario
+    outcome: Outcome
+    helped: str | None
+    traffic: Level
+    delay: int | None
+    """Seconds from the start of an outage to the rollback; None unless both happened."""
+    second_request: Outcome | None
+
+    @property
+    def missed(self) -> list[str]:
+        """The fields of the expectation that are not met."""
+        expect, limit = self.scenario.expect, self.scenario.expect.rollback_within
+        is_met = {
+            "outcome": not expect.outcome or self.outcome in expect.outcome,
+            "helped": expect.helped in (None, self.helped == "Yes"),
+            "traffic": expect.traffic in (None, self.traffic),
+            "rollback_within": limit is None or (self.delay is not None and self.delay <= limit),
+            "second_request": expect.second_request in (None, self.second_request),
+        }
+        return [name for name, met in is_met.items() if not met]
+
+    @property
+    def fails(self) -> bool:
+        return bool(self.missed) and not self.scenario.known_limit
+
+    def __str__(self) -> str:
+        actual = [self.outcome, f"helped {self.helped or '-'}", f"traffic {self.traffic}"]
+        actual += [f"second request {self.second_request}"] if self.second_request else []
+        actual += [f"harm to rollback {'-' if self.delay is None else f'{self.delay} s'}"]
+        verdict = "ok"
+        if self.fails:
+            verdict = f"FAILS ({', '.join(self.missed)})"
+        elif self.missed:
+            verdict = f"known limit ({self.scenario.known_limit})"
+        return (
+            f"{self.scenario.name}: {verdict} | expected: {self.scenario.expect}"
+            f" | actual: {', '.join(actual)}"
+        )
+
+
+def summary(results: list[Result], errors: list[str]) -> list[str]:
+    """``errors`` are the names of the incidents that have no result."""
+    met, total = sum(not result.missed for result in results), len(results) + len(errors)
+    groups = {
+        "Known limits": [r.scenario.name for r in results if r.missed and not r.fails],
+        "Missed expectations": [r.scenario.name for r in results if r.fails],
+        "Failed with an error": errors,
+    }
+    return [
+        f"{met} of {total} incidents of the shop end as expected",
+        *(f"{title}: {', '.join(names)}" for title, names in groups.items() if names),
+    ]
