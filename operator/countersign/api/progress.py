@@ -130,7 +130,7 @@ class Failure(Model):
 
 
 class Improvement(Model):
-    """A failing workload that a failed request has improved, or whose pods have not run it yet."""
+    """A workload that a failed request has improved, or may still improve."""
 
     workload: str = Field(description="For example, Deployment shop/web.", max_length=400)
     ready_before: int = Field(description="Its ready pods before the request.", ge=0)

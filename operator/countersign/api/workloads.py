@@ -23,7 +23,10 @@ class Baseline(Model):
     ready: int = Field(description="The number of ready pods that were not failing.", ge=0)
     desired: int = Field(description="The number of pods that the workload should have had.", ge=0)
     starting: int = Field(
-        default=0, description="The number of pods that were starting without a fault.", ge=0
+        default=0,
+        description="The number of pods that were starting without a fault. If a policy "
+        "requires the rollback, it includes those that were ready between two failures.",
+        ge=0,
     )
     fault: str | None = Field(
         default=None,
@@ -117,8 +120,8 @@ class WorkloadRecord(WorkloadState):
         description="Since when it has had fewer ready pods than its baseline allows, without "
         "enough pods that are starting.",
     )
-    short_seconds: int | None = Field(
-        default=None, description="For how long that was the case earlier, in total.", ge=0
+    shortages: int | None = Field(
+        default=None, description="How often that was the case earlier.", ge=0
     )
     gain: Gain | None = Field(
         default=None, description="Its latest gain over the baseline, even if it has ended."

@@ -158,22 +158,24 @@ class Snapshot:
         return max(times, default=timedelta())
 
 
-def baseline_of(snapshot: Snapshot, longest_start: timedelta) -> Baseline:
+def baseline_of(snapshot: Snapshot, longest_start: timedelta, *, is_required: bool) -> Baseline:
     """Return the baseline of a workload. ``longest_start`` is the time that its rollout gets.
 
     Kubernetes records only when a pod last became ready. If that was later than ``longest_start``
     after its start, the pod has probably been unready in between, so its startup time is unknown.
-    A pod that has been starting for longer than that is stuck.
+    If a rollback ``is_required``, a requester must gain nothing from a recent fault of a ready pod.
     """
     healthy = [pod for pod in snapshot.pods if pod.name not in snapshot.faults]
     startups = (pod_state.startup_time(pod) for pod in healthy if pod.is_ready)
     startup = min((t for t in startups if t is not None and t <= longest_start), default=None)
     oldest = snapshot.now - longest_start
+    starting = sum(not pod.is_ready and pod_state.is_created_since(pod, oldest) for pod in healthy)
+    unsteady = sum(pod.is_ready and pod.name in snapshot.faults for pod in snapshot.pods)
     return Baseline(
         at=snapshot.now,
         ready=snapshot.ready - sum(pod.name in snapshot.faults for pod in snapshot.serving),
         desired=snapshot.desired,
-        starting=sum(not p.is_ready and pod_state.is_created_since(p, oldest) for p in healthy),
+        starting=starting + unsteady * is_required,
         fault=snapshot.state.fault,
         failing_pods=tuple(snapshot.faults)[:MAX_PODS],
         stay_up_seconds=math.ceil(snapshot.stay_up.total_seconds()),

@@ -34,6 +34,7 @@ MOUNT_DELAY = timedelta(minutes=2)
 """How long pods need to react to a mounted file. The kubelet updates it every 60 to 90 seconds."""
 _LOADING = timedelta(minutes=2)
 """How long a pod with its own data may load it, even during an outage."""
+_SPARE_FROM = 3
 _REPLACEMENT = timedelta(seconds=10)
 """Pods that are created later than this after a step are not its own."""
 
@@ -78,6 +79,8 @@ class Comparison:
     may_improve: bool = False
     is_tried: bool = True
     """Whether any pod is known to have run the change."""
+    is_mostly_ready: bool = False
+    """Whether its pods stay ready for a long time between crashes."""
 
 
 def compare(
@@ -105,12 +108,14 @@ def compare(
     gain = present if present and (present.earned or not is_earned_before) else record.gain
     record = record.model_copy(update={"gain": gain, "trouble": count.trouble})
     may_improve = present is None and count.may_improve
-    # After a shortage, pods also have to stay ready for some time.
-    steady = snapshot.ready_for(max(count.stay_up, STEADY * bool(record.short_seconds)))
+    may_flap = bool(record.shortages) or count.has_returned_pods
+    steady = snapshot.ready_for(max(count.stay_up, STEADY * may_flap))
     result = _result(count, record, steady)
     is_open = count.is_unsettled or steady < snapshot.ready or (may_improve and record.lacked_pods)
     message, is_tried = _message(result, count, record), count.is_tried or gain is not None
-    return Comparison(result, message, record, is_open, may_improve, is_tried)
+    return Comparison(
+        result, message, record, is_open, may_improve, is_tried, snapshot.stay_up > 2 * STEADY
+    )
 
 
 def _result(count: _Count, record: WorkloadRecord, steady: int) -> Result:
@@ -167,14 +172,24 @@ class _Count:
         period = self.period
         if pod.name in self.snapshot.faults and not has_started_since(pod, period.began):
             return timedelta()  # The request has not given it a new start.
-        is_patient = period.limit > DEFAULT_TIMEOUT and not period.is_required
+        limit, budget = period.limit, pod.spec.startup_budget
+        is_patient = limit > DEFAULT_TIMEOUT and not period.is_required
         if is_patient or not (period.has_rollback and self.is_outage):
-            return period.limit
+            return max(limit, budget)
         if pod.phase == "Pending":
-            return timedelta() if pod.name in self.snapshot.faults else period.limit
+            return timedelta() if pod.name in self.snapshot.faults else min(limit, DEFAULT_TIMEOUT)
         claims = pod.spec.references("PersistentVolumeClaim")
         loading = _LOADING if claims or self.change.workload.kind == "StatefulSet" else timedelta()
-        return max(pod.spec.startup_budget, usual_startup(self.baseline), loading)
+        # A requester can change the probes, but not the time that the old pods needed.
+        budget = min(budget, DEFAULT_TIMEOUT) if period.is_required else budget
+        return max(budget, usual_startup(self.baseline), loading)
+
+    @property
+    def has_returned_pods(self) -> bool:
+        """Whether a pod was not ready a moment ago, even if no poll has seen that."""
+        period = self.period
+        changed = (p for p in self.snapshot.serving if is_after(p.readiness_changed, period.since))
+        return any(pod_state.has_just_returned(pod, period.now) for pod in changed)
 
     @cached_property
     def starting(self) -> int:
@@ -252,7 +267,9 @@ class _Count:
 
     @property
     def needed(self) -> int:
-        return self.expected - self.expected // 10
+        """A tenth of the pods may be missing. Of three or more, one may be merely unready."""
+        has_spare = self.expected >= _SPARE_FROM and NOT_READY in self.snapshot.faults.values()
+        return self.expected - max(self.expected // 10, has_spare)
 
     @cached_property
     def is_outage(self) -> bool:
@@ -278,15 +295,15 @@ class _Count:
     def is_worse(self, record: WorkloadRecord) -> bool:
         """Whether it is short now, and has been for long enough in total.
 
-        A pod that has crashed again has been failing since its previous crash.
+        Each earlier shortage counts for half of that time. A pod that has crashed again has been
+        failing since its previous crash.
         """
         if record.short_since is None:
             return False
         crashes = (self.snapshot.crashes.get(name) for name in self.changed)
         starts = (c.started for c in crashes if c and not c.is_first)
         since = min((record.short_since, *(at for at in starts if at > self.period.began)))
-        earlier = timedelta(seconds=record.short_seconds or 0)
-        return earlier + (self.period.now - since) >= STEADY
+        return (record.shortages or 0) * STEADY / 2 + (self.period.now - since) >= STEADY
 
     @cached_property
     def new_pods(self) -> list[Pod]:
@@ -319,7 +336,9 @@ class _Count:
 
     @property
     def stay_up(self) -> timedelta:
-        return stay_up_time(self.baseline, self.period.limit)
+        """A requester cannot shorten this time against a required rollback."""
+        limit = max(self.period.limit, DEFAULT_TIMEOUT * self.period.is_required)
+        return stay_up_time(self.baseline, limit)
 
     def _is_more(self, pods: int) -> bool:
         """Whether that many pods would be a gain. Those that an autoscaler has added are none."""

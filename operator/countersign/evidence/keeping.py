@@ -48,8 +48,9 @@ class Keeping:
     def improvements(self) -> Iterator[Improvement]:
         """Yield the workloads that keep their steps, and those that lose a gain.
 
-        Steps stay for a better workload, and for a failing one whose pods have not run them yet.
-        They do not stay if they are involved in harm. A required rollback spares only earned gains.
+        Steps stay for a better workload, with all earlier ones, and for a failing one whose
+        pods cannot show whether they help. Steps that are involved in harm do not stay. A required
+        rollback spares only the steps of an earned gain.
         """
         harmful = {at for c in self.changes if self._is_harmed(c) for at in self._steps_of(c)}
         for change, comparison in self.evidence.comparisons.items():
@@ -61,11 +62,16 @@ class Keeping:
                 steps -= {*change.indexes}.difference(gain.steps)
             # If the rollback cannot wait, pods count that have only just become ready.
             is_early = self.is_urgent and comparison.may_improve and is_ahead
+            is_in_doubt = is_early or comparison.is_mostly_ready or not comparison.is_tried
             is_failing = record.lacked_pods or comparison.result == "down"
-            may_stay = gain is not None or (is_failing and (is_early or not comparison.is_tried))
-            if self.plan.safeguards.rollback_required:
+            may_stay = gain is not None or (is_failing and is_in_doubt)
+            if is_required := self.plan.safeguards.rollback_required:
                 may_stay = gain is not None and gain.earned
             is_kept = may_stay and not steps & harmful
+            if gain and gain.steps and is_kept and not is_required:
+                steps |= (
+                    self._reversible({at for at in self.applied if at < gain.steps[-1]}) - harmful
+                )
             if steps and (gain or is_kept):
                 yield Improvement(
                     workload=record.name,
@@ -115,4 +121,8 @@ class Keeping:
                 return index in change.indexes or workload_of(step) in owners
 
             needed = set(filter(is_needed, self.applied))
-        return {at for at in with_needed(plan, self.applied, needed) if plan.steps[at].rollback}
+        return self._reversible(needed)
+
+    def _reversible(self, indexes: set[int]) -> set[int]:
+        needed = with_needed(self.plan, self.applied, indexes)
+        return {index for index in needed if self.plan.steps[index].rollback}

@@ -135,18 +135,20 @@ def recent_crash(
 ) -> Crash | None:
     """Return an exit as a crash, unless the next run has shown that it does not repeat.
 
-    That run has to be clearly longer than the one that crashed. It does not if either run is longer
-    than ten minutes. If the request ``began`` during a run, only the time since then counts.
-    ``count`` is the number of all crashes of the container.
+    That run has to be clearly longer than the one that crashed, and a run of ten minutes is always
+    enough. ``count`` is the number of all crashes of the container. A single one from before the
+    request ``began`` is soon forgotten. Of a run that ended later, only the time since then counts.
     """
     if ended.finished is None:
         return None
     # A container that could not be started has the start time zero.
     started = (None if ended.reason == "StartError" else ended.started) or ended.finished
-    is_first = False
+    is_first, running = False, now - (restarted or now)
     if began is not None and ended.finished > began:
         is_first, started = count == 1 or started <= began, max(started, began)
-    ran, running = ended.finished - started, now - (restarted or now)
+    elif count == 1 and running >= STEADY:
+        return None
+    ran = ended.finished - started
     is_stable = restarted is not None and max(ran, running) > _STABLE_RUN
     if is_stable or running >= clearly_longer(ran):
         return None

@@ -94,6 +94,7 @@ class Evidence:
         self, plan: Plan, now: datetime, longest_start: timedelta = DEFAULT_TIMEOUT
     ) -> None:
         """Record how the workloads of a plan are doing. Those that cannot be read are left out."""
+        is_required = bool(plan.safeguards.rollback_required)
         for workload, entries in list(existing_workloads(plan).items())[:MAX_NAMES]:
             try:
                 snapshot = await self.snapshot(workload, entries, now)
@@ -101,7 +102,7 @@ class Evidence:
                 self.errors.append(error)
                 continue
             if snapshot is not None:
-                baseline = baseline_of(snapshot, longest_start)
+                baseline = baseline_of(snapshot, longest_start, is_required=is_required)
                 record = WorkloadRecord(**dict(snapshot.state), baseline=baseline)
                 self.records[workload.described] = record
 

@@ -9,9 +9,6 @@ from countersign.api.workloads import MAX_READY_CHANGES, ReadyChange, WorkloadRe
 from countersign.evidence.baseline import Snapshot
 from countersign.operations.model.plan import MAX_NAMES
 
-_SHORTEST_SHORTAGE = 15
-"""Seconds. Polls miss a part of each shortage, and a third one is no coincidence."""
-
 
 def with_snapshot(record: WorkloadRecord | None, snapshot: Snapshot) -> WorkloadRecord:
     """Return the record with the present number of serving pods."""
@@ -25,13 +22,11 @@ def with_snapshot(record: WorkloadRecord | None, snapshot: Snapshot) -> Workload
 
 
 def with_shortage(record: WorkloadRecord, now: datetime, *, is_short: bool) -> WorkloadRecord:
-    """Return the record with the start of a shortage, or with the length of one that has ended."""
+    """Return the record with the start of a shortage, or with one more that has ended."""
     if is_short or record.short_since is None:
         since = (record.short_since or now) if is_short else None
         return record.model_copy(update={"short_since": since})
-    length = max(int((now - record.short_since).total_seconds()), _SHORTEST_SHORTAGE)
-    total = (record.short_seconds or 0) + length
-    return record.model_copy(update={"short_since": None, "short_seconds": total})
+    return record.model_copy(update={"short_since": None, "shortages": (record.shortages or 0) + 1})
 
 
 def without_trouble(record: WorkloadRecord) -> WorkloadRecord:

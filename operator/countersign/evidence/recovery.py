@@ -163,7 +163,7 @@ def _improvement(state: Improvement) -> str:
             f"change, and {before} before the request."
         )
     if state.ready <= before:
-        return f"The change to {name} was kept: it has {counts}, and no pod has run the change yet."
+        return f"The change to {name} was kept: it has {counts}, but the change may still help."
     return f"The change to {name} was kept: it has {counts}, and had {before} before the request."
 
 

@@ -143,14 +143,16 @@ def compare_service(
     """
     record = with_snapshot(record, snapshot)
     baseline, progress = record.baseline, service_progress(snapshot, record.baseline, period)
-    message, is_short = f"{progress.message}.", progress.state == "degraded"
+    # If the pods that the plan has counted are gone, their workload has been scaled to zero.
+    is_idle = not snapshot.pods and any(endpoints.after for endpoints in snapshot.planned[-1:])
+    message, is_short = f"{progress.message}.", progress.state == "degraded" and not is_idle
     record = with_shortage(record, period.now, is_short=is_short)
     result: Result = "whole" if progress.state == "done" else "untried"
     if is_short and period.now - (record.short_since or period.now) >= _LONGEST_GAP:
         result = "worse"
     elif is_short or progress.state == "underway":
         result = "partial"
-    elif not snapshot.ready and has_selector(snapshot.live):
+    elif not (snapshot.ready or is_idle) and has_selector(snapshot.live):
         result = "down"
     ready = sum(pod.name not in snapshot.faults for pod in snapshot.serving)
     had_none = baseline is not None and baseline.is_unhealthy and not baseline.ready

@@ -143,7 +143,9 @@ class Verifier:
         if live is None or workload is None or step.is_deletion or self._is_target_done:
             return failure
         if is_released(live, self.position.pod_specs.get(step.described)):
-            message = "a later release changed its pods before its rollout was complete"
+            message = (
+                f"a later release changed its pods before its rollout was complete: {self.seen}"
+            )
             return Progress("superseded", message, rolls_back=False)
         evidence = Evidence.after(self.position.records, self.api)
         baseline, snapshot = evidence.baseline(workload), None

@@ -136,7 +136,6 @@ def _explains_delay(harness):
     allowances = {
         "no operator was running": max(0, min(up, end) - max(down, harm)),
         "an init container looks like a migration": noise.init_seconds,
-        _WAS_CRASHING: inf if noise.past and _was_crashing(noise.past) else 0,
     }
     is_explained = 0 < end - harm - rules.PROMPT <= sum(allowances.values())
     return max(allowances, key=allowances.get) if is_explained else None

@@ -190,13 +190,43 @@ async def test_the_rollout_of_another_writer_that_has_restored_the_template_is_a
     [
         Workload(3, Behavior(ready_after=10), [OK, Behavior(crashes_after=50)], age=4),
         Workload(3, NEVER_READY, Behavior(unready=((60, inf),)), new_probe={"periodSeconds": 1}),
+        Workload(3, Behavior(unready=((-15, -10),)), Behavior(crashes_at=range(70, 999))),
         Workload(1, change="scale", to=4, quota=3),
         Workload(3, NEVER_READY, OK, change="ConfigMap"),
         Workload(2, kind="DaemonSet", change="node selector", to=0),
     ],
-    ids=["restarted beforehand", "changed probe", "more replicas", "unread", "no node"],
+    ids=[
+        "restarted beforehand",
+        "changed probe",
+        "blip beforehand",
+        "more replicas",
+        "unread",
+        "no node",
+    ],
 )
 @in_virtual_time
 async def test_a_requester_cannot_arrange_for_a_failed_change_to_stay(change):
     harness = await run(change, rollback="required", timeout=3600 if change.age < 9 else 120)
     assert harness.verdict == ROLLED_BACK, harness.message
+
+
+@in_virtual_time
+async def test_a_short_timeout_earns_no_gain():
+    leaking = Behavior(crashes_after=100)
+    harness = await run(Workload(3, leaking, leaking), rollback="required", timeout=5)
+    assert harness.verdict == ROLLED_BACK, harness.message
+
+
+@pytest.mark.parametrize("new", [NEVER_READY, Behavior(pending=inf)], ids=["probe", "pull"])
+@in_virtual_time
+async def test_a_long_timeout_and_a_generous_probe_do_not_prolong_an_outage(new):
+    change = Workload(3, OK, new, kind="Recreate", new_probe={"failureThreshold": 1000})
+    harness = await run(change, rollback="required", timeout=1800)
+    assert harness.record.rolled_back < 350
+
+
+@in_virtual_time
+async def test_a_successor_that_stays_keeps_its_predecessor_stopped():
+    old, new = Workload(2, change="scale", to=0), Workload(0, change="scale", to=3, quota=2)
+    harness = await run(old, new)
+    assert (harness.verdict, harness.workload.live["spec"]["replicas"]) == (KEPT, 0)

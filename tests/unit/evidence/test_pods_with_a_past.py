@@ -54,7 +54,13 @@ def pod(*containers, init=(), spec=None, conditions=(), ready="False", **of_read
     ],
 )
 def test_a_restart_after_a_long_run_is_no_crash_loop(last, expected):
-    app = container("app", running(-101), last, 1, ready=True)
+    app = container("app", running(-101), last, 2, ready=True)
+    assert fault(pod(app, ready="True")) == expected
+
+
+@for_each(("since", "expected"), [(-20, "crashing: OOMKilled"), (-40, None)])
+def test_a_single_crash_is_soon_forgotten(since, expected):
+    app = container("app", running(since), ended("OOMKilled", 137, -400, since), 1, ready=True)
     assert fault(pod(app, ready="True")) == expected
 
 

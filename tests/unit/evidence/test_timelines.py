@@ -43,8 +43,6 @@ WRONG = {
         LATE, "It looks like a migration until the timeout."),
     "a pod that was once unready is replaced by one that is never ready": (
         LATE, "It looks like a slow start."),
-    "a missing image replaces a pod that crashed after eight minutes": (
-        LATE, "The old pod has not outlasted its first run, so the workload counts as down."),
 }  # fmt: skip
 """The timelines that the judge gets wrong, with the result that it gives instead, and why."""
 

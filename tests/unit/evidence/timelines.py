@@ -30,6 +30,17 @@ FAILING_CLIENTS = Workload(2, Behavior(unready=((5, inf),)), change="none")
 # fmt: off
 TIMELINES = [
     # --- Repairs ----------------------------------------------------------------------------------
+    Timeline("repaired pods need longer than the timeout, as their startup probe allows", STAYS,
+             Workload(2, CRASHING, Behavior(ready_after=360), kind="Recreate",
+                      probes={"startupProbe": {"failureThreshold": 60}})),
+    Timeline("one of four new pods is busy for 45 s", SUCCEEDS,
+             Workload(4, OK, [Behavior(unready=((60, 105),)), OK])),
+    Timeline("a release of workers that exit every 90 s by design", STAYS,
+             Workload(3, Behavior(crashes_after=90), Behavior(crashes_after=90))),
+    Timeline("a stopped worker and a restart bring back two of three pods", FAILS_AND_STAYS,
+             Workload(2, change="scale", to=0), Workload(3, CRASHING, [OK, OK, NO_NODE])),
+    Timeline("flapping pods are ready when the operator returns", ROLLS_BACK,
+             Workload(3, OK, Behavior(flaps_every=40)), operator_down=(20, 180)),
     Timeline("a corrected ConfigMap and a restart end a crash loop", SUCCEEDS,
              Workload(2, CRASHING, OK, change="ConfigMap and restart")),
     Timeline("a restart repairs pods that just became unready", SUCCEEDS,
