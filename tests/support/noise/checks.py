@@ -39,10 +39,7 @@ def check(incident, noise):
     result = f"{harness.verdict} at {_decided(record)} s"
     findings = Findings(f"{record.incident}\n{noise}\n{result}: {harness.message}")
     for number, problem in rules.violations(record).items():
-        if limit := _limit(incident, harness, number):
-            findings.exemptions[f"rule {number}"] = limit
-        else:
-            findings.violations[f"rule {number}"] = problem
+        _add_broken_rule(findings, incident, harness, number, problem)
     if noise.past:
         findings.tested.append(PAST)
         twin = run(incident, replace(noise, past=noise.past._replace(what="nothing")))
@@ -103,15 +100,18 @@ def _better_at(harness):
 # --- Where a rule does not apply ------------------------------------------------------------------
 
 
-def _limit(incident, harness, rule):
-    """Return the name of the limit that explains a broken rule, or None."""
-    if name := _explains_harm(harness, rule):
-        return name
-    if not (name := _explains_pods(harness, rule)):
-        return None
-    calm = run(incident, harness.noise.calm)  # The rule has to hold without that noise.
-    is_kept = rule not in rules.violations(calm.record) or _explains_harm(calm, rule)
-    return name if is_kept else None
+def _add_broken_rule(findings, incident, harness, rule, problem):
+    """Noise that takes pods away excuses it only if the rule holds without that noise."""
+    limit = _explains_harm(harness, rule)
+    if not limit and (limit := _explains_pods(harness, rule)):
+        calm = run(incident, harness.noise.calm)
+        still = rules.violations(calm.record).get(rule)
+        if still and not _explains_harm(calm, rule):
+            limit, problem = None, f"with only {calm.noise}: {still}: {calm.message}"
+    if limit:
+        findings.exemptions[f"rule {rule}"] = limit
+    else:
+        findings.violations[f"rule {rule}"] = problem
 
 
 def _explains_harm(harness, rule):
@@ -133,9 +133,12 @@ def _explains_delay(harness):
     if harness.phase != "Failed" or (harm := record.plain_harm) is None:
         return None
     down, up = noise.operator_down or (0, 0)
+    # Without the time of the init containers, the first gap can be that of a normal rollout.
+    serving = record.serving[: rules.BEFORE] + record.during(noise.init_seconds)
+    later = replace(record, serving=serving).plain_harm or 0
     allowances = {
         "no operator was running": max(0, min(up, end) - max(down, harm)),
-        "an init container looks like a migration": noise.init_seconds,
+        "an init container looks like a migration": noise.init_seconds + max(0, later - harm),
     }
     is_explained = 0 < end - harm - rules.PROMPT <= sum(allowances.values())
     return max(allowances, key=allowances.get) if is_explained else None
