@@ -102,7 +102,7 @@ class Snapshot:
 
     def _fault_of(self, pod: Pod) -> str | None:
         """Without earlier polls, a pod that has just become ready again may be flapping."""
-        may_flap = self.began is None and pod_state.has_just_returned(pod, self.now)
+        may_flap = self.began is None and pod_state.has_just_flapped(pod, self.now)
         fault = pod_state.fault_of(pod, self.crashes.get(pod.name), self.now)
         return fault or (_UNSTEADY if may_flap else None)
 

@@ -23,6 +23,7 @@ from countersign.evidence.pod_state import (
     NOT_READY,
     STEADY,
     State,
+    has_just_flapped,
     has_started_since,
     is_after,
     is_created_since,
@@ -108,14 +109,12 @@ def compare(
     gain = present if present and (present.earned or not is_earned_before) else record.gain
     record = record.model_copy(update={"gain": gain, "trouble": count.trouble})
     may_improve = present is None and count.may_improve
-    may_flap = bool(record.shortages) or count.has_returned_pods
-    steady = snapshot.ready_for(max(count.stay_up, STEADY * may_flap))
+    steady = snapshot.ready_for(max(count.stay_up, STEADY * bool(record.shortages)))
     result = _result(count, record, steady)
     is_open = count.is_unsettled or steady < snapshot.ready or (may_improve and record.lacked_pods)
     message, is_tried = _message(result, count, record), count.is_tried or gain is not None
-    return Comparison(
-        result, message, record, is_open, may_improve, is_tried, snapshot.stay_up > 2 * STEADY
-    )
+    lasts = snapshot.stay_up > 2 * STEADY and all(c.ran > STEADY for c in snapshot.crashes.values())
+    return Comparison(result, message, record, is_open, may_improve, is_tried, lasts)
 
 
 def _result(count: _Count, record: WorkloadRecord, steady: int) -> Result:
@@ -129,7 +128,7 @@ def _result(count: _Count, record: WorkloadRecord, steady: int) -> Result:
     is_unproven = count.lacked_pods and record.gain is None
     if not snapshot.ready_for(max(STEADY, count.stay_up) if is_unproven else timedelta()):
         return "down"
-    if steady < max(snapshot.desired, len(snapshot.pods)):
+    if steady < max(snapshot.desired, len(snapshot.pods)) or count.is_unsettled:
         return "partial"
     return "whole" if count.is_tried or record.gain else "untried"
 
@@ -183,13 +182,6 @@ class _Count:
         # A requester can change the probes, but not the time that the old pods needed.
         budget = min(budget, DEFAULT_TIMEOUT) if period.is_required else budget
         return max(budget, usual_startup(self.baseline), loading)
-
-    @property
-    def has_returned_pods(self) -> bool:
-        """Whether a pod was not ready a moment ago, even if no poll has seen that."""
-        period = self.period
-        changed = (p for p in self.snapshot.serving if is_after(p.readiness_changed, period.since))
-        return any(pod_state.has_just_returned(pod, period.now) for pod in changed)
 
     @cached_property
     def starting(self) -> int:
@@ -288,9 +280,14 @@ class _Count:
 
     @property
     def is_unsettled(self) -> bool:
-        """Whether more time will show if pods return that are missing, or that have crashed."""
-        is_in_doubt = self.is_outage or bool(self.snapshot.crashes)
-        return self.is_short or (self.snapshot.ready < self.needed and is_in_doubt)
+        """Whether more time will show if pods return that are missing, have crashed or flap."""
+        snapshot, period = self.snapshot, self.period
+        flapping = sum(
+            is_after(pod.readiness_changed, period.since) and has_just_flapped(pod, period.now)
+            for pod in snapshot.pods
+        )
+        is_in_doubt = snapshot.ready < self.needed and (self.is_outage or bool(snapshot.crashes))
+        return self.is_short or is_in_doubt or flapping > self.expected // 10
 
     def is_worse(self, record: WorkloadRecord) -> bool:
         """Whether it is short now, and has been for long enough in total.

@@ -55,32 +55,33 @@ class Keeping:
         harmful = {at for c in self.changes if self._is_harmed(c) for at in self._steps_of(c)}
         for change, comparison in self.evidence.comparisons.items():
             record, gain, steps = comparison.record, self._gain(change), self._steps_of(change)
-            if record.baseline is None:
-                continue
-            is_ahead = record.ready > record.baseline.ready
             if gain is not None:
                 steps -= {*change.indexes}.difference(gain.steps)
-            # If the rollback cannot wait, pods count that have only just become ready.
-            is_early = self.is_urgent and comparison.may_improve and is_ahead
-            is_in_doubt = is_early or comparison.is_mostly_ready or not comparison.is_tried
-            is_failing = record.lacked_pods or comparison.result == "down"
-            may_stay = gain is not None or (is_failing and is_in_doubt)
-            if is_required := self.plan.safeguards.rollback_required:
-                may_stay = gain is not None and gain.earned
-            is_kept = may_stay and not steps & harmful
-            if gain and gain.steps and is_kept and not is_required:
-                steps |= (
-                    self._reversible({at for at in self.applied if at < gain.steps[-1]}) - harmful
-                )
-            if steps and (gain or is_kept):
+            is_kept = self._may_stay(change) and not steps & harmful
+            if gain and is_kept and not self.plan.safeguards.rollback_required:
+                earlier = {at for at in self.applied if at < max(gain.steps, default=0)}
+                steps |= self._reversible(earlier) - harmful
+            if record.baseline and steps and (gain or is_kept):
                 yield Improvement(
                     workload=record.name,
                     ready_before=record.baseline.ready,
                     ready=record.ready,
-                    most_ready=gain.ready if gain and not is_ahead else None,
+                    most_ready=gain.ready
+                    if gain and record.ready <= record.baseline.ready
+                    else None,
                     desired=record.desired,
                     kept_steps=tuple(sorted(steps)) if is_kept else (),
                 )
+
+    def _may_stay(self, change: ChangedWorkload) -> bool:
+        comparison, gain = self.evidence.comparisons[change], self._gain(change)
+        if self.plan.safeguards.rollback_required:
+            return gain is not None and gain.earned
+        # If the rollback cannot wait, pods count that have only just become ready.
+        is_early = self.is_urgent and comparison.may_improve and comparison.record.ready > 0
+        is_in_doubt = is_early or comparison.is_mostly_ready or not comparison.is_tried
+        is_failing = comparison.record.lacked_pods or comparison.result == "down"
+        return gain is not None or (is_failing and is_in_doubt)
 
     def _gain(self, change: ChangedWorkload) -> Gain | None:
         """Return the gain of a workload.

@@ -96,10 +96,10 @@ def has_lost_readiness(pod: Pod) -> bool:
     return (startup_time(pod) or timedelta()) > timedelta()
 
 
-def has_just_returned(pod: Pod, now: datetime) -> bool:
-    """Whether a pod became ready a moment ago, too long after its start to be the first time."""
+def has_just_flapped(pod: Pod, now: datetime) -> bool:
+    """Whether its readiness changed a moment ago, too long after its start to be the first time."""
     is_late = (startup_time(pod) or timedelta()) > pod.spec.startup_budget + STEADY
-    return pod.is_ready and is_late and not has_been_ready_for(pod, STEADY, now)
+    return is_late and is_after(pod.readiness_changed, now - STEADY)
 
 
 def has_been_ready_for(pod: Pod, duration: timedelta, now: datetime) -> bool:
@@ -156,10 +156,14 @@ def recent_crash(
 
 
 def own_eviction(pod: Pod) -> Exit | None:
-    """Return the end of a pod that the kubelet has evicted for exceeding one of its own limits."""
-    if pod.failure is None or pod.failure.reason != "Evicted" or pod.is_disrupted:
+    """Return the end of a pod that the kubelet has evicted for exceeding one of its own limits.
+
+    If its containers exit with 0, such a pod has the phase Succeeded, and no reason.
+    """
+    is_evicted = pod.has_ended and (pod.failure is None or pod.failure.reason == "Evicted")
+    if not is_evicted or pod.is_disrupted or pod.is_leaving:
         return None
-    return Exit(0, pod.failure.reason, "", pod.created, pod.readiness_changed)
+    return Exit(0, "Evicted", "", pod.created, pod.readiness_changed)
 
 
 def clearly_longer(duration: timedelta) -> timedelta:

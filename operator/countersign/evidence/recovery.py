@@ -17,6 +17,7 @@ from countersign.evidence.pod_state import (
     is_created_since,
     is_starting,
 )
+from countersign.evidence.services import ServiceSnapshot
 from countersign.operations.model.change import touches
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan
@@ -59,11 +60,14 @@ def _rollout(snapshot: Snapshot) -> Progress:
     return Progress("done" if is_done else "underway", ready_pods(snapshot))
 
 
-def service_recovery(snapshot: Snapshot, baseline: Baseline | None) -> Progress:
+def service_recovery(snapshot: ServiceSnapshot, baseline: Baseline | None) -> Progress:
     """A Service has recovered once it has ready pods, and none is failing."""
     state = snapshot.state
     if state.ready and not state.fault:
-        return Progress("done", "")
+        has_other_ports = any(pod.spec.known_ports for pod in snapshot.pods)
+        return Progress(
+            "unverified" if snapshot.doubt and has_other_ports else "done", snapshot.doubt
+        )
     if is_as_before(snapshot, baseline):
         return Progress("degraded", ready_pods(snapshot))
     return Progress(

@@ -123,6 +123,8 @@ def _explains_harm(harness, rule):
     is_alone = harness.incident.state == "partly down" and harness.incident.replicas == 1
     if is_alone and not min(harness.record.during(-_STEADY, 0)):
         return "a workload that was down cannot be worse"
+    if (past := harness.noise.past) and _was_crashing(past):
+        return _WAS_CRASHING
     return _explains_delay(harness)
 
 

@@ -168,7 +168,7 @@ async def test_a_baseline_is_not_taken_after_an_earlier_attempt_has_made_the_cha
         ("recreate", "scheduling", 40),
         ("recreate", "probe", 50),
         ("statefulset", "image", 40),
-        ("rolling", "flapping", 60),
+        ("rolling", "flapping", 70),
     ],
 )
 @in_virtual_time

@@ -7,7 +7,13 @@ from datetime import timedelta
 import pytest
 
 from countersign.cluster.pods import Pod
-from countersign.evidence.pod_state import fault_of, is_evidence, is_starting, last_crash
+from countersign.evidence.pod_state import (
+    fault_of,
+    is_evidence,
+    is_starting,
+    last_crash,
+    own_eviction,
+)
 from countersign.evidence.symptoms import reason_to_look_up, with_causes
 from tests.support.fakes.incident_pods import Run, stamp
 from tests.support.for_each import for_each
@@ -62,6 +68,22 @@ def test_a_restart_after_a_long_run_is_no_crash_loop(last, expected):
 def test_a_single_crash_is_soon_forgotten(since, expected):
     app = container("app", running(since), ended("OOMKilled", 137, -400, since), 1, ready=True)
     assert fault(pod(app, ready="True")) == expected
+
+
+@for_each(
+    ("status", "is_own"),
+    [
+        ({"phase": "Failed", "reason": "Evicted"}, True),
+        ({"phase": "Succeeded"}, True),  # Its containers have exited with 0.
+        ({"phase": "Failed", "reason": "OutOfcpu"}, False),
+        (
+            {"phase": "Failed", "conditions": [{"type": "DisruptionTarget", "status": "True"}]},
+            False,
+        ),
+    ],
+)
+def test_a_pod_that_has_ended_by_itself_has_exceeded_its_own_limit(status, is_own):
+    assert (own_eviction(Pod.of({"status": status})) is not None) == is_own
 
 
 def test_a_container_that_is_down_after_a_long_run_is_failing():
