@@ -1,19 +1,25 @@
-"""How a workload is doing, whatever a request changes. Before the first step, that is its baseline.
+"""How a workload is doing at one time, and its record in ``status.workloads``.
 
-The state before a repair is usually broken, so a fault that the baseline has is no evidence
-against the change.
+The record has the workload's baseline, which is its state before the first step, and what each poll
+has shown since.
 """
 
 from __future__ import annotations
 
 import math
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import cached_property
 
-from countersign.api.workloads import MAX_PODS, Baseline
+from countersign.api.workloads import (
+    MAX_PODS,
+    MAX_READY_CHANGES,
+    Baseline,
+    ReadyChange,
+    WorkloadRecord,
+)
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import has_condition, listed, part
@@ -21,6 +27,7 @@ from countersign.cluster.pods import Pod
 from countersign.evidence import pod_state
 from countersign.evidence.pod_state import STEADY, Crash
 from countersign.operations.model.change import digest_of_changes
+from countersign.operations.model.plan import MAX_NAMES
 from countersign.operations.model.workloads import WorkloadState
 from countersign.operations.objects.differences import differences
 from countersign.operations.objects.rollout_status import available_pods, wanted_pods
@@ -193,3 +200,38 @@ def usual_startup(baseline: Baseline | None) -> timedelta:
 def stay_up_time(baseline: Baseline | None, limit: timedelta) -> timedelta:
     """Return how long pods have to be ready. ``limit`` is the verification timeout."""
     return min(timedelta(seconds=baseline.stay_up_seconds if baseline else 0), limit)
+
+
+def with_snapshot(record: WorkloadRecord | None, snapshot: Snapshot) -> WorkloadRecord:
+    """Return the record with the present number of serving pods."""
+    state = snapshot.state
+    if record is None:
+        return WorkloadRecord(**dict(state))
+    changes = record.ready_changes
+    if state.ready != record.ready:
+        changes += (ReadyChange(at=snapshot.now, ready=state.ready),)
+    return record.model_copy(update=dict(state) | {"ready_changes": changes})
+
+
+def with_shortage(record: WorkloadRecord, now: datetime, *, is_short: bool) -> WorkloadRecord:
+    """Return the record with the start of a shortage, or with one more that has ended."""
+    if is_short or record.short_since is None:
+        since = (record.short_since or now) if is_short else None
+        return record.model_copy(update={"short_since": since})
+    return record.model_copy(update={"short_since": None, "shortages": (record.shortages or 0) + 1})
+
+
+def without_trouble(record: WorkloadRecord) -> WorkloadRecord:
+    """Return the record of a workload whose present state does not count against the request."""
+    return record.model_copy(update={"trouble": None, "short_since": None})
+
+
+def bounded(records: Iterable[WorkloadRecord]) -> tuple[WorkloadRecord, ...]:
+    """Return the records as the status can hold them. Changes are dropped from the middle."""
+    kept = list(records)[:MAX_NAMES]
+    while sum(len(record.ready_changes) for record in kept) > MAX_READY_CHANGES:
+        index = max(range(len(kept)), key=lambda at: len(kept[at].ready_changes))
+        changes = list(kept[index].ready_changes)
+        del changes[(len(changes) - 1) // 2]
+        kept[index] = kept[index].model_copy(update={"ready_changes": tuple(changes)})
+    return tuple(kept)

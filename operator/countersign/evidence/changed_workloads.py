@@ -73,13 +73,9 @@ class ChangedWorkload:
         """Whether the steps scale it to zero."""
         return any(step.scales_to_zero for step in self.writes)
 
-    def runs_change(self, live: JsonObject | None, pod: Pod) -> bool:
-        """Whether a pod was created from the template that the steps have left."""
-        return not self.changes_template or _has_template(self.writes, live, pod)
-
     def templates_of(self, live: JsonObject | None, pod: Pod) -> list[int]:
         """Return the steps whose changes to the template a pod has."""
-        if self.runs_change(live, pod):
+        if not self.changes_template or _has_template(self.writes, live, pod):
             return list(self.templates)
         earlier = list(self.templates.items())[:-1]
         return [index for index, step in earlier if _has_template([step], live, pod)]

@@ -16,7 +16,14 @@ from countersign.api.duration import format_duration
 from countersign.api.workloads import Baseline, Gain, WorkloadRecord
 from countersign.cluster.pods import Pod
 from countersign.evidence import pod_state
-from countersign.evidence.baseline import Snapshot, stay_up_time, usual_startup
+from countersign.evidence.baseline import (
+    Snapshot,
+    stay_up_time,
+    usual_startup,
+    with_shortage,
+    with_snapshot,
+    without_trouble,
+)
 from countersign.evidence.changed_workloads import ChangedWorkload, is_released
 from countersign.evidence.pod_state import (
     CRASH_LOOP_RESTARTS,
@@ -28,7 +35,6 @@ from countersign.evidence.pod_state import (
     is_after,
     is_created_since,
 )
-from countersign.evidence.records import with_shortage, with_snapshot, without_trouble
 from countersign.operations.objects.rollout_status import has_only_updated_pods
 
 MOUNT_DELAY = timedelta(minutes=2)

@@ -18,7 +18,6 @@ class Position:
     net: PlanStep | None = None
     """The step with its share of the net change."""
     index: int | None = None
-    applied: tuple[int, ...] = ()
     following: tuple[PlanStep, ...] = ()
     """The steps that have not started."""
     records: tuple[WorkloadRecord, ...] = ()
@@ -33,7 +32,6 @@ def position_of(
     applied, own = tuple(sorted({*progress.in_effect, index})), plan.steps[index].target.key
     return Position(
         net=net_steps(plan, applied)[index],
-        applied=applied,
         index=index,
         records=tuple(records),
         following=tuple(step for at, step in enumerate(plan.steps) if at not in started),

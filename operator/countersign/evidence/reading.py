@@ -24,11 +24,10 @@ from countersign.evidence.changed_workloads import (
 )
 from countersign.evidence.comparison import Comparison, Period, compare
 from countersign.evidence.effect import Effect, effect_of
-from countersign.evidence.events import events_about
 from countersign.evidence.neighbors import idle_neighbors
 from countersign.evidence.pod_state import is_after, is_created_since
 from countersign.evidence.services import ServiceSnapshot, compare_service
-from countersign.evidence.symptoms import reason_to_look_up, with_causes
+from countersign.evidence.symptoms import events_about, reason_to_look_up, with_causes
 from countersign.evidence.waits import matching
 from countersign.operations.bases.pod_template import WORKLOADS
 from countersign.operations.bases.stamp import path_of
@@ -91,32 +90,30 @@ class Evidence:
         return record.baseline if record else None
 
     async def add_baselines(
-        self, plan: Plan, now: datetime, longest_start: timedelta = DEFAULT_TIMEOUT
+        self, plan: Plan, now: datetime, limit: timedelta | None = None
     ) -> None:
-        """Record how the workloads of a plan are doing. Those that cannot be read are left out."""
-        is_required = bool(plan.safeguards.rollback_required)
+        """Record how the workloads of a plan are doing. Those that cannot be read are left out.
+
+        When a request starts, pass its timeout as ``limit``. One baseline of each namespace then
+        gets the idle workloads there. A drain does not count, because it has too many namespaces.
+        """
+        is_required, listed = bool(plan.safeguards.rollback_required), set[str]()
         for workload, entries in list(existing_workloads(plan).items())[:MAX_NAMES]:
             try:
                 snapshot = await self.snapshot(workload, entries, now)
             except ApiError as error:
                 self.errors.append(error)
                 continue
-            if snapshot is not None:
-                baseline = baseline_of(snapshot, longest_start, is_required=is_required)
-                record = WorkloadRecord(**dict(snapshot.state), baseline=baseline)
-                self.records[workload.described] = record
-
-    async def add_neighbors(self, plan: Plan) -> None:
-        """Add the idle workloads of each namespace to a baseline. A drain has too many to list."""
-        owners = {
-            workload.namespace: (self.records[workload.described], baseline)
-            for workload, entries in existing_workloads(plan).items()
-            if (baseline := self.baseline(workload)) and any(e.how != "Eviction" for e in entries)
-        }
-        for namespace, (record, baseline) in owners.items():
-            idle = {"idle_neighbors": await idle_neighbors(self.api, namespace)}
-            update = {"baseline": baseline.model_copy(update=idle)}
-            self.records[record.name] = record.model_copy(update=update)
+            if snapshot is None:
+                continue
+            baseline = baseline_of(snapshot, limit or DEFAULT_TIMEOUT, is_required=is_required)
+            is_drained = all(entry.how == "Eviction" for entry in entries)
+            if limit and not is_drained and workload.namespace not in listed:
+                listed.add(workload.namespace)
+                idle = await idle_neighbors(self.api, workload.namespace)
+                baseline = baseline.model_copy(update={"idle_neighbors": idle})
+            record = WorkloadRecord(**dict(snapshot.state), baseline=baseline)
+            self.records[workload.described] = record
 
     async def workloads_to_evict(self, plan: Plan) -> list[str]:
         """Return the workloads with pods on the nodes that a plan drains. Raises ``ApiError``."""
@@ -181,8 +178,6 @@ class Evidence:
                 compare(change, snapshot, period, record, pod_specs.get(name)),
             )
         self.records[name] = comparison.record
-        if live is not None and name not in pod_specs:
-            self.pod_specs[name] = pod_spec_digest(live)
         if live is not None and _is_quiet(snapshot, comparison, period):
             until = period.now + min(_REST_PER_POD * len(snapshot.all_pods), _LONGEST_REST)
             self.quiet[workload] = Quiet(comparison, live["metadata"]["resourceVersion"], until)
@@ -230,6 +225,8 @@ class Evidence:
         # A custom kind can be named like a built-in one.
         if is_gone and not any(pod.is_active for pod in own_pods):
             return None
+        if live is not None:
+            self.pod_specs[workload.described] = pod_spec_digest(live)
         return Snapshot(workload, live, await _with_causes(self.api, own_pods, now), now)
 
     async def _pods_by_owner(

@@ -15,11 +15,10 @@ from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, part, selects
 from countersign.cluster.pods import Pod
 from countersign.evidence import pod_state
-from countersign.evidence.baseline import Snapshot
+from countersign.evidence.baseline import Snapshot, with_shortage, with_snapshot
 from countersign.evidence.changed_workloads import ChangedWorkload
 from countersign.evidence.comparison import Comparison, Period, Result
 from countersign.evidence.pod_state import is_created_since
-from countersign.evidence.records import with_shortage, with_snapshot
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.workloads import Endpoints, WorkloadState
 

@@ -6,18 +6,24 @@ Texts that a program has written are left out, because they may contain secrets.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import AsyncIterator, Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from countersign.cluster.interface import JsonObject
+import structlog
+
+from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import part
 from countersign.cluster.pods import Container, Exit, Pod, Problem
+from countersign.errors import ApiError
 from countersign.evidence import pod_state
 from countersign.operations.objects.secrets import without_secrets
 from countersign.schema.models import format_seconds
 from countersign.text.untrusted import clip_words, one_line
 
+log = structlog.get_logger()
+_SELECTED_BY_NAME = 3
+"""A field selector takes only one name. For more pods than this, one list of all is cheaper."""
 _MESSAGE_LIMIT = 150
 _PREAMBLE = re.compile(
     r'^(?:\(combined from similar events\): )?(?:Error creating: pods "[^"]*" is forbidden: )?'
@@ -179,3 +185,23 @@ def last_seen(event: JsonObject) -> str:
         part(event, "metadata").get("creationTimestamp"),
     )
     return max(str(time or "") for time in times)
+
+
+async def events_about(api: Api, pods: Sequence[Pod], fields: str) -> dict[str, list[JsonObject]]:
+    """Return the Events that match a field selector, by the name of each pod of a namespace."""
+    events: dict[str, list[JsonObject]] = {pod.name: [] for pod in pods}
+    by_name = [f",involvedObject.name={name}" for name in events]
+    for name in by_name if len(by_name) <= _SELECTED_BY_NAME else [""]:
+        selector = f"{fields},involvedObject.kind=Pod{name}"
+        async for event in readable_events(api, pods[0].namespace, selector):
+            events.get(str(part(event, "involvedObject").get("name")), []).append(event)
+    return events
+
+
+async def readable_events(api: Api, namespace: str, fields: str) -> AsyncIterator[JsonObject]:
+    """Yield the Events that match a field selector. They only add details, so errors are logged."""
+    try:
+        async for event in api.select(ObjectPath("v1", "events", namespace), fields=fields):
+            yield event
+    except ApiError as error:
+        log.info("failed to read an object for the diagnosis", what="events", error=str(error))

@@ -15,6 +15,7 @@ from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.metadata import Workload
 from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, RejectedError
+from countersign.evidence.baseline import with_snapshot
 from countersign.evidence.changed_workloads import is_released, selects_nodes, workload_of
 from countersign.evidence.comparison import Period
 from countersign.evidence.completion import completion_of, interruption_of, updated_pods
@@ -26,7 +27,6 @@ from countersign.evidence.indirect_effects import IndirectEffects
 from countersign.evidence.pod_state import CRASH_LOOP_RESTARTS, crashes
 from countersign.evidence.position import Position
 from countersign.evidence.reading import Evidence
-from countersign.evidence.records import with_snapshot
 from countersign.evidence.verdicts import progress_of, with_advice
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.outcome import Outcome, Progress, StepContext

@@ -8,7 +8,7 @@ from typing import Any
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.workloads import WorkloadRecord
 from countersign.cluster.interface import JsonObject
-from countersign.evidence.records import bounded
+from countersign.evidence.baseline import bounded
 from countersign.schema.models import format_time
 from countersign.server import request_page
 from countersign.server.pod_chart import PodCharts, pod_charts

@@ -17,15 +17,16 @@ from countersign.cluster.metadata import Workload, name_of
 from countersign.cluster.objects import listed, part
 from countersign.cluster.pods import Pod, list_pods
 from countersign.errors import ApiError, RejectedError
-from countersign.evidence.events import events_about, readable_events
 from countersign.evidence.pod_state import is_created_since
 from countersign.evidence.reading import pods_of
 from countersign.evidence.symptoms import (
     cannot_start,
     describe_event,
     describe_pod,
+    events_about,
     is_about_workload,
     last_seen,
+    readable_events,
     shorten,
     symptom,
 )

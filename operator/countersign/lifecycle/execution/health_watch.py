@@ -10,11 +10,10 @@ from typing import Any, TypeVar
 
 from countersign.cluster.interface import Cluster
 from countersign.errors import CountersignError
-from countersign.evidence.baseline import stay_up_time
+from countersign.evidence.baseline import stay_up_time, without_trouble
 from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads, due_after
 from countersign.evidence.comparison import Comparison, Period
 from countersign.evidence.reading import Evidence, QuietWorkloads
-from countersign.evidence.records import without_trouble
 from countersign.lifecycle.execution.journal import Journal
 from countersign.operations.model.operation import Polled
 

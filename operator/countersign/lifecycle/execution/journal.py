@@ -26,8 +26,8 @@ from countersign.api.step_states import step_results
 from countersign.api.workloads import WorkloadRecord
 from countersign.cluster.interface import OUTPUT_LIMIT, ServiceAccount
 from countersign.errors import ApiError, CountersignError, is_transient
+from countersign.evidence.baseline import bounded
 from countersign.evidence.changed_workloads import pod_spec_digest, with_arrivals, workload_of
-from countersign.evidence.records import bounded
 from countersign.lifecycle.execution import status
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.result import with_health

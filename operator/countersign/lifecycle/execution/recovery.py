@@ -11,11 +11,10 @@ from countersign.api.workloads import Baseline, WorkloadRecord
 from countersign.cluster.metadata import Workload
 from countersign.cluster.pods import Pod
 from countersign.errors import ApiError, RejectedError, is_transient
-from countersign.evidence.baseline import Snapshot, stay_up_time
+from countersign.evidence.baseline import Snapshot, stay_up_time, with_snapshot, without_trouble
 from countersign.evidence.changed_workloads import existing_workloads, scales_down, workload_of
 from countersign.evidence.forced_rollback import blocking_pods, deletion_of
 from countersign.evidence.pod_state import is_created_since
-from countersign.evidence.records import with_snapshot, without_trouble
 from countersign.evidence.recovery import (
     has_old_fault,
     is_as_before,

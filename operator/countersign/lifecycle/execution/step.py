@@ -208,7 +208,7 @@ class StepRunner:
         journal.plan = with_arrivals(journal.plan, evicted)
         timeout = max(map(journal.request.verification.timeout_of, journal.plan.steps))
         await evidence.add_baselines(journal.plan, journal.clock.now(), timeout)
-        await evidence.add_neighbors(journal.plan)
+        journal.update(pod_specs=evidence.pod_specs)
         journal.note_workloads(evidence.records.values())
         return True
 

@@ -10,12 +10,12 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.helped import Helped, Proof
 from countersign.api.tasks import TaskResult, TaskState
 from countersign.errors import ApiError, is_transient
+from countersign.evidence.baseline import bounded
 from countersign.evidence.changed_workloads import all_affected, changed_workloads, with_arrivals
 from countersign.evidence.comparison import Period
 from countersign.evidence.neighbors import lost_neighbors, outage_message
 from countersign.evidence.net_change import watched_steps
 from countersign.evidence.reading import Evidence, QuietWorkloads
-from countersign.evidence.records import bounded
 from countersign.evidence.verdicts import (
     Finding,
     changed_later,
