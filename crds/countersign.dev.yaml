@@ -4792,8 +4792,7 @@ spec:
                     maxItems: 32
                     items:
                       type: object
-                      description: A failing workload that a failed request has improved, or whose pods
-                        have not run it yet.
+                      description: A workload that a failed request has improved, or may still improve.
                       properties:
                         workload:
                           type: string
@@ -5240,7 +5239,8 @@ spec:
                           minimum: 0
                         starting:
                           type: integer
-                          description: The number of pods that were starting without a fault.
+                          description: The number of pods that were starting without a fault. If a policy
+                            requires the rollback, it includes those that were ready between two failures.
                           default: 0
                           minimum: 0
                         fault:
@@ -5287,7 +5287,7 @@ spec:
                       format: date-time
                     shortSeconds:
                       type: integer
-                      description: For how long that was the case earlier, in total.
+                      description: How much its earlier shortages count, in seconds.
                       minimum: 0
                     gain:
                       type: object

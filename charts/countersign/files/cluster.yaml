@@ -6129,8 +6129,8 @@ spec:
                       that the change has helped. Absent until the operator has determined
                       them.'
                     items:
-                      description: A failing workload that a failed request has improved,
-                        or whose pods have not run it yet.
+                      description: A workload that a failed request has improved,
+                        or may still improve.
                       properties:
                         desired:
                           description: The number of pods that it should have.
@@ -7645,7 +7645,8 @@ spec:
                         starting:
                           default: 0
                           description: The number of pods that were starting without
-                            a fault.
+                            a fault. If a policy requires the rollback, it includes
+                            those that were ready between two failures.
                           minimum: 0
                           type: integer
                         startupSeconds:
@@ -7756,7 +7757,7 @@ spec:
                       maxItems: 20
                       type: array
                     shortSeconds:
-                      description: For how long that was the case earlier, in total.
+                      description: How much its earlier shortages count, in seconds.
                       minimum: 0
                       type: integer
                     shortSince:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import datetime, timedelta
+
 from pydantic import Field
 
 from countersign.operations.model.plan import MAX_STEPS, VALUE_LIMIT
@@ -62,6 +64,10 @@ class Baseline(Model):
     )
 
     @property
+    def was_stopped(self) -> bool:
+        return not (self.desired or self.fault)
+
+    @property
     def lacks_pods(self) -> bool:
         """Whether fewer pods than desired were ready or starting."""
         return self.ready + self.starting < self.desired
@@ -120,8 +126,8 @@ class WorkloadRecord(WorkloadState):
         description="Since when it has had fewer ready pods than its baseline allows, without "
         "enough pods that are starting.",
     )
-    shortages: int | None = Field(
-        default=None, description="How often that was the case earlier.", ge=0
+    short_seconds: int | None = Field(
+        default=None, description="How much its earlier shortages count, in seconds.", ge=0
     )
     gain: Gain | None = Field(
         default=None, description="Its latest gain over the baseline, even if it has ended."
@@ -141,6 +147,11 @@ class WorkloadRecord(WorkloadState):
     @property
     def lacked_pods(self) -> bool:
         return self.baseline is not None and self.baseline.lacks_pods
+
+    def short_for(self, now: datetime) -> timedelta:
+        """Return for how long it has lacked pods in total; zero if it lacks none now."""
+        earlier = timedelta(seconds=self.short_seconds or 0)
+        return timedelta() if self.short_since is None else earlier + (now - self.short_since)
 
     @property
     def compared(self) -> str:

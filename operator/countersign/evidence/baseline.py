@@ -202,23 +202,23 @@ def stay_up_time(baseline: Baseline | None, limit: timedelta) -> timedelta:
     return min(timedelta(seconds=baseline.stay_up_seconds if baseline else 0), limit)
 
 
-def with_snapshot(record: WorkloadRecord | None, snapshot: Snapshot) -> WorkloadRecord:
-    """Return the record with the present number of serving pods."""
-    state = snapshot.state
-    if record is None:
-        return WorkloadRecord(**dict(state))
-    changes = record.ready_changes
+def with_snapshot(
+    record: WorkloadRecord | None, snapshot: Snapshot, *, is_short: bool = False
+) -> WorkloadRecord:
+    """Return the record with the present number of serving pods, and the time of its shortages.
+
+    One that has ended counts for at most half of ``STEADY``, because the operator may have been
+    down. It counts for that much if no pod served, because polls miss a part of it.
+    """
+    state, now, half = snapshot.state, snapshot.now, STEADY / 2
+    record = record or WorkloadRecord(**dict(state))
+    update = dict(state) | {"short_since": (record.short_since or now) if is_short else None}
     if state.ready != record.ready:
-        changes += (ReadyChange(at=snapshot.now, ready=state.ready),)
-    return record.model_copy(update=dict(state) | {"ready_changes": changes})
-
-
-def with_shortage(record: WorkloadRecord, now: datetime, *, is_short: bool) -> WorkloadRecord:
-    """Return the record with the start of a shortage, or with one more that has ended."""
-    if is_short or record.short_since is None:
-        since = (record.short_since or now) if is_short else None
-        return record.model_copy(update={"short_since": since})
-    return record.model_copy(update={"short_since": None, "shortages": (record.shortages or 0) + 1})
+        update["ready_changes"] = (*record.ready_changes, ReadyChange(at=now, ready=state.ready))
+    if record.short_since and not is_short:
+        length = min(now - record.short_since, half) if record.ready else half
+        update["short_seconds"] = (record.short_seconds or 0) + length.seconds
+    return record.model_copy(update=update)
 
 
 def without_trouble(record: WorkloadRecord) -> WorkloadRecord:

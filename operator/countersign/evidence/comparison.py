@@ -20,7 +20,6 @@ from countersign.evidence.baseline import (
     Snapshot,
     stay_up_time,
     usual_startup,
-    with_shortage,
     with_snapshot,
     without_trouble,
 )
@@ -29,11 +28,12 @@ from countersign.evidence.pod_state import (
     CRASH_LOOP_RESTARTS,
     NOT_READY,
     STEADY,
-    State,
+    Crash,
     has_just_flapped,
     has_started_since,
     is_after,
     is_created_since,
+    is_failing,
 )
 from countersign.operations.objects.rollout_status import has_only_updated_pods
 
@@ -102,20 +102,21 @@ def compare(
     ``pod_spec`` is the digest of the pod spec that the request left. Without it, pods that came
     later may belong to another release.
     """
-    record, name, live = with_snapshot(record, snapshot), change.workload.described, snapshot.live
+    name, live = change.workload.described, snapshot.live
     is_known = change.configuration or (live is not None and pod_spec is not None)
     has_later_pods = any(is_after(p.created, period.since + _REPLACEMENT) for p in snapshot.pods)
     if is_released(live, pod_spec) or (has_later_pods and not is_known):
         message = f"{name} was changed after this request."
-        return Comparison("released", message, without_trouble(record))
-    count = _Count(change, snapshot, period, record.baseline)
-    record = with_shortage(record, period.now, is_short=count.is_short)
+        return Comparison("released", message, without_trouble(with_snapshot(record, snapshot)))
+    record = record or with_snapshot(None, snapshot)
+    count = _Count(change, snapshot, period, record.baseline, record.lacked_pods)
+    record = with_snapshot(record, snapshot, is_short=count.is_short)
     present = count.gain
     is_earned_before = period.is_required and record.gain is not None and record.gain.earned
     gain = present if present and (present.earned or not is_earned_before) else record.gain
     record = record.model_copy(update={"gain": gain, "trouble": count.trouble})
     may_improve = present is None and count.may_improve
-    steady = snapshot.ready_for(max(count.stay_up, STEADY * bool(record.shortages)))
+    steady = snapshot.ready_for(max(count.stay_up, STEADY * bool(record.short_seconds)))
     result = _result(count, record, steady)
     is_open = count.is_unsettled or steady < snapshot.ready or (may_improve and record.lacked_pods)
     message, is_tried = _message(result, count, record), count.is_tried or gain is not None
@@ -161,43 +162,57 @@ class _Count:
     snapshot: Snapshot
     period: Period
     baseline: Baseline | None
+    lacked_pods: bool
 
     # --- The state of each pod --------------------------------------------------------------------
 
     @cached_property
-    def states(self) -> dict[str, State]:
-        now, crashes = self.period.now, self.snapshot.crashes
+    def repeated(self) -> dict[str, Crash]:
+        """The crashes that make a pod failing. After any other, it counts as starting again.
+
+        One crash can have any cause, and a second one during the rollout can be due to the order in
+        which programs start.
+        """
         return {
-            pod.name: pod_state.state_of(pod, crashes.get(pod.name), now, self._allowance(pod))
+            name: crash
+            for name, crash in self.snapshot.crashes.items()
+            if not 0 < crash.number <= 1 + (crash.started + crash.ran <= self.period.since)
+        }
+
+    @cached_property
+    def failing(self) -> dict[str, Pod]:
+        """The pods that are neither serving nor starting."""
+        return {
+            pod.name: pod
             for pod in self.snapshot.pods
+            if pod.name in self.repeated
+            or (not pod.is_ready and is_failing(pod, self.period.now, self._allowance(pod)))
         }
 
     def _allowance(self, pod: Pod) -> timedelta:
         """Return how long a pod may start. If a rollback can end an outage, that time is short."""
-        period = self.period
-        if pod.name in self.snapshot.faults and not has_started_since(pod, period.began):
+        period, has_fault = self.period, pod.name in self.snapshot.faults
+        if has_fault and not has_started_since(pod, period.began):
             return timedelta()  # The request has not given it a new start.
-        limit, budget = period.limit, pod.spec.startup_budget
-        is_patient = limit > DEFAULT_TIMEOUT and not period.is_required
-        if is_patient or not (period.has_rollback and self.is_outage):
-            return max(limit, budget)
-        if pod.phase == "Pending":
-            return timedelta() if pod.name in self.snapshot.faults else min(limit, DEFAULT_TIMEOUT)
-        claims = pod.spec.references("PersistentVolumeClaim")
-        loading = _LOADING if claims or self.change.workload.kind == "StatefulSet" else timedelta()
-        # A requester can change the probes, but not the time that the old pods needed.
-        budget = min(budget, DEFAULT_TIMEOUT) if period.is_required else budget
-        return max(budget, usual_startup(self.baseline), loading)
+        # A requester chooses the timeout and the probes, but not the time that old pods needed.
+        longest = DEFAULT_TIMEOUT if period.is_required else timedelta.max
+        limit, budget = min(period.limit, longest), min(pod.spec.startup_budget, longest)
+        if period.has_rollback and self.is_outage and limit <= DEFAULT_TIMEOUT:
+            if pod.phase == "Pending":
+                return timedelta() if has_fault else limit
+            is_stateful = self.change.workload.kind == "StatefulSet"
+            limit = _LOADING * bool(is_stateful or pod.spec.references("PersistentVolumeClaim"))
+        return max(limit, budget, usual_startup(self.baseline))
 
     @cached_property
-    def starting(self) -> int:
-        """The pods that are starting, and those that are leaving or about to be created."""
+    def available(self) -> int:
+        """The pods that are serving, starting, leaving or about to be created."""
         snapshot = self.snapshot
-        starting = sum(state == "starting" for state in self.states.values())
+        present = max(len(snapshot.pods), snapshot.ready)
+        count = present - len(self.failing)
         is_leaving = any(pod_state.is_leaving(pod, snapshot.now) for pod in snapshot.all_pods)
-        is_coming = starting or is_leaving or (snapshot.ready and not snapshot.cannot_create_pods)
-        missing = snapshot.desired - max(len(snapshot.pods), snapshot.ready)
-        return starting + (max(0, missing) if is_coming else 0)
+        is_coming = is_leaving or count > (snapshot.ready if snapshot.cannot_create_pods else 0)
+        return count + (max(0, snapshot.desired - present) if is_coming else 0)
 
     # --- Which pods have the change ---------------------------------------------------------------
 
@@ -254,10 +269,10 @@ class _Count:
     def expected(self) -> int:
         """How many pods should serve. Fewer desired pods lower the number, no matter who set them.
 
-        If a policy requires the rollback, restarting pods beforehand does not lower it.
+        If a policy requires the rollback, restarting or stopping pods beforehand does not.
         """
         desired, baseline, period = self.snapshot.desired, self.baseline, self.period
-        if baseline is None:
+        if baseline is None or (baseline.was_stopped and period.is_required):
             return 0 if period.is_running else desired
         before = baseline.ready + (baseline.starting if period.is_required else 0)
         must_select_a_node = period.has_rollback and self.change.selects_nodes
@@ -265,8 +280,9 @@ class _Count:
 
     @property
     def needed(self) -> int:
-        """A tenth of the pods may be missing. Of three or more, one may be merely unready."""
-        has_spare = self.expected >= _SPARE_FROM and NOT_READY in self.snapshot.faults.values()
+        """A tenth may be missing. For an optional rollback, one of three or more may be unready."""
+        is_lenient = self.expected >= _SPARE_FROM and not self.period.is_required
+        has_spare = is_lenient and NOT_READY in self.snapshot.faults.values()
         return self.expected - max(self.expected // 10, has_spare)
 
     @cached_property
@@ -278,11 +294,10 @@ class _Count:
 
     @cached_property
     def is_short(self) -> bool:
-        """Whether too few pods are serving or starting, and not only in the control group."""
-        if self.snapshot.ready + self.starting >= self.needed:
-            return False
-        has_control_group = len(self.changed) < len(self.states)
-        return not has_control_group or any(self.states[n] == "failing" for n in self.changed)
+        """Whether too few pods are available, even with those that the control group has lost."""
+        control = (pod for name, pod in self.failing.items() if name not in self.changed)
+        lost = sum(is_after(pod.readiness_changed, self.period.began) for pod in control)
+        return self.available + lost < self.needed
 
     @property
     def is_unsettled(self) -> bool:
@@ -298,15 +313,11 @@ class _Count:
     def is_worse(self, record: WorkloadRecord) -> bool:
         """Whether it is short now, and has been for long enough in total.
 
-        Each earlier shortage counts for half of that time. A pod that has crashed again has been
-        failing since its previous crash.
+        A pod that has crashed again has been failing since its previous crash.
         """
-        if record.short_since is None:
-            return False
-        crashes = (self.snapshot.crashes.get(name) for name in self.changed)
-        starts = (c.started for c in crashes if c and not c.is_first)
-        since = min((record.short_since, *(at for at in starts if at > self.period.began)))
-        return (record.shortages or 0) * STEADY / 2 + (self.period.now - since) >= STEADY
+        now, own = self.period.now, (c for n, c in self.repeated.items() if n in self.changed)
+        has_lasted = any(crash.number and now - crash.started >= STEADY for crash in own)
+        return self.is_short and (has_lasted or record.short_for(now) >= STEADY)
 
     @cached_property
     def new_pods(self) -> list[Pod]:
@@ -327,15 +338,11 @@ class _Count:
         """The first sign that the request may fail."""
         for pod in self.new_pods:
             fault = self.snapshot.faults.get(pod.name)
-            if fault and (fault != NOT_READY or self.states[pod.name] == "failing"):
+            if fault and (fault != NOT_READY or pod.name in self.failing):
                 return f"Pod {pod.name} is failing ({fault})."
         return f"{self.snapshot.state.described}." if self.is_short else None
 
     # --- Better -----------------------------------------------------------------------------------
-
-    @property
-    def lacked_pods(self) -> bool:
-        return self.baseline is not None and self.baseline.lacks_pods
 
     @property
     def stay_up(self) -> timedelta:
@@ -369,6 +376,4 @@ class _Count:
 
     @property
     def may_improve(self) -> bool:
-        failing = (pod for pod in self.snapshot.pods if self.states[pod.name] == "failing")
-        unread = sum(map(self._may_still_read, failing))
-        return self._is_more(self.snapshot.ready + self.starting + unread)
+        return self._is_more(self.available + sum(map(self._may_still_read, self.failing.values())))

@@ -79,10 +79,8 @@ class IndirectEffects:
         if live is None or part(live, "status").get("terminatingReplicas") == 0:
             return None
         is_needed = any(s.changes and not scales_down(s) for s in self.position.following)
-        own_pods = await pods_of(self.api, workload, live)
-        return removal_of(
-            own_pods, period.began, is_needed=is_needed, is_stop=self.step.scales_to_zero
-        )
+        own_pods, is_stop = await pods_of(self.api, workload, live), self.step.scales_to_zero
+        return removal_of(own_pods, period.began, is_needed=is_needed, is_stop=is_stop)
 
     async def _taint(self) -> Progress | None:
         """Kubernetes evicts pods some time after a taint, depending on their tolerations."""

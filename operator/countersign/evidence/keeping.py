@@ -11,7 +11,7 @@ from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import part
 from countersign.cluster.pod_spec import references
 from countersign.evidence.changed_workloads import ChangedWorkload, workload_of
-from countersign.evidence.pod_state import is_created_since
+from countersign.evidence.pod_state import NOT_READY, is_created_since
 from countersign.evidence.reading import Evidence
 from countersign.operations.model.affected_pods import USED_BY_PODS
 from countersign.operations.model.plan import Plan
@@ -30,9 +30,17 @@ class Keeping:
 
     @property
     def is_urgent(self) -> bool:
-        """Whether a workload has lost pods for too long, so that its rollback must not wait."""
-        comparisons = self.evidence.comparisons.values()
-        return any(c.result == "worse" and c.record.short_since for c in comparisons)
+        """Whether a workload has lost pods for too long, so that its rollback must not wait.
+
+        An optional one does wait for unready pods, if it would only trade them for a gain.
+        """
+        comparisons, is_required = self.evidence.comparisons, self.plan.safeguards.rollback_required
+        gained = {at for c in comparisons if self._gain(c) for at in self._steps_of(c)}
+        return any(
+            is_required or c.record.fault != NOT_READY or not gained >= self._steps_of(change)
+            for change, c in comparisons.items()
+            if c.result == "worse" and c.record.short_since
+        )
 
     @property
     def is_open(self) -> bool:
@@ -90,7 +98,7 @@ class Keeping:
         because the rollback may start its predecessor again.
         """
         record = self.evidence.comparisons[change].record
-        was_stopped = record.baseline and not (record.baseline.desired or record.baseline.fault)
+        was_stopped = record.baseline and record.baseline.was_stopped
         return None if was_stopped and not self._has_failed(change) else record.gain
 
     def _has_failed(self, change: ChangedWorkload) -> bool:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime, timedelta
-from typing import Literal, NamedTuple
+from typing import NamedTuple
 
 from countersign.cluster.pods import Exit, Pod
 from countersign.text.untrusted import clip
@@ -22,33 +22,24 @@ _LATE_TERMINATION = timedelta(seconds=10)
 """How long after its grace period a pod still counts as terminating normally."""
 _REASON_LIMIT = 64
 
-State = Literal["serving", "starting", "failing"]
-
 
 class Crash(NamedTuple):
     """A recent crash of a pod: the run that it ended, and the reason.
 
-    ``is_first`` means that it happened during the request, and that no other one did.
+    ``number`` counts the crashes of its container during the request. It is 0 for an earlier one.
     """
 
-    is_first: bool
+    number: int
     ran: timedelta
     started: datetime
     reason: str
 
 
-def state_of(pod: Pod, crash: Crash | None, now: datetime, allowance: timedelta) -> State:
-    """Return the state of a pod that counts as evidence, and may need the ``allowance`` to start.
-
-    One crash can have any cause, so the pod then counts as starting again.
-    """
-    if crash is not None and not crash.is_first:
-        return "failing"
-    if pod.is_ready:
-        return "serving" if crash is None else "starting"
+def is_failing(pod: Pod, now: datetime, allowance: timedelta) -> bool:
+    """Whether an unready pod shows an error, or has used up its ``allowance`` for the start."""
     has_error = has_lost_readiness(pod) or _obstacle(pod) not in (None, _UNSCHEDULABLE)
     is_in_time = is_after(_running_since(pod) or pod.created, now - allowance)
-    return "starting" if is_in_time and not has_error else "failing"
+    return has_error or not is_in_time
 
 
 def is_evidence(pod: Pod) -> bool:
@@ -127,7 +118,7 @@ def last_crash(pod: Pod, now: datetime, began: datetime | None = None) -> Crash 
         for c in pod.containers
         if (ended := c.last_exit)
     )
-    return max(filter(None, recent), key=lambda c: (not c.is_first, c.ran), default=None)
+    return max(filter(None, recent), key=lambda c: (c.number != 1, c.ran), default=None)
 
 
 def recent_crash(
@@ -143,16 +134,16 @@ def recent_crash(
         return None
     # A container that could not be started has the start time zero.
     started = (None if ended.reason == "StartError" else ended.started) or ended.finished
-    is_first, running = False, now - (restarted or now)
+    number, running = 0, now - (restarted or now)
     if began is not None and ended.finished > began:
-        is_first, started = count == 1 or started <= began, max(started, began)
+        number, started = 1 if started <= began else count, max(started, began)
     elif count == 1 and running >= STEADY:
         return None
     ran = ended.finished - started
     is_stable = restarted is not None and max(ran, running) > _STABLE_RUN
     if is_stable or running >= clearly_longer(ran):
         return None
-    return Crash(is_first, ran, started, exit_reason(ended))
+    return Crash(number, ran, started, exit_reason(ended))
 
 
 def own_eviction(pod: Pod) -> Exit | None:

@@ -64,15 +64,12 @@ def service_recovery(snapshot: ServiceSnapshot, baseline: Baseline | None) -> Pr
     """A Service has recovered once it has ready pods, and none is failing."""
     state = snapshot.state
     if state.ready and not state.fault:
-        has_other_ports = any(pod.spec.known_ports for pod in snapshot.pods)
-        return Progress(
-            "unverified" if snapshot.doubt and has_other_ports else "done", snapshot.doubt
-        )
+        doubt = snapshot.doubt if any(pod.spec.known_ports for pod in snapshot.pods) else ""
+        return Progress("unverified" if doubt else "done", doubt)
     if is_as_before(snapshot, baseline):
         return Progress("degraded", ready_pods(snapshot))
-    return Progress(
-        "underway" if state.desired or state.fault else "unverified", ready_pods(snapshot)
-    )
+    has_pods = state.desired or state.fault
+    return Progress("underway" if has_pods else "unverified", ready_pods(snapshot))
 
 
 def ready_pods(snapshot: Snapshot) -> str:

@@ -15,7 +15,7 @@ from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, part, selects
 from countersign.cluster.pods import Pod
 from countersign.evidence import pod_state
-from countersign.evidence.baseline import Snapshot, with_shortage, with_snapshot
+from countersign.evidence.baseline import Snapshot, with_snapshot
 from countersign.evidence.changed_workloads import ChangedWorkload
 from countersign.evidence.comparison import Comparison, Period, Result
 from countersign.evidence.pod_state import is_created_since
@@ -23,7 +23,7 @@ from countersign.operations.model.outcome import Progress
 from countersign.operations.model.workloads import Endpoints, WorkloadState
 
 _LONGEST_GAP = timedelta(seconds=20)
-"""How long a Service may have no ready pod, if none is on its way."""
+"""How long a Service may have no ready pod in total, if none is on its way."""
 
 
 def has_selector(service: JsonObject | None) -> bool:
@@ -140,14 +140,14 @@ def compare_service(
 
     A requester can choose any pods for it, so a gain in ready pods is never earned.
     """
-    record = with_snapshot(record, snapshot)
-    baseline, progress = record.baseline, service_progress(snapshot, record.baseline, period)
+    baseline = record.baseline if record else None
+    progress = service_progress(snapshot, baseline, period)
     # If the pods that the plan has counted are gone, their workload has been scaled to zero.
     is_idle = not snapshot.pods and any(endpoints.after for endpoints in snapshot.planned[-1:])
     message, is_short = f"{progress.message}.", progress.state == "degraded" and not is_idle
-    record = with_shortage(record, period.now, is_short=is_short)
+    record = with_snapshot(record, snapshot, is_short=is_short)
     result: Result = "whole" if progress.state == "done" else "untried"
-    if is_short and period.now - (record.short_since or period.now) >= _LONGEST_GAP:
+    if record.short_for(period.now) >= _LONGEST_GAP:
         result = "worse"
     elif is_short or progress.state == "underway":
         result = "partial"

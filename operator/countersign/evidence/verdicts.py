@@ -97,17 +97,17 @@ def verifies(comparison: Comparison) -> bool:
     return _CONSEQUENCES[comparison.result].verifies
 
 
-def nothing_serves(comparisons: Comparisons) -> list[Comparison]:
+def nothing_serves(comparisons: Comparisons) -> Comparisons:
     """Return the comparisons of the workloads if all are down, which fails a request at its end.
 
     One of several can be down for a reason of its own. A drain is not meant to repair anything.
     """
-    judged = [
-        comparison
+    judged = {
+        change: comparison
         for change, comparison in comparisons.items()
         if comparison.result != "stopped" and not change.is_only("Eviction", "Traffic")
-    ]
-    return judged if all(comparison.result == "down" for comparison in judged) else []
+    }
+    return judged if all(comparison.result == "down" for comparison in judged.values()) else {}
 
 
 def progress_of(effect: Effect, stage: Stage) -> Progress | None:

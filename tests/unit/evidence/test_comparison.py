@@ -191,6 +191,7 @@ async def test_the_rollout_of_another_writer_that_has_restored_the_template_is_a
         Workload(3, Behavior(ready_after=10), [OK, Behavior(crashes_after=50)], age=4),
         Workload(3, NEVER_READY, Behavior(unready=((60, inf),)), new_probe={"periodSeconds": 1}),
         Workload(3, Behavior(unready=((-15, -10),)), Behavior(crashes_at=range(70, 999))),
+        Workload(3, OK, [Behavior(unready=((60, inf),)), OK]),
         Workload(1, change="scale", to=4, quota=3),
         Workload(3, NEVER_READY, OK, change="ConfigMap"),
         Workload(2, kind="DaemonSet", change="node selector", to=0),
@@ -199,6 +200,7 @@ async def test_the_rollout_of_another_writer_that_has_restored_the_template_is_a
         "restarted beforehand",
         "changed probe",
         "blip beforehand",
+        "one pod",
         "more replicas",
         "unread",
         "no node",
@@ -230,3 +232,10 @@ async def test_a_successor_that_stays_keeps_its_predecessor_stopped():
     old, new = Workload(2, change="scale", to=0), Workload(0, change="scale", to=3, quota=2)
     harness = await run(old, new)
     assert (harness.verdict, harness.workload.live["spec"]["replicas"]) == (KEPT, 0)
+
+
+@in_virtual_time
+async def test_a_step_on_a_healthy_workload_does_not_hide_one_that_was_started_and_hangs():
+    started = Workload(0, OK, Behavior(unready=((60, inf),)), change="scale", to=3)
+    harness = await run(started, Workload(2), rollback="required")
+    assert harness.verdict == ROLLED_BACK, harness.message

@@ -21,8 +21,6 @@ WRONG = {
         UNVERIFIED, "It looks like a harmless change with a crashing neighbor."),
     "a database returns and then the bad release crashes": (
         KEPT, "The workload has been better, and that is remembered."),
-    "a dependency is away after a repair of two of three pods": (
-        ROLLED_BACK, "A dependency that fails during the observation looks like harm."),
     "a dependency is away after a release of ready pods": (
         ROLLED_BACK, "A dependency that fails during the observation looks like harm."),
     "the operator is down during the whole gain": (

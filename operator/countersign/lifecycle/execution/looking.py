@@ -109,9 +109,7 @@ class Look:
     def _record_pods_have_run(self, change: ChangedWorkload) -> None:
         """A later step can start the first pods with a template, by scaling up or resuming."""
         plan, progress = self.journal.plan, self.journal.progress
-        own = [
-            i for i in change.indexes if plan.steps[i].target.described == change.workload.described
-        ]
+        own = [i for i in change.indexes if plan.steps[i].described == change.workload.described]
         entries = [entry for index in own if (entry := progress.of_step(index))]
         if entries and entries[-1].verified:
             for entry in (entry for entry in entries if not entry.verified):

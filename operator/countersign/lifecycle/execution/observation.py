@@ -136,12 +136,11 @@ class Observation:
 
     async def _conclude(self, seen: Look) -> Failure | None:
         """Record the result, or return the failure if no workload has a serving pod."""
-        if down := nothing_serves(seen.evidence.comparisons):
-            reason, message = REASONS["degraded"], down[0].message
-            if untried := next((c for c in down if not c.is_tried), None):
-                advice = "No pod is known to have read the change. Restart its pods."
-                reason, message = OUTCOME_UNKNOWN, f"{untried.message} {advice}"
-            return failure_of(reason, message, roll_back=True)
+        for change, down in nothing_serves(seen.evidence.comparisons).items():
+            if down.is_tried or change.writes or not change.configuration:
+                return failure_of(REASONS["degraded"], down.message, roll_back=True)
+            advice = "No pod is known to have read the change. Restart its pods."
+            return failure_of(OUTCOME_UNKNOWN, f"{down.message} {advice}", roll_back=True)
         finding = conclusion([*seen.record_evidence(), STILL_IN_EFFECT])
         period = format_duration(self._action.period)
         observed = clip(f"Observed for {period}: {finding.message}", VALUE_LIMIT)

@@ -150,8 +150,7 @@ class _Wait:
         """Add a poll to the workload's record. No pod counts as running the change anymore."""
         journal, name = self.execution.journal, self.workload.described
         records = {record.name: record for record in journal.workloads}
-        record = with_snapshot(records.get(name), snapshot)
-        records[name] = without_trouble(record)
+        records[name] = record = without_trouble(with_snapshot(records.get(name), snapshot))
         journal.note_workloads(records.values())
         return record
 

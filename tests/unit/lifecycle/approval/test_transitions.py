@@ -87,7 +87,7 @@ FAILED = ending(executed=False, reason="Forbidden", message="No.", changed=False
 
 def executing() -> ApprovalRequest:
     of = approved()
-    return with_status(of, execution_status.retrying(of, ATTEMPT, DELAY, "Retry 1/3", after(2)))
+    return with_status(of, execution_status.retrying(of, ATTEMPT, DELAY, "Retry 1/2", after(2)))
 
 
 def verifying() -> ApprovalRequest:
@@ -535,7 +535,7 @@ WRITES: dict[str, tuple[dict[str, ApprovalRequest], Write]] = {
     "retrying": (
         MOVING,
         lambda of, text: execution_status.retrying(
-            of, ATTEMPT.model_copy(update={"error": text[:1024]}), DELAY, "Retry 1/3", after(5)
+            of, ATTEMPT.model_copy(update={"error": text[:1024]}), DELAY, "Retry 1/2", after(5)
         ),
     ),
     "verifying": (MOVING, lambda of, _: being_verified(of, after(5))),
