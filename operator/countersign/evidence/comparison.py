@@ -106,7 +106,8 @@ def compare(
     is_known = change.configuration or (live is not None and pod_spec is not None)
     has_later_pods = any(is_after(p.created, period.since + _REPLACEMENT) for p in snapshot.pods)
     if is_released(live, pod_spec) or (has_later_pods and not is_known):
-        message = f"{name} was changed after this request."
+        state = "" if snapshot.ready >= snapshot.desired else f" {snapshot.state.described}."
+        message = f"{name} was changed after this request.{state}"
         return Comparison("released", message, without_trouble(with_snapshot(record, snapshot)))
     record = record or with_snapshot(None, snapshot)
     count = _Count(change, snapshot, period, record.baseline, record.lacked_pods)
