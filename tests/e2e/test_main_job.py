@@ -72,7 +72,11 @@ def test_the_knowledge_entry_is_in_a_config_map_under_the_requests_uid(team: Tea
     ("action", "requests", "on_the_target"),
     [
         ("kubectl label deployment/web a=b", 11, ["get", "patch", "get", "patch"]),
-        ("kubectl rollout restart deployment/web", 15, ["get", "patch", "get", "patch", "watch"]),
+        (
+            "kubectl rollout restart deployment/web",
+            21,  # Six of them list the other workloads, before and after the restart.
+            ["get", "patch", "get", "list", "patch", "watch", "list"],
+        ),
     ],
     ids=["label", "restart"],
 )

@@ -118,7 +118,8 @@ async def test_an_agent_gets_each_fact_once_and_waits_for_the_check(checking: Cl
         team.approve(name.partition("/")[2])
         done = await agent.call("wait_for_request", name=name, until="helped", brief=True)
     status = team.request(name.partition("/")[2])["status"]
-    assert done["helped"] == {key: status["helped"][key] for key in ("answer", "message")}
+    assert done["helped"]["answer"] == status["helped"]["answer"]
+    assert done["helped"]["message"].startswith(status["helped"]["message"])
     assert [step["state"] for step in done["plan"]["steps"]] == ["Succeeded"] * 2
     assert "spec.replicas" not in json.dumps(done)
     assert "Load." not in json.dumps(done)

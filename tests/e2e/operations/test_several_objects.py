@@ -42,7 +42,7 @@ def test_several_objects_are_changed_in_the_order_of_the_request(
     assert [a.uri.partition("?")[0][-1] for a in effects] == ["c", "a", "b"]
     # Each step was verified before the next began.
     watched = [a.verb for a in asked if "dryRun" not in a.uri]
-    assert watched == ["patch", "watch"] * 3
+    assert watched == ["list", *["patch", "watch"] * 3, "list"]
     assert "undo" not in status
 
 

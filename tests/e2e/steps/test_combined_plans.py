@@ -121,6 +121,7 @@ def test_the_pods_that_use_a_config_map_are_observed(team):
     state = {"waiting": {"reason": "CrashLoopBackOff"}}
     container = {"name": "main", "image": "web", "imageID": "", "ready": False, "restartCount": 3}
     crashing = {"status": {"containerStatuses": [container | {"state": state}]}}
+    crashing["status"]["conditions"] = [{"type": "Ready", "status": "False"}]
     name = team.every("Pod")[0]["metadata"]["name"]
     team.patch("Pod", name, crashing, sub="status")
     team.when("repair", lambda status: "to recover" in status["message"])
