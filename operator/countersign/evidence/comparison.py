@@ -87,7 +87,7 @@ class Comparison:
     is_tried: bool = True
     """Whether any pod is known to have run the change."""
     is_mostly_ready: bool = False
-    """Whether its pods stay ready for a long time between crashes."""
+    """Whether its only fault is that pods crash after they have been ready for a long time."""
 
 
 def compare(
@@ -121,7 +121,8 @@ def compare(
     result = _result(count, record, steady)
     is_open = count.is_unsettled or steady < snapshot.ready or (may_improve and record.lacked_pods)
     message, is_tried = _message(result, count, record), count.is_tried or gain is not None
-    lasts = snapshot.stay_up > 2 * STEADY and all(c.ran > STEADY for c in snapshot.crashes.values())
+    late_crashes = sum(crash.ran > STEADY for crash in snapshot.crashes.values())
+    lasts = snapshot.stay_up > 2 * STEADY and late_crashes == len(snapshot.faults)
     return Comparison(result, message, record, is_open, may_improve, is_tried, lasts)
 
 

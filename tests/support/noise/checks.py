@@ -125,6 +125,12 @@ def _explains_harm(harness, rule):
         return "a workload that was down cannot be worse"
     if (past := harness.noise.past) and _was_crashing(past):
         return _WAS_CRASHING
+    record, before = harness.record, min(harness.record.during(-_STEADY, 0))
+    if before >= 10 and record.plain_harm is not None and record.rolled_back is not None:
+        # The pods that the rollout's strategy may take down are starting.
+        least = before - before // 10 - harness.incident.may_be_unavailable
+        if min(record.during(0, record.rolled_back)) >= least:
+            return "a tenth of the pods may be missing"
     return _explains_delay(harness)
 
 
@@ -164,7 +170,10 @@ def _reasons_to_fail(harness, *, may_roll_back):
     decided, second = _decided(harness.record), harness.noise.second_request
     before = _disturbances(harness, 0, decided)
     is_still_lost = "lost pod" in _disturbances(harness, decided, decided)
-    is_blocked = is_still_lost and harness.condition("Verified") == "False/Timeout"
+    is_timeout = harness.condition("Verified") == "False/Timeout"
+    is_blocked = is_still_lost and (
+        is_timeout or (harness.incident.replicas == 1 and not may_roll_back)
+    )
     is_crashed = "second request" in before and second.does == "crashing release"
     return {
         "a dependency fails during the observation": "dependency" in before,
@@ -184,7 +193,7 @@ def _reasons_to_miss_harm(harness):
     return {
         "an autoscaler takes all pods away": "autoscaler" in before and not noise.autoscaler.factor,
         _REPLACED: "second request" in before and noise.second_request.does != "restart",
-        _TRAFFIC: is_late and _disturbances(harness, harm, harm),
+        _TRAFFIC: is_late and _disturbances(harness, harm, harm + rules.PROMPT),
     }
 
 

@@ -49,6 +49,8 @@ TIMELINES = [
     Timeline("another user of a repaired ConfigMap is busy for 50 s", STAYS,
              Workload(3, CRASHING, OK, change="ConfigMap and restart"),
              Workload(1, OK, Behavior(unready=((60, 110),)), change="mounted file")),
+    Timeline("a missing image for a failing workload whose last pod crashes once", ROLLS_BACK,
+             Workload(3, [Behavior(crashes_at=(250,)), CRASHING], NO_IMAGE, rolling=(1, 0))),
     Timeline("flapping pods are ready when the operator returns", ROLLS_BACK,
              Workload(3, OK, Behavior(flaps_every=40)), operator_down=(20, 180)),
     Timeline("a corrected ConfigMap and a restart end a crash loop", SUCCEEDS,
