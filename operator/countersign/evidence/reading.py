@@ -166,17 +166,14 @@ class Evidence:
                 self.quiet[workload] = quiet
                 return quiet.comparison
         snapshot = await self.snapshot(workload, change.entries, period.now, period.began)
-        record = self.records.get(name)
         if snapshot is None:
             deleted = WorkloadRecord(name=name, ready=0, desired=0)
             return Comparison("released", f"{name} was deleted after this request.", deleted)
+        record, live = self.records.get(name), snapshot.live
         if isinstance(snapshot, ServiceSnapshot):
-            live, comparison = None, compare_service(change, snapshot, period, record)
+            comparison, live = compare_service(change, snapshot, period, record), None
         else:
-            live, comparison = (
-                snapshot.live,
-                compare(change, snapshot, period, record, pod_specs.get(name)),
-            )
+            comparison = compare(change, snapshot, period, record, pod_specs.get(name))
         self.records[name] = comparison.record
         if live is not None and _is_quiet(snapshot, comparison, period):
             until = period.now + min(_REST_PER_POD * len(snapshot.all_pods), _LONGEST_REST)

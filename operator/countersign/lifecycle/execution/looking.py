@@ -40,6 +40,8 @@ from countersign.operations.model.plan import MAX_NAMES, VALUE_LIMIT
 from countersign.text.untrusted import clip
 from countersign.timing.stopping import StoppedError, unless_stopped
 
+_NAME_LIMIT = 253
+
 
 @dataclass(frozen=True)
 class Look:
@@ -201,4 +203,4 @@ async def look_at_neighbors(execution: Execution) -> None:
         lost = await lost_neighbors(api, journal.workloads)
     except ApiError:
         return  # The later check looks again.
-    journal.update(outages=tuple(lost[:MAX_NAMES]) or None)
+    journal.update(outages=tuple(clip(name, _NAME_LIMIT) for name in lost[:MAX_NAMES]) or None)

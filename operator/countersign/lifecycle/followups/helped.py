@@ -58,7 +58,8 @@ async def check_helped(executed: ExecutedRequest) -> TaskResult:
     evidence, findings = await _look(executed, {})
     progress = executed.request.progress
     try:
-        if lost := await lost_neighbors(evidence.api, evidence.records.values()):
+        earlier = progress.outages if progress else None
+        if lost := earlier or await lost_neighbors(evidence.api, evidence.records.values()):
             findings.append(Finding("Unknown", "PartlyAvailable", outage_message(lost)))
     except ApiError as unread:
         evidence.errors.append(unread)
