@@ -115,7 +115,11 @@ def _add_broken_rule(findings, incident, harness, rule, problem):
 
 
 def _explains_harm(harness, rule):
-    """These limits of rule 2 need no twin. The first two come from a workload's small size."""
+    """These limits need no twin. They come from a workload's size, or from its recent past."""
+    was_crashing = harness.noise.past and _was_crashing(harness.noise.past)
+    recovery = harness.record.status.get("progress", {}).get("recovery", ())
+    if was_crashing and (rule == 2 or (rule == 4 and any(e.get("asBefore") for e in recovery))):
+        return _WAS_CRASHING
     if rule != 2:
         return None
     if _removes_unready_pod(harness):
@@ -123,8 +127,6 @@ def _explains_harm(harness, rule):
     is_alone = harness.incident.state == "partly down" and harness.incident.replicas == 1
     if is_alone and not min(harness.record.during(-_STEADY, 0)):
         return "a workload that was down cannot be worse"
-    if (past := harness.noise.past) and _was_crashing(past):
-        return _WAS_CRASHING
     record, before = harness.record, min(harness.record.during(-_STEADY, 0))
     if before >= 10 and record.plain_harm is not None and record.rolled_back is not None:
         # The pods that the rollout's strategy may take down are starting.
