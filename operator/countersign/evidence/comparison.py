@@ -297,7 +297,8 @@ class _Count:
     @cached_property
     def is_short(self) -> bool:
         """Whether too few pods are available, even with those that the control group has lost."""
-        control = (pod for name, pod in self.failing.items() if name not in self.changed)
+        others = {*self.changed, *(self.baseline.failing_pods if self.baseline else ())}
+        control = (pod for name, pod in self.failing.items() if name not in others)
         lost = sum(is_after(pod.readiness_changed, self.period.began) for pod in control)
         return self.available + lost < self.needed
 

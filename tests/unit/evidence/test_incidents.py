@@ -119,3 +119,8 @@ async def test_a_stuck_stateful_set_of_the_fake_recovers_once_its_pods_are_delet
 def test_a_harmful_eviction_fails_as_the_last_step_without_a_rollback(seed):
     record = record_of(indirect_incident_of(seed), 0, after=330)
     assert (record.status["phase"], violations(record)) == ("Failed", {})
+
+
+def test_old_pods_that_flap_as_before_do_not_hide_a_lost_pod():
+    record = record_of(indirect_incident_of(191279), 0, after=330)
+    assert (record.rolled_back is not None, violations(record)) == (True, {})
