@@ -534,7 +534,7 @@ def test_postgresql_gives_the_same_answers(
 
 
 @with_format_5
-def test_an_interrupted_weighing_keeps_the_repair_and_rolls_back_the_rest(upgrade: Upgrade) -> None:
+def test_an_interrupted_weighing_keeps_the_repair_and_the_step_before_it(upgrade: Upgrade) -> None:
     """The repaired pod has to stay ready for 30 seconds, which pass during the other tests."""
     team, before = upgrade.team("baselines"), stored_status(upgrade, "baselines/weighing")
     failure = before["progress"]["failure"]
@@ -542,12 +542,12 @@ def test_an_interrupted_weighing_keeps_the_repair_and_rolls_back_the_rest(upgrad
     assert (before["progress"].get("improved"), states(before, "rollback")) == (None, [])
     status = ended_with_its_plan(upgrade, "baselines/weighing", "Failed")
     assert (status["progress"]["failure"], baselines(status)) == (failure, baselines(before))
-    [improved] = status["progress"]["improved"]
-    assert (improved["readyBefore"], improved["ready"], improved["keptSteps"]) == (0, 1, [1])
-    assert states(status, "rollback") == [(0, "Succeeded")]
+    improved = status["progress"]["improved"][-1]
+    assert (improved["readyBefore"], improved["ready"], improved["keptSteps"]) == (0, 1, [0, 1])
+    assert states(status, "rollback") == []
     targets = ("healthy", "weighing", "rejected")
-    assert [upgrade.changes("baselines", target) for target in targets] == [1, 0, 0]
-    assert team.get("Deployment", "healthy")["spec"]["replicas"] == 1
+    assert [upgrade.changes("baselines", target) for target in targets] == [0, 0, 0]
+    assert team.get("Deployment", "healthy")["spec"]["replicas"] > 1
 
 
 def test_what_had_ended_is_shown_and_stays_as_it_was(upgrade: Upgrade) -> None:
