@@ -7,17 +7,12 @@ from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.operations.model.operation import Operation
-from countersign.operations.objects.secrets import HIDDEN, contains_secret
+from countersign.operations.objects.secrets import HIDDEN, secret_field
 from countersign.parsing.render import action_text
 from countersign.parsing.secret_data import (
     NO_SECRETS,
     operation_has_secret_data,
     text_has_secret_data,
-)
-
-_NO_PASSWORDS = (
-    "The request contains a password or token, which anyone who can read requests would see. Read "
-    "it from a Secret instead, for example through an environment variable."
 )
 
 
@@ -40,7 +35,12 @@ def _problem(spec: Mapping[str, Any]) -> str | None:
     in_action = operation_has_secret_data(parsed) if parsed else text_has_secret_data(action)
     if in_action or operation_has_secret_data(spec.get("operation")):
         return NO_SECRETS
-    return _NO_PASSWORDS if contains_secret(spec) or contains_secret(parsed) else None
+    if (field := secret_field(spec) or secret_field(parsed)) is None:
+        return None
+    return (
+        f"The request contains a password or token in {field}, which anyone who can read requests "
+        "would see. Read it from a Secret instead, for example through an environment variable."
+    )
 
 
 def exposed_secret(request: ApprovalRequest) -> str | None:

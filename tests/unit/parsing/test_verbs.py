@@ -386,9 +386,9 @@ def test_missing_additional_and_unsupported_arguments_are_rejected(command, reje
 
 
 def test_a_rejected_patch_of_a_secret_does_not_reveal_it():
-    outcome = parse("kubectl patch secret db -p 'stringData: {pin: 0644}'")
+    outcome = parse("kubectl patch secret db -p 'stringData: {pin: 0648}'")
     assert isinstance(outcome, Rejection)
-    assert "0644" not in outcome.message
+    assert "0648" not in outcome.message
 
 
 def test_the_kind_decides_between_operations_that_share_a_verb(

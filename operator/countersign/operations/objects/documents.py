@@ -1,8 +1,9 @@
 """Reads untrusted JSON and YAML, and rejects what is ambiguous or too large.
 
 Approvers review the text, so they have to see the value that is sent. An unquoted YAML scalar is
-rejected if YAML 1.1, YAML 1.2 and kubectl read it differently (``no``, ``0644``, ``1e3``,
-``12:30``). The YAML parser only returns events, so that tags cannot construct objects.
+rejected if YAML 1.1, YAML 1.2 and kubectl read it differently (``no``, ``1e3``, ``12:30``). As an
+exception, ``0644`` is octal, as for kubectl, because that is how file modes are written. The YAML
+parser only returns events, so that tags cannot construct objects.
 """
 
 from __future__ import annotations
@@ -36,11 +37,11 @@ _JSON_START = re.compile(r"[ \t\r\n]*(?=[{\[])")
 _INTEGER = re.compile(r"[-+]?(0|[1-9][0-9]*)", re.ASCII)
 _DECIMAL = re.compile(r"[-+]?(0|[1-9][0-9]*)\.[0-9]+([eE][-+]?[0-9]+)?", re.ASCII)
 _EXPONENT = re.compile(r"[0-9]+[eE][0-9]+")
-_OCTAL = re.compile(r"0[0-7]{1,20}")
+_OCTAL = re.compile(r"0o?[0-7]{1,20}")
 _AMBIGUOUS = re.compile(
     r"(?i:y|n|yes|no|on|off|<<|[-+]?\.(inf|nan))"  # Words of YAML 1.1.
     r"|[-+]?0[xXoObB][0-9a-fA-F_]+"
-    r"|[-+]?[0-9][0-9_]*(\.[0-9_]*)?([eE][-+]?[0-9]+)?"  # 0644, 1_000, 1e3, 1.
+    r"|[-+]?[0-9][0-9_]*(\.[0-9_]*)?([eE][-+]?[0-9]+)?"  # 089, 1_000, 1e3, 1.
     r"|[-+]?\.[0-9][0-9_]*([eE][-+]?[0-9]+)?"
     r"|[-+]?[0-9][0-9_]*(:[0-5]?[0-9])+(\.[0-9_]*)?",  # Sexagesimal numbers.
     re.ASCII,
@@ -184,11 +185,7 @@ def _plain(event: yaml.ScalarEvent) -> str | int | float | bool | None:
     if _EXPONENT.fullmatch(text) and math.isinf(float(text)):
         return str(text)  # It overflows, so kubectl reads it as a string and writes it unquoted.
     if _OCTAL.fullmatch(text):
-        raise DocumentError(
-            f"line {_line(event)}: {text} is octal in YAML 1.1 and decimal in YAML 1.2; write "
-            f"{int(text, 8)} for the number that kubectl reads, or put it in quotes if it is a "
-            "string"
-        )
+        return int(text, 8)
     if _AMBIGUOUS.fullmatch(text):
         raise DocumentError(
             f"line {_line(event)}: {_quoted(text)} is ambiguous without quotes; put it in quotes "

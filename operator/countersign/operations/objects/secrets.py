@@ -74,7 +74,18 @@ _REFERENCE = re.compile(
     rf"(?:{_QUOTE}secretName{_IS}{_OBJECT_NAME},?\s{{0,80}})?{_QUOTE}password"
 )
 """Names of fields that look like those of passwords, but whose values only refer to one."""
-_FIELD = re.compile(rf"[\w./-]*{_NAME}(?={_IS}$)", re.IGNORECASE)
+_NAME_OR_COUNT = re.compile(
+    rf"(?<![a-z])(?:ca|cert|pull|ssl|tls)[-_]?secret(?={_IS}{_OBJECT_NAME})"
+    rf"""|(?<!erlang_)cookie(?={_IS}{_QUOTE}(?-i:[a-z][a-z_-]{{0,19}})(?![^\s"',}}\\]))"""
+    rf"""|token(?={_IS}{_QUOTE}[0-9]{{1,9}}(?![^\s"',}}\\]))""",
+    re.IGNORECASE,
+)
+"""Fields that most likely hold the name of a Secret or cookie, or a number of tokens."""
+_FIELD = re.compile(
+    rf"[\w./-]*(?:{_NAME}|authorization|cookie)(?=(?:{_IS}(?:\w+ )?|[ \t])$)"
+    rf"|[\w.-]+(?={_IS}{_QUOTE}[\w+:]+://[^/\s]*$)",  # The variable that holds a URL.
+    re.IGNORECASE,
+)
 _LONGEST_FIELD = 100
 
 
@@ -86,16 +97,24 @@ def without_secrets(text: str) -> str:
 
 
 def contains_secret(value: Any) -> bool:
-    """Whether a text, or any field of a JSON value, contains a password or token."""
-    return secret_field(value) is not None
+    """Whether a text, or any field of a JSON value, may hold a password, and must be hidden."""
+    return _first_secret(_as_text(value)) is not None
 
 
 def secret_field(value: Any) -> str | None:
-    """Name the first password or token in a text or JSON value; None if there is none.
+    """Name the first password or token for which a proposal is rejected; None if there is none.
 
     The result is the name next to the value, or "a value" if it has none, never the value itself.
+    It accepts more than ``contains_secret``, because users cannot override a rejection.
     """
-    text = _REFERENCE.sub("-", value if isinstance(value, str) else "\n".join(_texts(value)))
+    return _first_secret(_NAME_OR_COUNT.sub("-", _as_text(value)))
+
+
+def _as_text(value: Any) -> str:
+    return _REFERENCE.sub("-", value if isinstance(value, str) else "\n".join(_texts(value)))
+
+
+def _first_secret(text: str) -> str | None:
     for pattern in _SECRETS:
         if found := pattern.search(text):
             name = _FIELD.search(text[: found.end(1)][-_LONGEST_FIELD:])

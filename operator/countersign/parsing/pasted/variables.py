@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from itertools import groupby
 
-from countersign.operations.objects.secrets import contains_secret
+from countersign.operations.objects.secrets import secret_field
 from countersign.parsing import shell
 from countersign.parsing.characters import MAX_TEXT
 from countersign.parsing.rejection import ParseError, RejectionClass, quote
@@ -66,7 +66,7 @@ class Variables:
             )
         if any(token.text == "~" for token in word):
             raise ParseError("A shell can expand ~ in a variable. Write the full path.")
-        if contains_secret(text):  # Without its name, the value would not be recognized later.
+        if secret_field(text):  # Without its name, the value would not be recognized later.
             raise ParseError(
                 f"{quote(name)} looks like a password or token, which anyone who can read requests "
                 "would see. Read it from a Secret instead."

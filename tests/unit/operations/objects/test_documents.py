@@ -81,10 +81,8 @@ def test_plain_documents_are_read_as_kubectl_reads_them(text: str, value: Any) -
         "No",
         "ON",
         "off",
-        "0644",
-        "00",
+        "0648",
         "0x1F",
-        "0o17",
         "0b1",
         "1e3",
         "1E5",
@@ -104,6 +102,10 @@ def test_a_scalar_that_is_not_read_alike_by_everyone_must_be_quoted(scalar: str)
         with pytest.raises(DocumentError, match="put it in quotes"):
             document(text)
     assert document(f"a: '{scalar}'") == {"a": scalar}
+
+
+def test_a_file_mode_is_octal_as_for_kubectl() -> None:
+    assert document("[0644, 0o644, 00, '0644']") == [420, 420, 0, "0644"]
 
 
 @for_each(
