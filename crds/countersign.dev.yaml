@@ -642,7 +642,7 @@ spec:
                         type: string
                         description: The patch as JSON or YAML text.
                         minLength: 2
-                        maxLength: 16384
+                        maxLength: 65536
                         x-kubernetes-validations:
                         - message: 'A line cannot begin like the status in kubectl describe (Status:,
                             Phase: or Events:); put such a name in quotes. Control characters are not
@@ -1466,7 +1466,7 @@ spec:
                               type: string
                               description: The patch as JSON or YAML text.
                               minLength: 2
-                              maxLength: 16384
+                              maxLength: 65536
                               x-kubernetes-validations:
                               - message: 'A line cannot begin like the status in kubectl describe (Status:,
                                   Phase: or Events:); put such a name in quotes. Control characters are
@@ -2078,7 +2078,7 @@ spec:
                   timeout:
                     type: string
                     description: How long to wait for each target before the request fails. It starts
-                      again whenever a rollout advances. Also limits how long an Exec command can run.
+                      again whenever a rollout advances. Also limits how long a command or test can run.
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     default: 5m
                     maxLength: 32
@@ -2812,7 +2812,7 @@ spec:
                                   type: string
                                   description: The patch as JSON or YAML text.
                                   minLength: 2
-                                  maxLength: 16384
+                                  maxLength: 65536
                                 valuesFrom:
                                   type: object
                                   description: 'Only for an undo: the ConfigMap with the old values that
@@ -3504,7 +3504,7 @@ spec:
                                   type: string
                                   description: The patch as JSON or YAML text.
                                   minLength: 2
-                                  maxLength: 16384
+                                  maxLength: 65536
                                 valuesFrom:
                                   type: object
                                   description: 'Only for an undo: the ConfigMap with the old values that
@@ -4165,9 +4165,15 @@ spec:
                             - seconds
                         timeoutSeconds:
                           type: integer
-                          description: How long the step is verified, if a wait for it names a longer
-                            time than spec.verify.timeout.
+                          description: The --timeout of its drain or deletion, or of a wait for it that
+                            is longer than spec.verify.timeout. The step fails if it is not complete by
+                            then.
                           minimum: 1
+                        needsEarlierStep:
+                          type: boolean
+                          description: True if the API server rejected the dry run for a reason that an
+                            earlier step may remove. Such a plan is never approved automatically. Not
+                            part of the digest.
                       required:
                       - operation
                       - target
@@ -4571,6 +4577,9 @@ spec:
                           items:
                             type: string
                             maxLength: 253
+                        removed:
+                          type: boolean
+                          description: True if the step is a test whose pod has been deleted.
                         reversal:
                           type: object
                           description: 'For a rollback: what it changes.'
@@ -4903,6 +4912,9 @@ spec:
                           items:
                             type: string
                             maxLength: 253
+                        removed:
+                          type: boolean
+                          description: True if the step is a test whose pod has been deleted.
                         reversal:
                           type: object
                           description: 'For a rollback: what it changes.'
@@ -5057,6 +5069,9 @@ spec:
                           items:
                             type: string
                             maxLength: 253
+                        removed:
+                          type: boolean
+                          description: True if the step is a test whose pod has been deleted.
                         reversal:
                           type: object
                           description: 'For a rollback: what it changes.'
@@ -6016,7 +6031,7 @@ spec:
                         type: string
                         description: The patch as JSON or YAML text.
                         minLength: 2
-                        maxLength: 16384
+                        maxLength: 65536
                       valuesFrom:
                         type: object
                         description: 'Only for an undo: the ConfigMap with the old values that the patch
@@ -8214,7 +8229,7 @@ spec:
                               type: string
                               description: The patch as JSON or YAML text.
                               minLength: 2
-                              maxLength: 16384
+                              maxLength: 65536
                               x-kubernetes-validations:
                               - message: 'A line cannot begin like the status in kubectl describe (Status:,
                                   Phase: or Events:); put such a name in quotes. Control characters are

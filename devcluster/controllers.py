@@ -32,6 +32,32 @@ spec:
   - logsFile: {file}
     follow: false
 """
+_EXIT_CODES = {"example/passes": 0, "example/fails": 22}
+"""The images whose containers end right after their start."""
+_EXIT = """\
+---
+apiVersion: kwok.x-k8s.io/v1alpha1
+kind: Stage
+metadata:
+  name: exit-{code}
+spec:
+  resourceRef: {{apiGroup: v1, kind: Pod}}
+  selector:
+    matchExpressions:
+    - {{key: .metadata.deletionTimestamp, operator: DoesNotExist}}
+    - {{key: .status.phase, operator: In, values: [Running]}}
+    - {{key: '.spec.containers[0].image', operator: In, values: [{image}]}}
+  next:
+    statusTemplate: |
+      phase: {phase}
+      containerStatuses:
+      - name: {{{{ (index .spec.containers 0).name | Quote }}}}
+        image: {image}
+        ready: false
+        restartCount: 0
+        state:
+          terminated: {{exitCode: {code}, finishedAt: {{{{ Now | Quote }}}} }}
+"""
 _COMMANDS = """\
 ---
 apiVersion: kwok.x-k8s.io/v1alpha1
@@ -139,6 +165,8 @@ class Controllers:
         log = state / "container.log"
         log.write_text(_LOG_LINE, "utf-8")
         config = _LOGS.format(file=log)
+        for image, code in _EXIT_CODES.items():
+            config += _EXIT.format(image=image, code=code, phase="Failed" if code else "Succeeded")
         if self._commands:
             folder = state / "container"
             folder.mkdir(exist_ok=True)

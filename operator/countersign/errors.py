@@ -11,6 +11,15 @@ OUTCOME_UNKNOWN = "OutcomeUnknown"
 """Reason of the condition if it is unknown whether an interrupted execution had an effect."""
 LOGIN_FAILED = "LoginFailed"
 """Reason of an ``ApiError`` if the user's login plugin has failed, so nothing was sent."""
+_DENIALS = (
+    '" cannot ',  # RBAC: User "…" cannot create resource …
+    "is attempting to grant RBAC permissions",
+    "denied request",  # ValidatingAdmissionPolicy
+    "denied the request",  # A webhook
+    "violates PodSecurity",
+    "security context constraint",
+    "exceeded quota",
+)
 _TRANSIENT_CODES = frozenset({408, 409, 429, 500, 502, 503, 504})
 
 
@@ -115,3 +124,8 @@ def to_install(extra: str) -> str:
 def is_transient(error: Exception) -> bool:
     """Whether a retry may succeed: there was no response, or the response asks for a retry."""
     return isinstance(error, ApiError) and (error.code is None or error.code in _TRANSIENT_CODES)
+
+
+def is_denial(error: ApiError) -> bool:
+    """Whether permissions or an admission policy have caused an error. Only its text shows that."""
+    return any(phrase in str(error) for phrase in _DENIALS)

@@ -1522,7 +1522,7 @@ spec:
                     properties:
                       patch:
                         description: The patch as JSON or YAML text.
-                        maxLength: 16384
+                        maxLength: 65536
                         minLength: 2
                         type: string
                         x-kubernetes-validations:
@@ -2633,7 +2633,7 @@ spec:
                           properties:
                             patch:
                               description: The patch as JSON or YAML text.
-                              maxLength: 16384
+                              maxLength: 65536
                               minLength: 2
                               type: string
                               x-kubernetes-validations:
@@ -3335,7 +3335,7 @@ spec:
                     default: 5m
                     description: How long to wait for each target before the request
                       fails. It starts again whenever a rollout advances. Also limits
-                      how long an Exec command can run.
+                      how long a command or test can run.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                     type: string
@@ -4348,6 +4348,11 @@ spec:
                           description: True if the request holds fields of this step's
                             target. Absent in older plans. Not part of the digest.
                           type: boolean
+                        needsEarlierStep:
+                          description: True if the API server rejected the dry run
+                            for a reason that an earlier step may remove. Such a plan
+                            is never approved automatically. Not part of the digest.
+                          type: boolean
                         notHeld:
                           description: The fields that the hold leaves out because
                             their values cannot last, such as replicas that an autoscaler
@@ -4550,7 +4555,7 @@ spec:
                               properties:
                                 patch:
                                   description: The patch as JSON or YAML text.
-                                  maxLength: 16384
+                                  maxLength: 65536
                                   minLength: 2
                                   type: string
                                 type:
@@ -5086,8 +5091,9 @@ spec:
                           - name
                           type: object
                         timeoutSeconds:
-                          description: How long the step is verified, if a wait for
-                            it names a longer time than spec.verify.timeout.
+                          description: The --timeout of its drain or deletion, or
+                            of a wait for it that is longer than spec.verify.timeout.
+                            The step fails if it is not complete by then.
                           minimum: 1
                           type: integer
                         undo:
@@ -5284,7 +5290,7 @@ spec:
                               properties:
                                 patch:
                                   description: The patch as JSON or YAML text.
-                                  maxLength: 16384
+                                  maxLength: 65536
                                   minLength: 2
                                   type: string
                                 type:
@@ -6270,6 +6276,10 @@ spec:
                           description: True if another writer has since replaced the
                             target or a planned value.
                           type: boolean
+                        removed:
+                          description: True if the step is a test whose pod has been
+                            deleted.
+                          type: boolean
                         retries:
                           description: How often the step was retried after a transient
                             error.
@@ -6431,6 +6441,10 @@ spec:
                           description: True if another writer has since replaced the
                             target or a planned value.
                           type: boolean
+                        removed:
+                          description: True if the step is a test whose pod has been
+                            deleted.
+                          type: boolean
                         retries:
                           description: How often the step was retried after a transient
                             error.
@@ -6591,6 +6605,10 @@ spec:
                         overwritten:
                           description: True if another writer has since replaced the
                             target or a planned value.
+                          type: boolean
+                        removed:
+                          description: True if the step is a test whose pod has been
+                            deleted.
                           type: boolean
                         retries:
                           description: How often the step was retried after a transient
@@ -7140,7 +7158,7 @@ spec:
                     properties:
                       patch:
                         description: The patch as JSON or YAML text.
-                        maxLength: 16384
+                        maxLength: 65536
                         minLength: 2
                         type: string
                       type:
@@ -8500,7 +8518,7 @@ spec:
                           properties:
                             patch:
                               description: The patch as JSON or YAML text.
-                              maxLength: 16384
+                              maxLength: 65536
                               minLength: 2
                               type: string
                               x-kubernetes-validations:

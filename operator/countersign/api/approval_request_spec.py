@@ -108,13 +108,13 @@ class Verify(Model):
     timeout: Duration = Field(
         default=DEFAULT_TIMEOUT,
         description="How long to wait for each target before the request fails. It starts again "
-        "whenever a rollout advances. Also limits how long an Exec command can run.",
+        "whenever a rollout advances. Also limits how long a command or test can run.",
         json_schema_extra={"default": "5m"},
     )
 
     def timeout_of(self, step: PlanStep) -> timedelta:
-        """Return how long a step is verified."""
-        return timedelta(seconds=step.timeout_seconds) if step.timeout_seconds else self.timeout
+        """Return how long a step is verified, including the replacement of the pods it removes."""
+        return max(self.timeout, timedelta(seconds=step.timeout_seconds or 0))
 
     def under(self, safeguards: Safeguards) -> Verify:
         """It is enabled if a policy requires that."""

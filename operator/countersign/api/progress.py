@@ -94,6 +94,9 @@ class StepProgress(Model):
     deleted_pods: Names | None = Field(
         default=None, description="The stuck pods that the step has deleted."
     )
+    removed: bool | None = Field(
+        default=None, description="True if the step is a test whose pod has been deleted."
+    )
     reversal: Reversal | None = Field(default=None, description="For a rollback: what it changes.")
 
     @property
@@ -246,7 +249,9 @@ class ExecutionProgress(Model):
     @property
     def possibly_applied(self) -> tuple[int, ...]:
         """The steps that made a change or may have, whether or not they were rolled back."""
-        return tuple(entry.step for entry in self.steps if entry.may_have_changed)
+        return tuple(
+            entry.step for entry in self.steps if entry.may_have_changed and not entry.removed
+        )
 
     @property
     def rolled_back(self) -> tuple[int, ...]:
@@ -257,7 +262,7 @@ class ExecutionProgress(Model):
     @property
     def in_effect(self) -> tuple[int, ...]:
         """The steps that made a change and were not rolled back."""
-        changed = (each.step for each in self.steps if each.changed)
+        changed = (each.step for each in self.steps if each.changed and not each.removed)
         return tuple(each for each in changed if each not in self.rolled_back)
 
     @property

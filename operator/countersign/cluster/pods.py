@@ -280,6 +280,13 @@ def containers_of(live: JsonObject, *, ephemeral: bool = False) -> Iterator[Cont
             )
 
 
+def termination_message(live: JsonObject, container: str) -> str:
+    """Return what an ended container has left in the pod's status. It can contain secrets."""
+    statuses = listed(part(live, "status"), "containerStatuses")
+    own = next((status for status in statuses if status.get("name") == container), {})
+    return Problem.of(part(own, "state", "terminated")).message
+
+
 def _has_completed(container: Container) -> bool:
     """Whether it is an init container that has done its work. Its failed attempts are over."""
     return container.is_init and container.ended is not None and not container.has_failed

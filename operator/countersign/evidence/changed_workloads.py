@@ -230,7 +230,8 @@ def due_after(plan: Plan, index: int, entry: Affected) -> int:
     due = index
     for at in range(index + 1, len(plan.steps)) if entry.removes_pods else ():
         others = affected_by(plan, at)
-        if any(other.removes_pods and other.name == entry.name for other in others):
+        is_next_removal = any(other.removes_pods and other.name == entry.name for other in others)
+        if is_next_removal or plan.steps[at].is_test:
             break
         if _may_run_first(plan.steps[at], others, entry):
             due = at

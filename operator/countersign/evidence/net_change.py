@@ -96,4 +96,4 @@ def _is_watched(step: PlanStep) -> bool:
     if operation.is_deletion:
         return bool(step.changes) and operation.leaves_a_change
     has_fields = operation.writes_fields and not operation.writes_subresource
-    return bool(step.changes) and has_fields and not isinstance(operation, Polled)
+    return step.stays_applied and has_fields and not isinstance(operation, Polled)

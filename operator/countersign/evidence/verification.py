@@ -28,6 +28,7 @@ from countersign.evidence.pod_state import CRASH_LOOP_RESTARTS, crashes
 from countersign.evidence.position import Position
 from countersign.evidence.reading import Evidence
 from countersign.evidence.verdicts import progress_of, with_advice
+from countersign.operations.bases.pod_test import PodTest
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.outcome import Outcome, Progress, StepContext
 from countersign.operations.model.plan import Plan, PlanStep
@@ -80,16 +81,17 @@ class Verifier:
         If it did not succeed, the message gives the state of the target, the cause that pods and
         Events report, and the next step, in this order.
         """
-        left = max(seconds - self.elapsed, min(seconds, _MAX_POLL_SECONDS))  # Look at least once.
-        self._timeout, self._deadline = seconds, asyncio.get_running_loop().time() + left
+        own = min(seconds, self.step.timeout_seconds or seconds)
+        left = max(own - self.elapsed, min(own, _MAX_POLL_SECONDS))  # Look at least once.
+        self._timeout, self._deadline = own, asyncio.get_running_loop().time() + left
         try:
-            progress = await unless_stopped(self._wait(outcome), stop)
+            progress = await unless_stopped(self._wait(outcome, seconds), stop)
         except StoppedError:
             next_step = await self._waits_for_pods(outcome) or self._continues()
             return await self.stop(stop.reason, next_step)
         if progress.state in ("underway", "degraded") and not progress.overwritten:
             progress = await self._compared(progress)
-        if progress.state in ("done", "unverified"):
+        if progress.state in ("done", "unverified", "test-failed"):
             return progress
         if progress.state in ("reverted", "superseded"):
             return with_advice(self.plan, progress)
@@ -207,8 +209,10 @@ class Verifier:
     def _continues(self) -> NextStep:
         return continuation(self.request, self.plan, self.step)
 
-    async def _wait(self, outcome: Outcome) -> Progress:
+    async def _wait(self, outcome: Outcome, seconds: float) -> Progress:
         """Wait for the target, and then for the other places in which the step takes effect."""
+        if self.step.is_test:
+            return await self._wait_for_test(outcome)
         if self.step.changes and self.position.net and not self.position.net.changes:
             return Progress("done", "")  # Later steps have replaced its values, and were verified.
         loop = asyncio.get_running_loop()
@@ -216,6 +220,8 @@ class Verifier:
         if own.state not in ("done", "unverified"):
             return own
         self._is_target_done = True
+        # The --timeout of a drain or deletion does not include the replacement of its pods.
+        self._deadline, self._timeout = self._deadline + seconds - self._timeout, seconds
         effects = IndirectEffects(self.api, self.plan, self.step, self.position)
         began, since, pause = self.context.approved_at, self.clock.now(), _POLL_SECONDS
         while True:
@@ -228,6 +234,22 @@ class Verifier:
             self.seen = progress.message
             await asyncio.sleep(min(pause, self._deadline - loop.time()))
             pause = min(_MAX_POLL_SECONDS, pause * 1.5)
+
+    async def _wait_for_test(self, outcome: Outcome) -> Progress:
+        if outcome.watched is None or outcome.live is None:
+            raise ValueError("a test was applied without its pod")
+        uid, container = outcome.live["metadata"]["uid"], self.step.operation.test_container or ""
+        test = PodTest(self.api, outcome.watched, uid, container, timedelta(seconds=self._timeout))
+        while True:
+            try:
+                progress = await test.poll(self.clock.now())
+                if progress.state != "underway":
+                    return progress
+                self.seen = progress.message
+            except ApiError as error:
+                if asyncio.get_running_loop().time() >= self._deadline + self._timeout:
+                    return Progress("untested", f"the test could not be read: {clip(str(error))}")
+            await asyncio.sleep(_POLL_SECONDS)
 
     async def _wait_for_target(self, outcome: Outcome) -> Progress:
         if isinstance(self.step.operation, Polled):
@@ -258,8 +280,8 @@ class Verifier:
         late = f"it did not complete within {seconds:g} s (spec.verify.timeout)"
         if self._has_advanced:
             late = f"its rollout did not advance for {seconds:g} s (spec.verify.timeout)"
-        if self.step.timeout_seconds:
-            late = f"it did not complete within {seconds:g} s (the timeout of its wait)"
+        if seconds == self.step.timeout_seconds:
+            late = f"it did not complete within {seconds:g} s (--timeout)"
         return Progress("underway", f"{late}: {seen}" if seen else late)
 
     async def _poll(self, operation: Polled, outcome: Outcome) -> Progress:

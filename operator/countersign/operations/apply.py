@@ -9,25 +9,29 @@ from __future__ import annotations
 
 import json
 import re
+from contextlib import suppress
 from dataclasses import replace
+from functools import lru_cache
 from typing import Any
 
 from pydantic import Field
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
-from countersign.cluster.objects import part
-from countersign.errors import ApiError, RejectedError
+from countersign.cluster.objects import listed, part
+from countersign.errors import ApiError, RejectedError, is_denial
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.dry_run_changes import without_record
 from countersign.operations.bases.dry_run_operation import DryRunOperation, name_fields
 from countersign.operations.bases.hold_marks import write
-from countersign.operations.bases.manifest import prerequisite_of, read_manifest, target_of
+from countersign.operations.bases.manifest import is_test, read_manifest, target_of
+from countersign.operations.bases.pod_test import gated
 from countersign.operations.bases.stamp import STAMP, reference, stamp_after
 from countersign.operations.model.change import Change, compact
 from countersign.operations.model.first_format import NEW_OBJECT
 from countersign.operations.model.operation import OPERATIONS, Operation, register
 from countersign.operations.model.outcome import StepContext
 from countersign.operations.model.parameters import MANIFEST_LIMIT, Parameters
+from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.roles import OBJECTS
 from countersign.operations.model.target import Target
 from countersign.operations.objects.differences import LAST_APPLIED, differences
@@ -93,7 +97,12 @@ class Apply(DryRunOperation):
 
     @property
     def only_creates(self) -> bool:
-        return bool(self.parameters.create_only)
+        return bool(self.parameters.create_only) or self.is_test
+
+    @property
+    def test_container(self) -> str | None:
+        is_pod = self.target is not None and self.target.kind == "Pod"
+        return _test_container(self.parameters.manifest) if is_pod else None
 
     @property
     def manifest(self) -> str:
@@ -118,18 +127,22 @@ class Apply(DryRunOperation):
 
     def body(self, live: JsonObject | None, context: str) -> JsonObject:
         """The manifest with the stamp, and the version of an existing object as a precondition."""
-        if live is not None and self.parameters.create_only:
+        if live is not None and self.is_test:
+            raise RejectedError(
+                "Conflict", f"{self.one.described} already exists. Give the test another name."
+            )
+        if live is not None and self.only_creates:
             raise RejectedError(
                 "Conflict",
                 f"{self.one.described} already exists. To change it, propose kubectl apply or "
                 "kubectl patch.",
             )
-        manifest = _manifest(self)
+        manifest = gated(_manifest(self)) if self.is_test else _manifest(self)
         metadata = dict(manifest["metadata"])
         metadata.pop("namespace", None)
         if self.one.namespace is not None:
             metadata["namespace"] = self.one.namespace
-        if self._is_client_side and not self.parameters.create_only:
+        if self._is_client_side and not self.only_creates:
             own = {k: v for k, v in part(metadata, "annotations").items() if k != LAST_APPLIED}
             applied = compact({**manifest, "metadata": {**metadata, "annotations": own}})
             metadata["annotations"] = {**own, LAST_APPLIED: f"{applied}\n"}
@@ -203,16 +216,11 @@ class Apply(DryRunOperation):
                 "Invalid",
                 f"The manifest is not valid for {where}: {what}. Correct it and try again.",
             )
-        if needed := prerequisite_of(self.body(None, ""), error):
-            return RejectedError(
-                "TargetNotFound",
-                f"{where} requires {needed.described}, which does not exist. Create that first, "
-                "in an earlier step or higher up in the manifest.",
-            )
-        if error.not_found:  # The namespace, since an object that is not there is not an error.
+        # Another object is missing, such as its namespace. It is no error if the target is.
+        if error.not_found or (text.endswith('" not found') and not is_denial(error)):
             message = (
-                f"{where} cannot be created yet: {clip(text, _MESSAGE)}. Create the missing "
-                "resource first."
+                f"{where} cannot be created yet: {clip(text, _MESSAGE)}. Create that first, "
+                "in an earlier step or higher up in the manifest."
             )
             return RejectedError("TargetNotFound", message)
         return error
@@ -241,16 +249,30 @@ class Apply(DryRunOperation):
     def takes_ownership(self) -> bool:
         return bool(self.parameters.force_conflicts)
 
+    def title(self, planned: PlannedChange) -> Phrase:
+        return Phrase("Run the test {name}") if self.is_test else super().title(planned)
+
     def summary(self, live: JsonObject | None, changes: tuple[Change, ...]) -> str:
         where = self.one.described
         if live is None:
-            return f"Create {where}"
+            return (
+                f"Run {where} once as a test, and delete it" if self.is_test else f"Create {where}"
+            )
         if not changes:
             if self._is_client_side:  # It can have more fields, which no one has applied.
                 return f"Applying the manifest does not change {where}"
             return f"{where} already matches its manifest"
         taking = ", taking ownership of fields from other managers" if self.takes_ownership else ""
         return f"Apply {where}: {name_fields(changes)}{taking}"
+
+
+@lru_cache(64)
+def _test_container(text: str) -> str | None:
+    """Return the name of the first container, if a manifest is that of a test."""
+    with suppress(RejectedError):  # Planning reports the error.
+        if is_test(pod := read_manifest(text)[0]):
+            return next((str(c.get("name")) for c in listed(part(pod, "spec"), "containers")), "")
+    return None
 
 
 def _without_nulls(value: Any) -> Any:

@@ -21,7 +21,7 @@ from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Operation, register
-from countersign.operations.model.parameters import PATCH_LIMIT, CopyReference, Flag, Parameters
+from countersign.operations.model.parameters import MANIFEST_LIMIT, CopyReference, Flag, Parameters
 from countersign.operations.model.roles import OBJECTS
 from countersign.operations.objects.differences import differences, is_data
 from countersign.operations.objects.documents import DocumentError, document
@@ -51,7 +51,7 @@ class PatchParameters(Parameters):
     patch: Annotated[str, Flag("patch")] = Field(
         description="The patch as JSON or YAML text.",
         min_length=2,
-        max_length=PATCH_LIMIT,
+        max_length=MANIFEST_LIMIT,
         json_schema_extra=SEVERAL_LINES,
     )
     values_from: CopyReference | None = Field(

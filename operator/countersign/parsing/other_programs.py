@@ -11,7 +11,14 @@ from countersign.operations.exec import is_bare_shell
 from countersign.parsing.arguments import whole_number
 from countersign.parsing.bastion import BASTION_SSH, bastion_command
 from countersign.parsing.names import valid_name, valid_namespace
-from countersign.parsing.rejection import MAX_MESSAGE, Foreign, ParseError, RejectionClass, quote
+from countersign.parsing.rejection import (
+    MAX_MESSAGE,
+    TEST_FORM,
+    Foreign,
+    ParseError,
+    RejectionClass,
+    quote,
+)
 
 _SSH_MESSAGE = (
     "Countersign does not run commands on hosts. If you have a bastion pod "
@@ -51,6 +58,12 @@ def local_program(text: str) -> str | None:
 
 
 def not_proposable(program: str) -> ParseError:
+    if program in ("curl", "wget"):
+        return ParseError(
+            f"{quote(program)} cannot be proposed, because a request runs no programs on your "
+            f"machine. To test the repair from a pod, write: {TEST_FORM}",
+            RejectionClass.UNSUPPORTED,
+        )
     return ParseError(
         f"{quote(program)} cannot be proposed, because a request runs no shell and no programs on "
         "your machine. Run it yourself, and propose the kubectl commands without it. If the line "

@@ -66,7 +66,8 @@ def reject_prose(unquoted: Sequence[str], *, names: bool) -> None:
         plain = word.rstrip(",;:").lower()
         in_namespace = (before.lower(), plain) == ("in", "namespace")
         rejected = _FUNCTION_WORDS if names else _CONJUNCTIONS
-        if plain in rejected or in_namespace or _SENTENCE_END.fullmatch(word):
+        is_policy = word == "Never" and before in ("--image-pull-policy", "--restart")
+        if (plain in rejected and not is_policy) or in_namespace or _SENTENCE_END.fullmatch(word):
             raise ProseError(
                 f"{quote(word)} looks like prose, not part of the command. Write only the "
                 "command, and quote the word if it is a name."

@@ -16,6 +16,8 @@ APPLY = (
 """The next step for a manifest, which no command can contain. Agents have only the second way."""
 GENERATE = f"To get its manifest, run the command with --dry-run=client -o yaml. {APPLY}"
 """The next step for a command that creates an object."""
+TEST_FORM = "kubectl run smoke --rm -i --restart=Never --image=curlimages/curl -- curl -fsS URL"
+"""How to test a repair from inside the cluster."""
 SUPPORTED = "docs/reference/operations.md lists the supported commands."
 MAX_MESSAGE = 400
 _LONGEST_QUOTE = 40

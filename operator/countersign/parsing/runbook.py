@@ -13,6 +13,7 @@ from functools import lru_cache
 
 from pydantic import ValidationError
 
+from countersign.errors import RejectedError
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.wait import Wait
 from countersign.parsing import bare_action, commands, parse, shell, waits
@@ -77,6 +78,18 @@ class Action:
     @property
     def names_timeout(self) -> bool:
         return kubectl_call(self.text)[1].matters("timeout")
+
+    @property
+    def own_timeout(self) -> int | None:
+        """The seconds after which kubectl would give up on a drain or deletion, if it would."""
+        verb, arguments = kubectl_call(self.text)
+        is_awaited = arguments.matters("wait") or "wait" not in arguments.flags
+        if not verb.endswith(("delete", "drain")) or not is_awaited:
+            return None
+        try:
+            return waits.timeout_of(arguments) or None
+        except ParseError as error:
+            raise RejectedError("Unparseable", str(error)) from error
 
 
 def kubectl_call(text: str) -> tuple[str, Arguments]:

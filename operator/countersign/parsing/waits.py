@@ -48,7 +48,7 @@ def kubectl_wait(arguments: Arguments) -> Wait:
     reject_other_flags(arguments, {"for", *_WAIT_FLAGS})
     wanted, timeout, targets = (
         arguments.value("for") or "",
-        _timeout(arguments),
+        timeout_of(arguments),
         _targets(arguments),
     )
     seconds = _KUBECTL_WAIT_SECONDS if timeout is None else timeout
@@ -101,7 +101,9 @@ def rollout_status(arguments: Arguments) -> Wait:
             "kinds, add a step with kubectl wait.",
             RejectionClass.UNSUPPORTED,
         )
-    return Wait(until="rolledOut", seconds=_timeout(arguments) or _ROLLOUT_SECONDS, targets=targets)
+    return Wait(
+        until="rolledOut", seconds=timeout_of(arguments) or _ROLLOUT_SECONDS, targets=targets
+    )
 
 
 def _targets(arguments: Arguments) -> tuple[Target, ...]:
@@ -110,7 +112,8 @@ def _targets(arguments: Arguments) -> tuple[Target, ...]:
     return parse_targets(of_any_kind, arguments.positionals, arguments)
 
 
-def _timeout(arguments: Arguments) -> int | None:
+def timeout_of(arguments: Arguments) -> int | None:
+    """Return the seconds of ``--timeout``; None if a command does not have that flag."""
     text = arguments.value("timeout")
     return None if text is None else _seconds("0s" if text == "0" else text)
 

@@ -244,6 +244,8 @@ class Assessment:
         if self.request.spec.required_signatures is not None:
             own = "The request itself requires approval (spec.requiredSignatures)."
             return (Objection(own),)
+        if any(step.needs_earlier_step for step in self.plan.steps):
+            return (Objection("The API server could not validate a step."),)
         found = tuple(
             replace(objection, message=f"Policy {each.name}: {objection.message}.")
             for each in deciding

@@ -190,7 +190,7 @@ def _impact(radius: MeasuredRadius, language: Language) -> Iterator[ImpactRow]:
 
 def _undo(request: ApprovalRequest, plan: Plan) -> tuple[bool | None, Phrase | None]:
     """Return whether all changes can be undone, and a sentence; None if none needs an undo."""
-    applied = [index for index, step in enumerate(plan.steps) if step.changes]
+    applied = [index for index, step in enumerate(plan.steps) if step.stays_applied]
     if request.phase.terminal and request.progress is not None:
         applied = [step.index for step in request.changed_steps if step.state != "Undone"]
     if not any(plan.steps[index].operation.leaves_a_change for index in applied):

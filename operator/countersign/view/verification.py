@@ -29,15 +29,15 @@ def verification_section(request: ApprovalRequest, language: Language) -> Sectio
 
 
 def _timeouts(plan: Plan, verification: Verify) -> Iterator[Phrase]:
-    numbers: dict[timedelta, list[str]] = {}
+    numbers: dict[int, list[str]] = {}
     for number, step in enumerate(plan.steps, start=1):
-        numbers.setdefault(verification.timeout_of(step), []).append(str(number))
-    shortest, *longer = sorted(numbers)
-    fails = Phrase("A step fails if it neither completes nor advances for {timeout}.")
-    yield fails.of(timeout=format_duration(shortest))
-    for timeout in longer:
-        own = numbers[timeout]
+        numbers.setdefault(step.timeout_seconds or 0, []).append(str(number))
+    if numbers.pop(0, None):
+        fails = Phrase("A step fails if it neither completes nor advances for {timeout}.")
+        yield fails.of(timeout=format_duration(verification.timeout))
+    for seconds, own in sorted(numbers.items()):
+        timeout = format_duration(timedelta(seconds=seconds))
         yield Phrase(
-            "Step {numbers} gets the {timeout} of its wait.",
-            "Steps {numbers} get the {timeout} of their wait.",
-        ).of(count=len(own), numbers=", ".join(own), timeout=format_duration(timeout))
+            "Step {numbers} fails unless it completes within {timeout}.",
+            "Steps {numbers} each fail unless they complete within {timeout}.",
+        ).of(count=len(own), numbers=", ".join(own), timeout=timeout)

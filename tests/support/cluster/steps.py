@@ -14,6 +14,13 @@ FAILING_ROLLOUT = UNSCHEDULABLE.replace('{"template"', '{"progressDeadlineSecond
 effect, but could also fail the steps that must succeed."""
 
 
+def smoke(image: str, flags: str = "") -> str:
+    """A test. With kwok, example/passes exits with 0, example/fails with 22, and others run on."""
+    return (
+        f"kubectl run smoke --rm -i --restart=Never --image={image} {flags} -- curl -fsS http://web"
+    )
+
+
 def steps(*actions: str, **spec: Any) -> JsonObject:
     """The fields of a request's spec for these commands."""
     return {"steps": [{"action": each} for each in actions], **spec}

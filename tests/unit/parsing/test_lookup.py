@@ -85,7 +85,7 @@ def test_the_id_of_an_incident_is_not_part_of_the_action(text: str) -> None:
         ("kubectl debug web-0 --image=busybox", "kubectl exec POD -- COMMAND"),
         ("kubectl apply -f web.yaml", "kubectl countersign propose -f FILE"),
         ("kubectl create configmap a --from-literal=b=c", "--dry-run=client -o yaml"),
-        ("kubectl run a -it --rm --image=busybox -- sh", "kubectl exec POD -- COMMAND"),
+        ("kubectl run a -it --rm --image=busybox -- sh", "--restart=Never --image="),
         ("kubectl run a --image=busybox", "--dry-run=client -o yaml"),
         ("kubectl create cm a --dry-run=client -o yaml | kubectl apply -f -", "propose -f FILE"),
         ("kubectl get pods -o name | xargs kubectl delete", "write their names"),

@@ -40,7 +40,7 @@ def deleting_pods(deletion: Operation) -> NextStep:
 
 def continuation(request: Metadata, plan: Plan, step: PlanStep) -> NextStep:
     """Report that an applied change, such as a rollout, continues, and how to undo it."""
-    if plan.safeguards.rollback or step.held:
+    if plan.safeguards.rollback or step.held or step.is_test:
         return NextStep()  # The outcome of the request reports what stays applied.
     # With several steps, the outcome of the request names the undo.
     undo = undo_advice(request) if len(plan.steps) == 1 and undo_outlook(plan).undone else None

@@ -41,7 +41,7 @@ from countersign.lifecycle.execution.actions import (
 from countersign.lifecycle.execution.health_watch import stay_up_of
 from countersign.lifecycle.execution.journal import Journal, TakenOverError, journal_of
 from countersign.lifecycle.execution.looking import look_at_neighbors, recheck
-from countersign.lifecycle.execution.next_action import next_action
+from countersign.lifecycle.execution.next_action import finished_tests, next_action
 from countersign.lifecycle.execution.note import note_of
 from countersign.lifecycle.execution.observation import Observation
 from countersign.lifecycle.execution.recovery import recover
@@ -159,6 +159,8 @@ class Engine:
         runner = cache(partial(StepRunner, execution))
         is_resumed, is_rechecked, has_waited = journal.request.suspension is not None, False, False
         while True:
+            for test in finished_tests(journal.plan, journal.progress):
+                await runner(test).remove_test()
             action = next_action(
                 journal.plan,
                 journal.progress,

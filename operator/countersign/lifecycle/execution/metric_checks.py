@@ -11,6 +11,7 @@ from typing import TypeAlias
 from countersign.api.check_progress import CheckProgress
 from countersign.api.progress import Failure
 from countersign.errors import OUTCOME_UNKNOWN
+from countersign.lifecycle.execution.result import CHECK_FAILED
 from countersign.network.prometheus import Prometheus, Query, QueryError
 from countersign.operations.model.checks import PlannedCheck
 from countersign.operations.model.plan import VALUE_LIMIT
@@ -18,7 +19,6 @@ from countersign.schema.models import format_seconds
 from countersign.text.untrusted import clip
 from countersign.timing.clock import Clock
 
-CHECK_FAILED = "CheckFailed"
 """Reason of the condition ``Verified`` if a value was outside its threshold."""
 PATIENCE = timedelta(minutes=1)
 """How long transient errors are still retried after the end, or after a later takeover."""

@@ -62,6 +62,14 @@ def next_action(  # noqa: PLR0913 - the record, and what only this attempt knows
     return observe if observe.period or passed < len(plan.safeguards.checks) else Finish()
 
 
+def finished_tests(plan: Plan, progress: ExecutionProgress) -> list[StepRef]:
+    """The tests whose pods may still exist, although the request no longer waits for them."""
+    ended = (entry.step for entry in progress.steps if entry.has_ended or progress.failure)
+    return [
+        StepRef(at) for at in ended if plan.steps[at].is_test and at in progress.possibly_applied
+    ]
+
+
 def _next_step(plan: Plan, progress: ExecutionProgress) -> Apply | Verify | Pause | None:
     for index, step in enumerate(plan.steps):
         entry = progress.of_step(index)

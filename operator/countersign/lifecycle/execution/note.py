@@ -16,6 +16,8 @@ from countersign.operations.model.plan import Plan
 from countersign.schema.notices import MAX_ADVICE, Notice, sentence
 from countersign.text.untrusted import clip_words
 
+_UNTESTED = "The test has no result, so it is unknown whether the change works."
+
 
 def note_of(
     request: ApprovalRequest, plan: Plan, progress: ExecutionProgress, holds: Sequence[Notice]
@@ -86,7 +88,7 @@ def _state_of_changes(
         return "It is unknown which changes are applied.", True
     if not progress.in_effect:
         restored = "The change was rolled back." if is_one_step else "The changes were rolled back."
-        return restored if progress.rolled_back else result.UNCHANGED, False
+        return restored if progress.rolled_back else result.unchanged(progress), False
     if {*progress.in_effect} <= {*progress.overwritten}:
         return "The change was overwritten, or its target was deleted.", True
     if result.ends_hold(plan, progress):
@@ -106,6 +108,10 @@ def _event(plan: Plan, progress: ExecutionProgress, failure: Failure) -> str:
         return "A check before the first step failed."
     if failure.wait is not None and failure.step is not None:
         return f"A check after step {failure.step + 1} failed."
+    if failure.step is not None and plan.steps[failure.step].is_test:
+        by_result = {result.CHECK_FAILED: "The test failed.", OUTCOME_UNKNOWN: _UNTESTED}
+        if failure.reason in by_result:
+            return by_result[failure.reason]
     if len(plan.steps) > 1:
         return result.where_it_ended(plan, failure)
     by_reason = {
@@ -127,6 +133,7 @@ def _advice(
         yield from own
     elif _is_unknown(plan, progress, failure) or progress.rollback_outcome == "rollback failed":
         yield Notice.of("CheckTarget", "Check the target before you propose the change again.")
+    yield from result.order_advice(plan, progress)
     # The undo of a rollback would restore the broken revision.
     is_rollback = all(step.operation.restores_revision for step in plan.steps)
     if result.can_undo_the_rest(plan, progress) and not is_rollback:

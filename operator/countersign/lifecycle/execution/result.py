@@ -24,8 +24,10 @@ from countersign.lifecycle.execution.rollback_order import (
 from countersign.lifecycle.execution.status import STOPPED, Ending
 from countersign.operations.model.plan import VALUE_LIMIT, Plan, PlanStep
 from countersign.operations.reverse.outlook import undo_outlook
+from countersign.schema.notices import Notice, sentence
 from countersign.text.untrusted import clip, clip_before, clip_words
 
+CHECK_FAILED = "CheckFailed"
 REASONS = {
     "done": "Done",
     "degraded": "Degraded",
@@ -33,12 +35,13 @@ REASONS = {
     "superseded": "Superseded",
     "underway": "Timeout",
     "stopped": STOPPED,
+    "test-failed": CHECK_FAILED,
+    "untested": OUTCOME_UNKNOWN,
 }
 """Reasons of the condition ``Verified``, by how the verification ended."""
 COMMAND_FAILED = "CommandFailed"
 NOT_MET = "PreconditionFailed"
 """The reason if a check before the first step has failed."""
-UNCHANGED = "Nothing was changed."
 HOLD_ENDS = "The hold ends with the request, so syncs revert the fields that it held."
 NOTHING_LEFT = "Nothing is left to restore"
 _MAYBE_APPLIED = (
@@ -86,6 +89,8 @@ def outcome_message(request: ApprovalRequest, plan: Plan, progress: ExecutionPro
     if failure.reason == NOT_MET:
         return clip(f"Nothing was changed. Error: {failure.message}.", VALUE_LIMIT)
     remaining = still_to_roll_back(plan, progress)
+    if is_one_step and plan.steps[0].is_test:
+        return clip(sentence(failure.message), VALUE_LIMIT)
     if is_one_step and not (progress.rollback or remaining or progress.kept):
         return _action_failed(request, plan, progress, failure)
     state = " ".join(
@@ -96,7 +101,27 @@ def outcome_message(request: ApprovalRequest, plan: Plan, progress: ExecutionPro
         )
     )
     causes = (f"Error: {failure.message.rstrip('.')}.", *rollback_errors(plan, progress))
-    return clip_before(f"{state} {' '.join(causes)}", _undo_advice(request, plan, progress))
+    order = "".join(f" {advice.written}" for advice in order_advice(plan, progress))
+    return clip_before(f"{state} {' '.join(causes)}", order + _undo_advice(request, plan, progress))
+
+
+def unchanged(progress: ExecutionProgress) -> str:
+    """Report that no step is applied. What the command of a test has done is not known."""
+    if any(entry.removed for entry in progress.steps):
+        return "Nothing was changed, except by the test."
+    return "Nothing was changed."
+
+
+def order_advice(plan: Plan, progress: ExecutionProgress) -> Iterator[Notice]:
+    """Advise another order if a step has failed while it may have waited for a later one."""
+    failure = progress.failure
+    if failure is None or failure.step is None or progress.overwritten:
+        return
+    has_waited = failure.reason in (REASONS["underway"], REASONS["degraded"])
+    if has_waited and any(step.stays_applied for step in plan.steps[len(progress.steps) :]):
+        number = failure.step + 1
+        text = f"If step {number} needs a later step, reorder the steps or split the request."
+        yield Notice.of("Reorder", text)
 
 
 def ends_hold(plan: Plan, progress: ExecutionProgress) -> bool:
@@ -114,7 +139,15 @@ def success_message(request: ApprovalRequest, plan: Plan, progress: ExecutionPro
     start = _action_done(request, plan, progress) if is_one_step else _steps_done(plan, progress)
     checks = "All metric checks passed." if progress.checks else ""
     outages = outage_message(progress.outages) if progress.outages else ""
-    sentences = (start, outages, *deleted_pods(progress.steps), progress.observation, checks)
+    tests = {"Still applied": [at for at in progress.in_effect if plan.steps[at].is_test]}
+    sentences = (
+        start,
+        outages,
+        *_listed(tests),
+        *deleted_pods(progress.steps),
+        progress.observation,
+        checks,
+    )
     return " ".join(filter(None, sentences))
 
 
@@ -165,7 +198,7 @@ def suspended_message(progress: ExecutionProgress, index: int, reason: str) -> s
     """What is applied, that the step with this index waits, and the ``reason`` of the policy."""
     unknown = [entry.step for entry in progress.steps if entry.changed is None]
     groups = {"Applied": progress.in_effect, "Unknown whether applied": unknown}
-    state = " ".join(_listed(groups)) or "Nothing was changed."
+    state = " ".join(_listed(groups)) or unchanged(progress)
     return f"{state} Waiting before step {index + 1}. {reason}"
 
 
@@ -183,7 +216,7 @@ def _title(plan: Plan, ref: StepRef) -> str:
 def _action_done(request: ApprovalRequest, plan: Plan, progress: ExecutionProgress) -> str:
     is_verified = request.verification.enabled
     outcome = "applied, not verified" if is_verified and _unverified(plan, progress) else "done"
-    text = outcome if progress.in_effect else "nothing to change"
+    text = outcome if progress.steps[0].changed else "nothing to change"
     if retries := len(request.status.attempts):
         text += f", succeeded after {retries} {'retry' if retries == 1 else 'retries'}"
     text = "; ".join(filter(None, (text, progress.steps[0].message)))
@@ -218,7 +251,7 @@ def _action_failed(
 
 
 def _steps_done(plan: Plan, progress: ExecutionProgress) -> str:
-    if not progress.in_effect:
+    if not any(entry.changed for entry in progress.steps):
         return "No step had anything to change."
     unverified = _listed({"Applied, not verified": _unverified(plan, progress)})
     entries = (progress.of_step(index) for index in _unverified(plan, progress))
@@ -253,7 +286,7 @@ def step_states(plan: Plan, progress: ExecutionProgress) -> Iterator[str]:
         "Overwritten": [index for index in left if index in progress.overwritten],
         "Unknown whether applied": sorted(unknown),
     }
-    yield from list(_listed(groups)) or [UNCHANGED]
+    yield from list(_listed(groups)) or [unchanged(progress)]
     ran = {entry.step for entry in progress.steps if not entry.has_done_nothing}
     not_run = [index for index in range(len(plan.steps)) if index not in ran]
     yield from _listed({"Not run": not_run})

@@ -9,6 +9,8 @@ from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from typing import Any
 
+import structlog
+
 from countersign.api.approval_request_spec import DEFAULT_TIMEOUT, Retry
 from countersign.api.phase import Phase
 from countersign.api.progress import Failure, Reversal, StepProgress
@@ -36,6 +38,8 @@ from countersign.lifecycle.execution.status import STOPPED, retry_delay, unknown
 from countersign.lifecycle.execution.stuck_pods import replace_stuck_pods
 from countersign.lifecycle.execution.traces import Traces
 from countersign.lifecycle.planning.reversal import OverwrittenError, plan_restart, plan_rollback
+from countersign.operations.bases import pod_test
+from countersign.operations.bases.stamp import path_of
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.outcome import Outcome, Progress
 from countersign.operations.model.plan import VALUE_LIMIT, PlanStep
@@ -46,6 +50,7 @@ from countersign.text.untrusted import clip, clip_before, clip_words
 from countersign.timing.clock import Clock
 from countersign.timing.stopping import Stop, StoppedError, unless_stopped
 
+log = structlog.get_logger()
 _NO_ROLLBACK = (STOPPED, OUTCOME_UNKNOWN)
 """A user who cancels wants nothing more to happen. A command of unknown outcome may still run."""
 _INTERRUPTED = "the operator was stopped while it ran"
@@ -182,6 +187,20 @@ class StepRunner:
             stopped = (await self._verifier(step).stop(self._stop.reason)).message
         self._execution.error = RejectedError(STOPPED, stopped)
         return await self._fail(STOPPED, stopped)
+
+    async def remove_test(self) -> None:
+        """Record the result of a test, and then delete its pod. An error leaves it applied."""
+        journal, step = self._journal, self._planned
+        await journal.checkpoint(
+            result.verifying_message(journal.plan, self._ref, "deleting its pod")
+        )
+        try:
+            path = await path_of(self._api, step.target)
+            await pod_test.remove(self._api, path, journal.context(self._ref))
+        except ApiError as error:
+            log.warning("failed to delete the pod of a test", error=str(error))
+        else:
+            self._note(removed=True)
 
     # --- Applying -----------------------------------------------------------------------------
 
@@ -358,6 +377,8 @@ class StepRunner:
             self._note(changed=changed or (None if reason == OUTCOME_UNKNOWN else changed))
             if not self._ref.is_rollback and (changed or not self._planned.changes):
                 await self._traces.record_steps_after(self._ref.index)
+        if self._operation.is_test and reason != STOPPED:
+            reason = OUTCOME_UNKNOWN  # The error is about its pod, and not about the repair.
         self._record_failure(reason, message)
 
     def _fail_unknown(self, why: str) -> None:
@@ -378,6 +399,9 @@ class StepRunner:
             self._note(state="Failed", message=message)
         if not self._ref.is_rollback:
             roll_back = roll_back and reason not in _NO_ROLLBACK
+            if self._operation.is_test and reason == OUTCOME_UNKNOWN:
+                # Otherwise a test that cannot start would avoid a rollback that a policy requires.
+                roll_back = bool(self._journal.plan.safeguards.rollback_required)
             self._journal.fail(
                 Failure(
                     reason=reason,
@@ -403,11 +427,12 @@ class StepRunner:
 
     @property
     def _needs_verification(self) -> bool:
-        """A command has its exit status instead."""
+        """A command has its exit status instead. That of a test is always awaited."""
         journal = self._journal
         if self._ref.is_rollback and not is_verified(journal.plan, journal.progress, self._ref):
             return False
-        return journal.request.verification.enabled and self._operation.repeatable
+        is_enabled = journal.request.verification.enabled or self._operation.is_test
+        return is_enabled and self._operation.repeatable
 
     @property
     def _operation(self) -> Operation:

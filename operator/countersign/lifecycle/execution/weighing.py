@@ -17,8 +17,8 @@ from countersign.evidence.keeping import Keeping
 from countersign.evidence.pod_state import STEADY
 from countersign.evidence.waits import awaited_workloads
 from countersign.lifecycle.execution.health_watch import INTERVAL, new_evidence, period_of, poll
-from countersign.lifecycle.execution.metric_checks import CHECK_FAILED, PATIENCE, Measuring
-from countersign.lifecycle.execution.result import REASONS
+from countersign.lifecycle.execution.metric_checks import PATIENCE, Measuring
+from countersign.lifecycle.execution.result import CHECK_FAILED, REASONS
 from countersign.lifecycle.execution.step import Execution
 from countersign.network.prometheus import Prometheus
 from countersign.timing.stopping import StoppedError, unless_stopped
@@ -29,8 +29,8 @@ _MESSAGE = "A failure has occurred. Checking whether the change has helped befor
 async def weigh(execution: Execution, prometheus: Prometheus | None) -> None:
     """Record the workloads that have improved, and the steps that stay for them.
 
-    Nothing stays after a cancellation, a failed metric check, or a failed wait for another object.
-    Raises ``TakenOverError``.
+    Nothing stays after a cancellation, a failed test or metric check, or a failed wait for another
+    object. Raises ``TakenOverError``.
     """
     journal, stop = execution.journal, execution.stop
     failure, improved = journal.progress.failure, tuple[Improvement, ...]()

@@ -30,7 +30,8 @@ def verified_after(
     """For each step, the index of the last step that it waits for; None if there is none.
 
     The steps on a workload in ``repaired`` wait for all later ones that change it. Each range in
-    ``manifests`` has the steps of one apply, all of which are written before any is verified.
+    ``manifests`` has the steps of one apply, all of which are written before any is verified. No
+    step waits beyond a test, which has to find it complete.
     """
     last: list[int | None] = [None] * len(drafts)
     for index in reversed(range(len(drafts))):
@@ -39,9 +40,10 @@ def verified_after(
         # Kubernetes accepts no custom resource until its definition is established.
         is_definition = step[1].target.kind == "CustomResourceDefinition"
         manifest = next((own for own in manifests if index in own and not is_definition), ())
+        tests = (at for at in range(index, len(drafts)) if drafts[at][0].is_test)
         awaited = (
             last[at] or at
-            for at, later in enumerate(drafts[index + 1 :], index + 1)
+            for at, later in enumerate(drafts[index + 1 : next(tests, None)], index + 1)
             if at in manifest
             or _waits(step, later)
             or (is_repair and _is_part_of_repair(step, later))

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from countersign.cluster.metadata import Workload
 from countersign.cluster.pods import Pod
+from countersign.errors import RejectedError
 from countersign.evidence.pod_state import exits
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.operations.bases.patch_operation import DRY_RUN
@@ -14,6 +15,7 @@ from countersign.operations.delete_resource import signs_version
 from countersign.operations.model.change import starts_rollout
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.target import FUTURE_UID
+from countersign.parsing.rejection import TEST_FORM
 from countersign.schema.models import format_time
 from countersign.schema.notices import Notice
 
@@ -23,7 +25,8 @@ _ONE_WAY = ("immutable", "spec.activeDeadlineSeconds", "spec.resources.requests.
 
 def changing(earlier: Sequence[Drafted], draft: Draft) -> list[Draft]:
     """The earlier steps that change the target of a step."""
-    return [other for _, other in earlier if other.changes and other.target.key == draft.target.key]
+    lasting = (other for operation, other in earlier if other.changes and not operation.is_test)
+    return [other for other in lasting if other.target.key == draft.target.key]
 
 
 def check_operation(earlier: Sequence[Drafted], operation: Operation) -> None:
@@ -57,7 +60,9 @@ def check_draft(earlier: Sequence[Drafted], operation: Operation, draft: Draft) 
     is_broken = not pod.is_ready or bool(exits(pod))
     is_stuck = pod.workload is not None and pod.workload.kind == "StatefulSet" and is_broken
     if pod.workload in replaced and not (is_stuck and operation.is_deletion):
-        raise unplannable("an earlier step replaces or removes the pod")
+        error = unplannable("an earlier step replaces or removes the pod")
+        advice = f" To test the repair from a pod, write: {TEST_FORM}" if operation.argv else ""
+        raise RejectedError(error.reason, f"{error}{advice}")
 
 
 def why_not_validated(earlier: Sequence[Drafted], draft: Draft) -> str | None:

@@ -5,13 +5,21 @@ from __future__ import annotations
 from countersign.evidence.changed_workloads import existing_workloads, observes_consumers
 from countersign.evidence.net_change import is_terminating
 from countersign.lifecycle.planning.plan_builder import PlanBuilder
-from countersign.operations.model.plan import BASELINE_FORMAT, WAITS_FORMAT, Plan, plan_digest
+from countersign.operations.model.plan import (
+    BASELINE_FORMAT,
+    TESTS_FORMAT,
+    WAITS_FORMAT,
+    Plan,
+    plan_digest,
+)
 from countersign.operations.reverse.dependencies import referring_steps
 
 
-def with_format(plan: Plan, builder: PlanBuilder) -> Plan:
+def with_format(plan: Plan, builder: PlanBuilder, *, needs_format_6: bool) -> Plan:
     """Return the plan in the oldest format that it can have, with the digest of that format."""
-    if not plan.is_sequence or (later_format := _later_format(plan, builder)) is None:
+    if not plan.is_sequence:
+        return plan
+    if (later_format := TESTS_FORMAT if needs_format_6 else _later_format(plan, builder)) is None:
         return plan
     steps = tuple(step.model_copy(update={"format": later_format}) for step in plan.steps)
     digest = plan_digest(steps, plan.revision, plan.safeguards)

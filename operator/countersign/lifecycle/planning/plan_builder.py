@@ -40,6 +40,7 @@ from countersign.text.untrusted import clip
 
 _MAX_STEPS = MAX_STEPS - 1
 """The stored plan also has the guard against older operators."""
+_SPLIT = "If an earlier step makes this change possible, propose it in a separate request."
 
 
 @dataclass(frozen=True)
@@ -56,6 +57,7 @@ class _DraftedStep:
     undone_operation: str | None = None
     combined: Draft | None = None
     not_validated: str | None = None
+    needs_earlier_step: bool = False
 
     @property
     def draft(self) -> Draft:
@@ -96,10 +98,10 @@ class PlanBuilder:
     ) -> None:
         """Dry-run an operation on one object. Raises ``RejectedError``, ``ApiError``."""
         if self._simulation is None:
-            draft, not_validated = await self._dry_run(request, operation)
+            draft, assumed = await self._dry_run(request, operation)
             rollback = await self._rollbacks.plan((), operation, draft, None)
             self._steps.append(
-                _DraftedStep(operation, rollback, undone_operation, None, not_validated)
+                _DraftedStep(operation, rollback, undone_operation, None, assumed, bool(assumed))
             )
             return
         if len(self._steps) == _MAX_STEPS:
@@ -111,7 +113,7 @@ class PlanBuilder:
         old = next(deleted, None) if operation.writes_fields and not operation.manifest else None
         if old is not None:
             self._simulation.keep_terminating(await path_of(self._api, old.target))
-        draft, not_validated = await self._dry_run(request, operation)
+        draft, assumed = await self._dry_run(request, operation)
         if old is not None and draft.target.uid == old.target.uid:
             draft = replace(draft, undo=None)
         check_draft(earlier, operation, draft)
@@ -121,13 +123,15 @@ class PlanBuilder:
             combined = replace(draft, live=present, changes=_from_the_start(same, draft))
         if same:  # The state of the target is reported once, by the first step.
             draft = replace(draft, state=None)
-        not_validated = not_validated or why_not_validated(earlier, draft)
+        not_validated = assumed or why_not_validated(earlier, draft)
         rollback = await self._rollbacks.plan(
             earlier, operation, draft, _workload(operation, draft)
         )
-        self._simulation.next_step()
+        self._simulation.next_step(is_lasting=not operation.is_test)
         self._steps.append(
-            _DraftedStep(operation, rollback, undone_operation, combined, not_validated)
+            _DraftedStep(
+                operation, rollback, undone_operation, combined, not_validated, bool(assumed)
+            )
         )
 
     def verify_together(self, first: int) -> None:
@@ -137,15 +141,18 @@ class PlanBuilder:
     async def _dry_run(
         self, request: ApprovalRequest, operation: Operation
     ) -> tuple[Draft, str | None]:
-        """The draft, and why the API server could not validate it."""
-        self._anticipating.assumed.clear()
-        draft = await dry_run(request, operation, self.view)
+        """Return the draft, and why the API server could not validate it."""
+        earlier = self.drafts
+        self._anticipating.earlier, self._anticipating.assumed = earlier, None
+        try:
+            draft = await dry_run(request, operation, self.view)
+        except RejectedError as error:
+            if error.reason != "DryRunBlocked" or not earlier:
+                raise
+            raise RejectedError(error.reason, f"{str(error).rstrip('.')}. {_SPLIT}") from error
         if request.spec.undoes is not None:
             draft = replace(draft, is_reverse=True)
-        if draft.live is None:
-            self._anticipating.created.add(operation.one)
-        assumed = self._anticipating.assumed
-        return draft, f"an earlier step creates {assumed[0].described}" if assumed else None
+        return draft, self._anticipating.assumed
 
     @property
     def combined(self) -> list[Drafted]:
@@ -212,6 +219,7 @@ class PlanBuilder:
                 "verified_after": awaited,
                 "workload": _workload(operation, draft),
                 "dangers": step.dangers(assessor),
+                "needs_earlier_step": step.needs_earlier_step or None,
             }
             if self._simulation is not None:
                 fields |= {

@@ -133,9 +133,10 @@ class Planner:
         )
         async with self._measurements:
             plan = await with_affected(with_notices(plan, notices), api, builder, impact, rollbacks)
-        if plan.replaces_stuck_pods and not is_sequence:  # Only steps can have format 5.
+        needs_format_6 = bool(waits.own_timeouts) or any(step.is_test for step in steps)
+        if (plan.replaces_stuck_pods or needs_format_6) and not is_sequence:  # Formats 5 and 6.
             return await self.plan(request, wanted, revision, now, safeguards, is_sequence=True)
-        return _of_limited_size(with_format(plan, builder)), risk
+        return _of_limited_size(with_format(plan, builder, needs_format_6=needs_format_6)), risk
 
     def _rollbacks(self, request: ApprovalRequest, safeguards: Safeguards) -> RollbackPlanner:
         is_verified = request.spec.verify.under(safeguards).enabled
@@ -216,6 +217,7 @@ class Planner:
     ) -> None:
         """``wanted`` has the operations among the actions."""
         for action in parse_actions(request):
+            first = len(builder.drafts)
             with in_action(request, action.entry + 1):
                 if isinstance(action.meaning, ReadOnly):
                     waits.notes.append(action.meaning.note)
@@ -225,6 +227,8 @@ class Planner:
                     waits.notes += await self._draft_existing(request, next(wanted), builder)
                 else:
                     await self._draft(request, next(wanted), builder)
+                if seconds := action.own_timeout:
+                    waits.own_timeouts |= dict.fromkeys(range(first, len(builder.drafts)), seconds)
         if not builder.drafts:
             message = "None of the objects to delete exists, so there is nothing to approve."
             raise RejectedError("TargetNotFound", message)

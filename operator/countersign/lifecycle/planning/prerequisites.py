@@ -1,26 +1,32 @@
-"""Dry runs of objects that the API server accepts only once an earlier step has created another."""
+"""Plans a step that the API server rejects now, but may accept once the earlier steps have run."""
 
 from __future__ import annotations
 
-from collections.abc import Awaitable
+import re
+from collections.abc import Sequence
+from contextlib import suppress
+from http import HTTPStatus
 from typing import Any
 
-from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.errors import ApiError
-from countersign.operations.bases.manifest import prerequisite_of
-from countersign.operations.model.target import Target
+from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
+from countersign.errors import ApiError, is_denial, is_transient
+from countersign.lifecycle.planning.dependencies import Drafted
+from countersign.operations.bases.simulation import patched
+from countersign.operations.model.operation import Draft
+from countersign.operations.objects.differences import compare, differences
+from countersign.operations.reverse.dependencies import names_object
 
 
 class Anticipating:
-    """An ``Api`` for planning. A dry run that lacks only an object in ``created`` returns its body.
+    """An ``Api`` for planning. If ``earlier`` steps explain an error, it returns what was sent.
 
-    ``assumed`` lists that object, until the caller clears it. The step is then not validated.
+    ``assumed`` then has the reason why the step is not validated.
     """
 
     def __init__(self, api: Api) -> None:
         self._api = api
-        self.created: set[Target] = set()
-        self.assumed: list[Target] = []
+        self.earlier: Sequence[Drafted] = ()
+        self.assumed: str | None = None
 
     def __getattr__(self, name: str) -> Any:
         """All other methods are those of the API."""
@@ -29,20 +35,64 @@ class Anticipating:
     async def create(
         self, path: ObjectPath, body: JsonObject, *, dry_run: bool = False
     ) -> JsonObject:
-        return await self._unless_missing(self._api.create(path, body, dry_run=dry_run), body)
+        try:
+            return await self._api.create(path, body, dry_run=dry_run)
+        except ApiError as error:
+            return self._assume(error, path, body)
 
     async def patch(
         self, path: ObjectPath, body: JsonObject | list[JsonObject], **options: Any
     ) -> JsonObject:
-        answer = self._api.patch(path, body, **options)
-        return await (self._unless_missing(answer, body) if isinstance(body, dict) else answer)
-
-    async def _unless_missing(self, answer: Awaitable[JsonObject], body: JsonObject) -> JsonObject:
         try:
-            return await answer
+            return await self._api.patch(path, body, **options)
         except ApiError as error:
-            needed = prerequisite_of(body, error)
-            if needed is None or needed not in self.created:
+            if isinstance(body, list) or path.subresource or not self._may_explain(error):
                 raise
-            self.assumed.append(needed)
-            return body
+            with suppress(ApiError):  # An apply can create the object.
+                live = await self._api.get(path)
+                body = patched(live, body, options.get("form", PatchType.STRATEGIC))
+            return self._assume(error, path, body)
+
+    def _may_explain(self, error: ApiError) -> bool:
+        return bool(self.earlier) and not (is_transient(error) or is_denial(error))
+
+    def _assume(self, error: ApiError, path: ObjectPath, submitted: JsonObject) -> JsonObject:
+        """Return the submitted object if an earlier step removes the error's cause, or raise it."""
+        for operation, draft in self.earlier if self._may_explain(error) else ():
+            name = draft.target.described
+            if operation.is_deletion and _conflicts(error, submitted, draft):
+                self.assumed = f"an earlier step deletes {name}"
+            elif not operation.is_deletion and _depends_on(error, submitted, path, draft):
+                verb = "changes" if draft.live else "creates"
+                self.assumed = f"an earlier step {verb} {name}"
+            else:
+                continue
+            return submitted
+        raise error
+
+
+def _conflicts(error: ApiError, submitted: JsonObject, deleted: Draft) -> bool:
+    """Whether the error is about a field whose value a deleted object has too, like a node port."""
+    if "already" not in str(error) or submitted.get("kind") != deleted.target.kind:
+        return False
+    words = set(re.findall(r"[\w.:-]*\w", str(error)))
+    own, taken = (
+        {(leaf.path[-1], str(leaf.after)) for leaf in compare({}, live or {})}
+        for live in (submitted, deleted.live)
+    )
+    return any(field in str(error) and value in words for field, value in own & taken)
+
+
+def _depends_on(error: ApiError, submitted: JsonObject, path: ObjectPath, changed: Draft) -> bool:
+    """Whether the error is about a changed object that the submitted one refers to.
+
+    An object that is invalid in itself stays so, whatever happens to others.
+    """
+    target = changed.target
+    return (
+        error.code in (HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND)
+        and bool(changed.changes)
+        and target.namespace in (None, path.namespace)
+        and target.kind.lower() in str(error).lower()
+        and names_object(differences({}, submitted), target)
+    )

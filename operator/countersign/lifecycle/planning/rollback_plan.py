@@ -63,6 +63,12 @@ class RollbackPlanner:
         planned = StepRollback(draft)
         if not draft.changes:
             return planned
+        if operation.is_test:  # It deletes its pod itself, so there is nothing to undo.
+            try:
+                await _check_may_delete(self._api, await path_of(self._api, draft.target))
+            except ApiError as error:
+                raise explained(self.request, operation, error) from error
+            return StepRollback(replace(draft, undo=None))
         if draft.target.uid in _NEW:
             await self._plan_deletion(planned, earlier)
             return planned

@@ -56,6 +56,8 @@ class WaitPlanner:
         self._named_timeouts: list[tuple[int, Wait]] = []
         self._covered = 0
         """The seconds of the waits that only confirm a verification. They count toward no limit."""
+        self.own_timeouts: dict[int, int] = {}
+        """The seconds that the command of a step allows it, by the index of the step."""
         self.notes: list[str] = []
         self.warnings: list[str] = []
 
@@ -88,7 +90,8 @@ class WaitPlanner:
                 update={
                     "waits_before": None if index else before or None,
                     "waits": after[index] or None,
-                    "timeout_seconds": self._longer_timeout(index, step),
+                    "timeout_seconds": self.own_timeouts.get(index)
+                    or self._longer_timeout(index, step),
                 }
             )
             for index, step in enumerate(steps)

@@ -220,7 +220,7 @@ class DryRunOperation(Operation):
             changes=changes,
             undo=undo,
             summary=clip_before(self.summary(live, changes), pods),
-            expects_undo=True,
+            expects_undo=not self.is_test,
             live=live,
             after=after,
         )

@@ -14,7 +14,7 @@ from pydantic import ValidationError
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import built_in
 from countersign.cluster.objects import part
-from countersign.errors import ApiError, RejectedError
+from countersign.errors import RejectedError
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.plan import MAX_STEPS
 from countersign.operations.model.target import KIND_PATTERN, Target
@@ -25,6 +25,8 @@ from countersign.schema.models import is_our_group, is_our_key
 from countersign.schema.resources import GROUP
 from countersign.text.untrusted import clip
 
+TEST = f"{GROUP}/test"
+"""The annotation that makes a pod a test. Releases up to 0.5.0 reject it."""
 _IGNORED = (*SET_BY_SERVER, "deletionGracePeriodSeconds", "deletionTimestamp", "selfLink")
 _LONGEST = 64
 
@@ -39,7 +41,11 @@ def read_manifest(text: str) -> tuple[JsonObject, ...]:
         raise _rejected("The manifest has no object. Write at least one.")
     if len(found) > MAX_STEPS:
         raise _rejected(f"The manifest has more than {MAX_STEPS} objects. Use several requests.")
-    return tuple(_cleaned(each) for each in found)
+    objects = tuple(_cleaned(each) for each in found)
+    for test in filter(is_test, objects):
+        if len(objects) > 1 or part(test, "spec").get("restartPolicy") != "Never":
+            raise _rejected("A test requires restartPolicy Never, and a manifest of its own.")
+    return objects
 
 
 def _expanded(document: Any) -> list[Any]:
@@ -79,19 +85,10 @@ def target_of(manifest: JsonObject) -> Target:
         raise _rejected(f"The {field} of {what} in the manifest is not valid.") from error
 
 
-def prerequisite_of(manifest: JsonObject, error: ApiError) -> Target | None:
-    """The object without which the API server has rejected a manifest, if that is the error."""
-    kind, role = manifest.get("kind"), part(manifest, "roleRef")
-    if kind == "RoleBinding" and role.get("kind") in ("Role", "ClusterRole"):
-        needed, name = role["kind"], role.get("name")
-    elif kind == "Pod":
-        needed, name = "ServiceAccount", part(manifest, "spec").get("serviceAccountName")
-    else:
-        return None
-    if not isinstance(name, str) or f'"{name}" not found' not in str(error):
-        return None
-    target = Target.model_construct(kind=needed, name=name)
-    return target.in_namespace(part(manifest, "metadata").get("namespace", ""))
+def is_test(manifest: JsonObject) -> bool:
+    """Whether an object is a pod that runs once, and whose exit code is the result of its step."""
+    mark = part(manifest, "metadata", "annotations").get(TEST)
+    return (manifest["apiVersion"], manifest["kind"], mark) == ("v1", "Pod", "true")
 
 
 def _cleaned(manifest: Any) -> JsonObject:
@@ -126,7 +123,7 @@ def _cleaned(manifest: Any) -> JsonObject:
             )
     _reject_secret(manifest, what)
     cleaned = {key: value for key, value in manifest.items() if key != "status"}
-    cleaned["metadata"] = _cleaned_metadata(metadata, what)
+    cleaned["metadata"] = _cleaned_metadata(metadata, what, may_be_test=is_test(manifest))
     return cleaned
 
 
@@ -149,7 +146,7 @@ def _reject_secret(manifest: JsonObject, what: str) -> None:
         )
 
 
-def _cleaned_metadata(metadata: JsonObject, what: str) -> JsonObject:
+def _cleaned_metadata(metadata: JsonObject, what: str, *, may_be_test: bool) -> JsonObject:
     kept = {key: value for key, value in metadata.items() if key not in _IGNORED}
     for field in ("labels", "annotations"):
         if kept.get(field) is None:
@@ -159,7 +156,7 @@ def _cleaned_metadata(metadata: JsonObject, what: str) -> JsonObject:
             raise _rejected(f"metadata.{field} of {what} is not a mapping. Write {{key: value}}.")
         kept[field] = {key: value for key, value in kept[field].items() if key != STAMP}
         for key in kept[field]:
-            if is_our_key(key):
+            if is_our_key(key) and not (may_be_test and (field, key) == ("annotations", TEST)):
                 message = (
                     f"{what} has {clip(key, _LONGEST)}: keys of {GROUP} are reserved for "
                     "Countersign."

@@ -72,8 +72,9 @@ class Simulation:
         self._without_defaults: set[ObjectPath] = set()
         """Objects that are deleted and created again, for which no dry run returns a result."""
 
-    def next_step(self) -> None:
-        self._earlier |= self._current
+    def next_step(self, *, is_lasting: bool = True) -> None:
+        """End a step. Later steps see its changes only if it ``is_lasting``."""
+        self._earlier |= self._current if is_lasting else {}
         self._current = {}
         if self._terminating is not None:
             path, self._terminating = self._terminating, None
@@ -177,12 +178,12 @@ class Simulation:
         elif form is PatchType.APPLY:
             # Only the API server knows which fields an apply removes, and which ones conflict.
             applied = await self._api.patch(path, body, form=form, dry_run=True, force=force)
-            merged = _patched(carried_over(present, before, applied), body, form)
+            merged = patched(carried_over(present, before, applied), body, form)
             operations = _replacing(present, merged)
         else:
             if form is PatchType.STRATEGIC and not _is_built_in(before):
                 await self._check_can_patch(path, form)
-            operations = _replacing(present, _patched(before, body, form))
+            operations = _replacing(present, patched(before, body, form))
         result = await self._api.patch(path, operations, form=PatchType.JSON, dry_run=True)
         return _as_successor(before, result)
 
@@ -192,7 +193,7 @@ class Simulation:
         if isinstance(body, list) or form is PatchType.APPLY:
             raise unplannable("an earlier step creates the object")
         await self._check_can_patch(path, form)
-        wanted = _patched(before, body, form)
+        wanted = patched(before, body, form)
         metadata = {k: v for k, v in wanted["metadata"].items() if k not in SET_BY_SERVER}
         spec = part(wanted, "spec") if wanted.get("kind") == "Service" else {}
         # The address from a dry run is a placeholder, which the API server does not accept.
@@ -325,7 +326,8 @@ def _is_built_in(live: JsonObject) -> bool:
     return built_in(str(live.get("kind")), live.get("apiVersion")) is not None
 
 
-def _patched(live: JsonObject, patch: JsonObject, form: PatchType) -> JsonObject:
+def patched(live: JsonObject, patch: JsonObject, form: PatchType) -> JsonObject:
+    """Apply a patch without the API server. Raises ``RejectedError``."""
     if form is PatchType.MERGE or (form is PatchType.APPLY and not _is_built_in(live)):
         merged: JsonObject = merge_patched(live, patch)
         return merged

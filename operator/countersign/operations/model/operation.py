@@ -101,6 +101,16 @@ class Operation(Definition, ABC):
         return ""
 
     @property
+    def test_container(self) -> str | None:
+        """For a test: the container whose exit code is the result. Otherwise None."""
+        return None
+
+    @property
+    def is_test(self) -> bool:
+        """Whether it runs a pod once, waits for its exit code, and deletes it."""
+        return self.test_container is not None
+
+    @property
     def takes_ownership(self) -> bool:
         """Whether it takes fields from their managers instead of failing with a conflict."""
         return False

@@ -89,6 +89,7 @@ class Progress:
     ``unverified``: the change is applied, and the target cannot show whether it has taken effect.
     ``reverted``: an old value is back. ``superseded``: another change has overtaken it.
     ``stopped``: no one waits for it any more.
+    ``test-failed``: a test has run and failed. ``untested``: it has ended without a result.
     ``held``: something else holds it up, such as a disruption budget.
     ``continues``: Kubernetes keeps trying, although the change is ``degraded``.
     ``overwritten``: the target is gone, or no longer has a planned value.
@@ -97,8 +98,9 @@ class Progress:
     """
 
     state: Literal[
-        "done", "unverified", "underway", "degraded", "reverted", "superseded", "stopped"
-    ]
+        "done", "unverified", "underway", "degraded", "reverted", "superseded", "stopped",
+        "test-failed", "untested",
+    ]  # fmt: skip
     message: str
     output: str = ""
     held: bool = False

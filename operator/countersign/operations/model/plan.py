@@ -39,9 +39,11 @@ WAITS_FORMAT = 4
 """Like format 3, for plans that 0.3.0 would execute differently from what their approvers saw."""
 BASELINE_FORMAT = 5
 """Like format 4, for plans that 0.4.0 would execute differently from what their approvers saw."""
+TESTS_FORMAT = 6
+"""Like format 5, for plans with a test, or with the ``--timeout`` of a drain or deletion."""
 SEVERAL_OPERATIONS = "Steps"
 """The type of a plan of these formats that has several steps."""
-_SEQUENCES = (STEPS_FORMAT, WAITS_FORMAT, BASELINE_FORMAT)
+_SEQUENCES = (STEPS_FORMAT, WAITS_FORMAT, BASELINE_FORMAT, TESTS_FORMAT)
 _WITH_DIGESTS = (FORMAT, *_SEQUENCES)
 _NO_UNDO = "; this cannot be undone"
 MAX_STEPS = 32
@@ -202,9 +204,14 @@ class PlanStep(Model):
     )
     timeout_seconds: int | None = Field(
         default=None,
-        description="How long the step is verified, if a wait for it names a longer time than "
-        "spec.verify.timeout.",
+        description="The --timeout of its drain or deletion, or of a wait for it that is longer "
+        "than spec.verify.timeout. The step fails if it is not complete by then.",
         ge=1,
+    )
+    needs_earlier_step: bool | None = Field(
+        default=None,
+        description="True if the API server rejected the dry run for a reason that an earlier step "
+        "may remove. Such a plan is never approved automatically. Not part of the digest.",
     )
 
     @classmethod
@@ -268,6 +275,15 @@ class PlanStep(Model):
     @property
     def is_deletion(self) -> bool:
         return self.operation.is_deletion
+
+    @property
+    def is_test(self) -> bool:
+        return self.operation.is_test
+
+    @property
+    def stays_applied(self) -> bool:
+        """Whether it changes something that is still there afterward, unlike the pod of a test."""
+        return bool(self.changes) and not self.is_test
 
     @property
     def planned(self) -> PlannedChange:
@@ -514,7 +530,7 @@ class Plan(Model):
     @property
     def may_keep_changes(self) -> bool:
         """Whether its approvers saw that the rollback spares a change that has helped."""
-        return self.steps[0].format == BASELINE_FORMAT and self.has_rollback
+        return (self.steps[0].format or 0) >= BASELINE_FORMAT and self.has_rollback
 
     @property
     def replaces_stuck_pods(self) -> bool:

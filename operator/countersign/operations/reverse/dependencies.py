@@ -103,18 +103,30 @@ def _refers(other: PlanStep, step: PlanStep) -> bool:
         return is_created(step) and other.target.namespace == target.name
     if target.namespace and other.target.namespace not in (None, target.namespace):
         return False
-    # Only these can be part of a reference, and a plan can have thousands of others.
-    values = {
-        keys_of(change.field): change.after
-        for change in other.in_full
-        if change.after == target.name or change.field.endswith((".kind", ".key"))
-    }
+    values = _possible_references(other.in_full, target)
     keys = {values[path] for path in values if _is_key_of(target, path)}
     return (
         any(change.field == MORE_CHANGES for change in other.in_full[-1:])
-        or any(_names(target, path, values) for path in values)
+        or names_object(other.in_full, target)
         or (bool(keys) and any(keys_of(c.field)[-1] in keys for c in step.in_full if _adds_key(c)))
     )
+
+
+def names_object(changes: Iterable[Change], target: ObjectReference) -> bool:
+    """Whether the new value of any field refers to an object by its name."""
+    values = _possible_references(changes, target)
+    return any(_names(target, path, values) for path in values)
+
+
+def _possible_references(
+    changes: Iterable[Change], target: ObjectReference
+) -> dict[_Keys, str | None]:
+    """Only these values can be part of a reference, and a plan can have thousands of others."""
+    return {
+        keys_of(change.field): change.after
+        for change in changes
+        if change.after == target.name or change.field.endswith((".kind", ".key"))
+    }
 
 
 def _adds_key(change: Change) -> bool:

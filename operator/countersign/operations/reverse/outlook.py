@@ -48,7 +48,7 @@ class UndoOutlook:
 def undo_outlook(plan: Plan, applied: Collection[int] | None = None) -> UndoOutlook:
     """Return what an undo does after the ``applied`` steps have run; by default, after all."""
     indexes = range(len(plan.steps)) if applied is None else sorted(applied)
-    changing = [index for index in indexes if plan.steps[index].changes]
+    changing = [index for index in indexes if plan.steps[index].stays_applied]
     undone, needed = reversible(plan, changing), needed_steps(plan, changing)
     limits, lasting = {}, {}
     for index in changing:

@@ -54,6 +54,10 @@ class Command:
     def is_change(self) -> bool:
         return not isinstance(self.meaning, Wait | ReadOnly) and self.verb not in _CHECKS
 
+    @property
+    def is_test(self) -> bool:
+        return isinstance(self.meaning, Operation) and self.meaning.is_test
+
 
 @dataclass
 class Outline:
@@ -214,7 +218,7 @@ def _sort(command: Command, following: Sequence[Command], outline: Outline) -> N
         outline.left_out.append(LeftOut(command.lines, "Ignored", pipeline.text))
     elif is_ignored:
         raise ParseError(f'The action contains the shell operator "||". {shell.NO_ALTERNATIVES}')
-    elif is_masked and gates_a_change:
+    elif (is_masked and gates_a_change) or (pipeline.filters and command.is_test):
         raise ParseError(
             "The pipe would hide a failure of this command, but a failure stops a request. Remove "
             "the pipe. For a pipe in a container, quote it as the argument of sh -c."

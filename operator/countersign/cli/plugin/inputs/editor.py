@@ -23,6 +23,7 @@ from countersign.client.proposing.edited_objects import editable, patch_between
 from countersign.client.steps import ProposedStep
 from countersign.cluster.interface import JsonObject
 from countersign.operations.model.operation import OPERATIONS
+from countersign.operations.model.parameters import MANIFEST_LIMIT
 from countersign.operations.model.target import Target
 from countersign.parsing.arguments import Arguments, reject_other_flags
 from countersign.parsing.kinds import render_kind
@@ -33,6 +34,7 @@ if TYPE_CHECKING:
     from countersign.cli.plugin.options import ClusterOptions
 
 _HEADER = "# Your changes are proposed as a patch. Nothing changes until that is approved.\n"
+_LIMIT = f"The values that you change count in full, and can have {MANIFEST_LIMIT} characters."
 
 
 def edit(
@@ -51,6 +53,8 @@ def edit(
     if replicas is not None and "replicas" in before.get("spec", ()):
         before["spec"]["replicas"] = replicas
     patch = patch_between(before, _edited(before, drafts))
+    if len(patch["patch"]) > MANIFEST_LIMIT:
+        raise ClientError(f"The edit is too large. {_LIMIT} Change fewer or shorter values.")
     reference = {key: before[key] for key in ("apiVersion", "kind")} | {"name": target.name}
     if target.namespace and "namespace" in before["metadata"]:
         reference["namespace"] = target.namespace
@@ -64,7 +68,9 @@ def _edited(before: JsonObject, drafts: list[Path]) -> Any:
     editor = _editor()
     descriptor, name = tempfile.mkstemp(prefix="countersign-edit-", suffix=".yaml")
     with os.fdopen(descriptor, "w", encoding="utf-8") as file:
-        file.write(_HEADER + yaml.dump(before, Dumper=_Dumper, allow_unicode=True, width=10_000))
+        text = yaml.dump(before, Dumper=_Dumper, allow_unicode=True, width=10_000)
+        is_large = len(json.dumps(before, ensure_ascii=False)) > MANIFEST_LIMIT
+        file.write(_HEADER + (f"# {_LIMIT}\n" if is_large else "") + text)
     drafts.append(Path(name))
     _run(editor, name)
     edited = [own for file in read_files([name], recursive=False) for own in file.objects()]

@@ -1,0 +1,111 @@
+"""Parses ``kubectl run --rm -i``, which runs a command once, as the Apply of a test pod.
+
+kubectl has no dry run for this form, so the manifest is built here, as kubectl builds it.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable
+
+from countersign.cluster.interface import JsonObject
+from countersign.operations.apply import Apply, ApplyParameters
+from countersign.operations.bases.manifest import TEST
+from countersign.operations.exec import is_bare_shell
+from countersign.operations.model.target import Target
+from countersign.operations.objects.accumulation import (
+    InvalidPatchError,
+    merge_patched,
+    strategic_patched,
+)
+from countersign.operations.objects.documents import DocumentError, document
+from countersign.parsing.arguments import Arguments, reject_other_flags, whole_number
+from countersign.parsing.flags import BY_NAME, KubectlFlag
+from countersign.parsing.names import valid_name, valid_namespace
+from countersign.parsing.rejection import TEST_FORM, ParseError, RejectionClass, quote
+
+_OWN_FLAGS = (
+    KubectlFlag("labels", "l"),
+    *map(KubectlFlag, ("annotations", "env", "image", "image-pull-policy", "port", "restart")),
+    *map(KubectlFlag, ("override-type", "overrides")),
+    *(KubectlFlag(name, takes_value=False) for name in ("attach", "command", "privileged", "rm")),
+)
+RUN_FLAGS = {
+    flag.name: flag for flag in (*BY_NAME.values(), *_OWN_FLAGS) if flag.name != "selector"
+}
+_ACCEPTED = {"context", "kubeconfig", "namespace", *(flag.name for flag in _OWN_FLAGS)}
+_MAX_PORT = 65_535
+
+
+def is_attached(arguments: Arguments) -> bool:
+    """Whether a ``kubectl run`` is meant to wait for its command, and not only to create a pod."""
+    return any(map(arguments.matters, ("attach", "rm", "stdin", "tty")))
+
+
+def read_test(arguments: Arguments) -> Apply:
+    """Return the operation for the arguments after ``kubectl run``. Raises ``ParseError``."""
+    reject_other_flags(arguments, _ACCEPTED)
+    command = [*arguments.positionals[1:], *(arguments.after_dashes or ())]
+    if (command or arguments.is_set("tty")) and is_bare_shell(command):
+        raise ParseError(
+            f"An interactive shell cannot be approved. Specify the command to run: {TEST_FORM}",
+            RejectionClass.INTERACTIVE,
+        )
+    waits = arguments.is_set("attach" if "attach" in arguments.flags else "stdin")
+    runs_once = waits and arguments.is_set("rm") and arguments.value("restart") == "Never"
+    if not (runs_once and arguments.positionals and arguments.value("image")):
+        raise ParseError(
+            "To run a command once, kubectl run requires a name, --rm, -i, --restart=Never and "
+            f"--image: {TEST_FORM}",
+            RejectionClass.UNSUPPORTED,
+        )
+    name = valid_name(arguments.positionals[0])
+    target = Target(kind="Pod", name=name, namespace=valid_namespace(arguments.value("namespace")))
+    pod = _overridden(_pod(name, command, arguments), arguments)
+    own: JsonObject = {"name": name, "annotations": {TEST: "true"}}
+    own |= {"namespace": target.namespace} if target.namespace else {}
+    manifest = json.dumps(merge_patched(pod, {"metadata": own}), ensure_ascii=False)
+    return Apply(target=target, apply=ApplyParameters(manifest=manifest, client_side=True))
+
+
+def _pod(name: str, command: list[str], arguments: Arguments) -> JsonObject:
+    """The pod has no standard input and no terminal, because no one is attached to it."""
+    port, labels = arguments.value("port"), arguments.value("labels")
+    container = {
+        "name": name,
+        "image": arguments.value("image"),
+        "command" if arguments.is_set("command") else "args": command,
+        "env": [{"name": k, "value": v} for k, v in _pairs(arguments.flags.get("env", ()))],
+        "imagePullPolicy": arguments.value("image-pull-policy"),
+        "ports": port and [{"containerPort": whole_number(port, "--port", 1, _MAX_PORT)}],
+        "securityContext": arguments.is_set("privileged") and {"privileged": True},
+    }
+    containers = [{field: value for field, value in container.items() if value}]
+    metadata = {
+        "name": name,
+        "labels": dict(_pairs(labels.split(","))) if labels else {"run": name},
+        "annotations": dict(_pairs(arguments.flags.get("annotations", ()))),
+    }
+    spec = {"containers": containers, "restartPolicy": "Never"}
+    return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}
+
+
+def _pairs(words: Iterable[str]) -> Iterable[tuple[str, str]]:
+    for word in words:
+        key, equals, value = word.partition("=")
+        if not (key and equals):
+            raise ParseError(f"{quote(word)} is not a valid pair. Write KEY=VALUE.")
+        yield key, value
+
+
+def _overridden(pod: JsonObject, arguments: Arguments) -> JsonObject:
+    if not (text := arguments.value("overrides")):
+        return pod
+    form = arguments.value("override-type") or "merge"
+    try:
+        patch = document(text)
+        if form not in ("merge", "strategic") or not isinstance(patch, dict):
+            raise ParseError("--overrides must be a merge or strategic patch. Write one of those.")
+        return dict(merge_patched(pod, patch) if form == "merge" else strategic_patched(pod, patch))
+    except (DocumentError, InvalidPatchError) as error:
+        raise ParseError(f"--overrides cannot be read: {error}.") from error

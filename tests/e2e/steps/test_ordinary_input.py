@@ -1,0 +1,157 @@
+"""Commands and files that work with kubectl, and have the same effect in a request."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+from tests.support.cluster.plugin import People
+from tests.support.cluster.policies import apply_policy, delete_policies
+from tests.support.cluster.steps import FAILING_ROLLOUT, env_of, planned_steps, steps
+from tests.support.cluster.team import JsonObject, Team
+from tests.support.eventually import eventually
+from tests.support.objects.workloads import config_map, workload
+
+
+@pytest.fixture
+def shop(cluster, operator):
+    team = Team.new(cluster, "all")
+    yield team
+    delete_policies(team)
+    team.clean_up()
+
+
+def service(name: str, **port) -> JsonObject:
+    spec = {"type": "NodePort", "ports": [{"port": 80, **port}]}
+    return {"apiVersion": "v1", "kind": "Service", "metadata": {"name": name}, "spec": spec}
+
+
+def node_port(live: JsonObject) -> int:
+    return live["spec"]["ports"][0]["nodePort"]
+
+
+def replacing(old: str, new: JsonObject) -> JsonObject:
+    apply = {"type": "Apply", "apply": {"manifest": json.dumps(new), "clientSide": True}}
+    return {"steps": [{"action": f"kubectl delete service {old}"}, {"operation": apply}]}
+
+
+def test_a_deletion_fails_at_its_own_timeout(shop):
+    held = config_map("held")
+    held["metadata"]["finalizers"] = ["example.com/backup"]
+    shop.create(held)
+    status = shop.executed("fix", action="kubectl delete configmap held --timeout=2s")
+    assert [(s["format"], s["timeoutSeconds"]) for s in planned_steps(status)] == [(6, 2)]
+    assert "did not complete within 2 s (--timeout)" in status["message"]
+
+
+@pytest.mark.parametrize("flags", ["", "--timeout=0", "--timeout=9s --wait=false"])
+def test_a_deletion_that_kubectl_would_not_time_out_keeps_its_format(shop, flags):
+    shop.create(config_map("old"))
+    shop.propose("fix", action=f"kubectl delete configmap old {flags}")
+    assert [step["format"] for step in shop.planned("fix")["plan"]["steps"]] == [2]
+
+
+def test_the_timeout_of_a_deletion_does_not_include_the_replacement(shop):
+    shop.add(workload("Deployment", minReadySeconds=8))
+    [old] = shop.every("Pod")
+    action = f"kubectl delete pod {old['metadata']['name']} --timeout=5s"
+    status = shop.executed("fix", action=action)
+    assert status["phase"] == "Succeeded", status["message"]
+
+
+def test_a_step_can_take_a_node_port_that_an_earlier_one_frees_but_not_automatically(shop):
+    port = node_port(shop.create(service("old")))
+    apply_policy(shop, autoApprove={"riskAtMost": "high"})
+    shop.propose("fix", **replacing("old", service("new", nodePort=port)))
+    status = shop.planned("fix")
+    assert [step.get("needsEarlierStep") for step in planned_steps(status)] == [None, True]
+    assert "NotValidated" in [notice["reason"] for notice in status["plan"]["notices"]]
+    assert "could not validate" in People(shop).run("alice", "policy", "explain", "fix").out
+    shop.approve("fix")
+    status = shop.ended("fix")
+    assert (status["phase"], status["approval"]["mode"]) == ("Succeeded", "Signatures")
+    assert node_port(shop.get("Service", "new")) == port
+
+
+def test_deleting_another_object_does_not_excuse_a_conflict(shop):
+    shop.create(service("old"))
+    port = node_port(shop.create(service("other")))
+    shop.propose("fix", **replacing("old", service("new", nodePort=port)))
+    status = shop.ended("fix", recorded=False)
+    assert "plan" not in status
+    assert "already allocated" in status["message"]
+    assert "in a separate request" in status["message"]
+
+
+def test_a_claim_can_grow_after_a_step_has_allowed_that(shop):
+    name = shop.namespace
+    rules = [
+        {
+            "apiGroups": ["", "storage.k8s.io"],
+            "resources": ["*"],
+            "verbs": ["get", "list", "patch", "watch"],
+        }
+    ]
+    role = {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRole", "rules": rules}
+    shop.create(role | {"metadata": {"name": name}}, shop.binding("ClusterRoleBinding", name))
+    disks = {
+        "apiVersion": "storage.k8s.io/v1",
+        "kind": "StorageClass",
+        "provisioner": "example.com/disk",
+    }
+    spec = {"accessModes": ["ReadWriteOnce"], "storageClassName": name}
+    volume = spec | {"capacity": {"storage": "1Gi"}, "hostPath": {"path": "/data"}}
+    claim = spec | {"resources": {"requests": {"storage": "1Gi"}}}
+    shop.create(
+        disks | {"metadata": {"name": name}},
+        {
+            "apiVersion": "v1",
+            "kind": "PersistentVolume",
+            "metadata": {"name": name},
+            "spec": volume,
+        },
+        {
+            "apiVersion": "v1",
+            "kind": "PersistentVolumeClaim",
+            "metadata": {"name": "data"},
+            "spec": claim,
+        },
+    )
+    eventually(lambda: "Bound" in shop.kubectl("get", "pvc", "data").stdout, what="the claim")
+    allow = f"""kubectl patch storageclass {name} -p '{{"allowVolumeExpansion":true}}'"""
+    grow = """kubectl patch pvc data -p '{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}'"""
+    status = shop.executed("fix", **steps(allow, grow, verify={"enabled": False}))
+    assert status["phase"] == "Succeeded", status["message"]
+    assert planned_steps(status)[1]["needsEarlierStep"]
+    assert "2Gi" in shop.kubectl("get", "pvc", "data", "-ojsonpath={.spec}").stdout
+
+
+def test_names_and_counts_are_not_passwords(shop):
+    shop.add(workload("Deployment"))
+    actions = (
+        "kubectl annotate deployment web nginx.ingress.kubernetes.io/canary-by-cookie=beta",
+        "kubectl set env deployment/web TLS_SECRET=web-tls MAX_TOKEN=128000",
+        """kubectl patch deployment web -p '{"metadata":{"annotations":{"max-token":"256000"}}}'""",
+    )
+    status = shop.executed("fix", **steps(*actions, rollbackOnFailure=True, observeFor="1s"))
+    assert status["phase"] == "Succeeded", status["message"]
+    assert env_of(shop.get("Deployment", "web")) == {"TLS_SECRET": "web-tls", "MAX_TOKEN": "128000"}
+    shop.propose("next", action="kubectl set env deployment/web TLS_SECRET-")
+    assert "web-tls" not in json.dumps(shop.planned("next"))
+
+
+def test_a_patch_can_be_as_large_as_a_manifest(shop):
+    shop.create(config_map("rules", text="old"))
+    patch = {"type": "merge", "patch": json.dumps({"data": {"text": "rule\n" * 10_000}})}
+    target = {"kind": "ConfigMap", "name": "rules"}
+    status = shop.executed("fix", operation={"type": "Patch", "target": target, "patch": patch})
+    assert status["phase"] == "Succeeded", status["message"]
+
+
+def test_a_step_that_fails_before_a_later_one_gets_the_advice_to_reorder(shop):
+    shop.add(workload("Deployment"))
+    shop.create(config_map())
+    status = shop.executed("fix", **steps(FAILING_ROLLOUT, "kubectl label cm settings a=b"))
+    assert "Reorder" in [advice["reason"] for advice in status["result"]["note"]["advice"]]
+    assert "If step 1 needs a later step, reorder the steps or split" in status["message"]

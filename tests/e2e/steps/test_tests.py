@@ -1,0 +1,208 @@
+"""A repair that ends with `kubectl run --rm -i`. tests/node runs it with a real kubelet."""
+
+from __future__ import annotations
+
+import json
+import shlex
+
+import pytest
+
+from countersign.operations.bases.manifest import TEST
+from countersign.parsing import parse
+from tests.support.cluster.plugin import People
+from tests.support.cluster.policies import apply_policy, delete_policies
+from tests.support.cluster.steps import env_of, planned_steps, smoke, states, steps
+from tests.support.cluster.team import JsonObject, Team, condition
+from tests.support.eventually import eventually
+from tests.support.objects.workloads import pod, workload
+
+FIX = "kubectl set env deployment/web QUEUE=orders"
+PASSES, FAILS, HANGS = map(smoke, ("example/passes", "example/fails", "example/hangs"))
+NEVER_STARTS = smoke("example/passes", """--overrides='{"spec":{"nodeSelector":{"no":"node"}}}'""")
+ROLLBACK = {"rollbackOnFailure": True, "observeFor": "1s"}
+
+
+@pytest.fixture
+def shop(cluster, operator):
+    team = Team.new(cluster, "all")
+    team.add(workload("Deployment"))
+    yield team
+    delete_policies(team)
+    team.clean_up()
+
+
+def is_fixed(team: Team) -> bool:
+    return env_of(team.get("Deployment", "web")) == {"QUEUE": "orders"}
+
+
+def assert_pod_is_removed(team: Team) -> None:
+    eventually(lambda: not team.find("Pod", "smoke"), what="the pod of the test to be gone")
+
+
+def running(team: Team, **spec) -> None:
+    team.propose("fix", **steps(FIX, HANGS, **spec))
+    team.planned("fix")
+    team.approve("fix")
+    eventually(lambda: "Running" in str(team.find("Pod", "smoke")), what="the test to run")
+
+
+def rejection(team: Team, **spec) -> str:
+    team.propose("fix", **spec)
+    status = team.ended("fix", recorded=False)
+    assert (status["phase"], "plan" in status) == ("Failed", False)
+    return status["message"]
+
+
+def failure(status: JsonObject) -> tuple[str, bool]:
+    return status["progress"]["failure"]["reason"], status["progress"]["failure"]["rollBack"]
+
+
+def test_a_repair_that_passes_its_test_stays_and_only_the_repair_can_be_undone(shop):
+    people = People(shop)
+    text = f"{PASSES}\n{FIX}\n{PASSES.replace(' -i ', ' -it ')}"
+    options = ("--name", "fix", "--rollback-on-failure", "--observe-for", "1s")
+    assert people.run("agent", "propose", text, *options).status == 0
+    planned = planned_steps(shop.planned("fix"))
+    assert [(step["format"], "undo" in step) for step in planned] == [
+        (6, False),
+        (6, True),
+        (6, False),
+    ]
+    assert "annot be" not in people.run("alice", "show", "fix").out
+    shop.approve("fix")
+    status = shop.ended("fix")
+    assert (status["phase"], condition(status, "Verified")["status"]) == ("Succeeded", "True")
+    assert status["result"]["output"].count("kwok plays this pod") == 2
+    assert is_fixed(shop)
+    assert not shop.find("Pod", "smoke")
+    assert people.run("agent", "undo", "fix", "--name", "back").status == 0
+    [undo] = [step for step in shop.planned("back")["plan"]["steps"] if "format" in step]
+    assert undo["target"]["name"] == "web"
+
+
+def test_a_failed_test_rolls_back_everything(shop):
+    status = shop.executed("fix", **steps(FIX, FAILS, **ROLLBACK))
+    assert failure(status) == ("CheckFailed", True)
+    assert (
+        "Rolled back: step 1. Error: the test failed with exit code 22: No pro" in status["message"]
+    )
+    assert "Still applied" not in json.dumps(status)
+    assert not status["result"]["note"].get("needsAttention")
+    assert "All changes were rolled back." in People(shop).run("alice", "show", "fix").out
+    assert not is_fixed(shop)
+    assert not shop.find("Pod", "smoke")
+
+
+def test_a_failed_test_stops_the_later_steps_even_without_verification(shop):
+    status = shop.executed("fix", **steps(FAILS, FIX, verify={"enabled": False}))
+    assert (failure(status), states(status)) == (("CheckFailed", False), [(0, "Failed")])
+    assert status["result"]["note"]["state"] == "Nothing was changed, except by the test."
+
+
+@pytest.mark.parametrize(("action", "phase"), [(PASSES, "Succeeded"), (FAILS, "Failed")])
+def test_a_test_can_be_the_only_action(shop, action, phase):
+    status = shop.executed("fix", action=action)
+    assert (status["phase"], planned_steps(status)[0]["format"]) == (phase, 6)
+    assert "undo" not in status
+    assert not shop.find("Pod", "smoke")
+
+
+def test_a_test_that_does_not_finish_has_failed(shop):
+    status = shop.executed("fix", **steps(HANGS, verify={"timeout": "5s"}))
+    assert failure(status)[0] == "CheckFailed"
+    assert_pod_is_removed(shop)
+
+
+@pytest.mark.parametrize("is_required", [False, True])
+def test_a_test_that_cannot_start_causes_only_a_required_rollback(shop, is_required):
+    if is_required:
+        apply_policy(shop, rollbackOnFailure=True)
+    label = "kubectl label deployment/web tier=front"  # It is complete within any timeout.
+    status = shop.executed(
+        "fix", **steps(label, NEVER_STARTS, verify={"timeout": "4s"}, **ROLLBACK)
+    )
+    assert failure(status) == ("OutcomeUnknown", is_required)
+    assert "could not start" in status["message"]
+    assert ("tier" in shop.get("Deployment", "web")["metadata"].get("labels", {})) != is_required
+    assert not shop.find("Pod", "smoke")
+
+
+def test_deleting_the_pod_of_a_test_does_not_avoid_a_required_rollback(shop):
+    apply_policy(shop, rollbackOnFailure=True)
+    running(shop)
+    shop.delete("Pod", "smoke")
+    assert failure(shop.ended("fix")) == ("OutcomeUnknown", True)
+    assert not is_fixed(shop)
+    assert not shop.find("Pod", "smoke")
+
+
+def test_a_cancellation_deletes_the_running_pod(shop):
+    running(shop, **ROLLBACK)
+    shop.patch("ApprovalRequest", "fix", {"spec": {"cancelled": True}}, user="agent")
+    assert "Still applied: step 1. " in shop.ended("fix")["message"]
+    assert_pod_is_removed(shop)
+
+
+def test_a_pod_that_takes_the_name_meanwhile_is_neither_trusted_nor_deleted(shop):
+    shop.propose("fix", **steps(FIX, "kubectl wait --for=create pod/smoke", PASSES, **ROLLBACK))
+    shop.planned("fix")
+    shop.approve("fix")
+    eventually(lambda: is_fixed(shop), what="the first step")
+    other = shop.create(pod("smoke"))
+    assert failure(shop.ended("fix")) == ("OutcomeUnknown", False)
+    assert shop.get("Pod", "smoke")["metadata"]["uid"] == other["metadata"]["uid"]
+
+
+def test_the_pod_of_a_test_cannot_be_an_existing_one(shop):
+    shop.add(pod("smoke"))
+    assert "already exists" in rejection(shop, action=PASSES)
+
+
+def test_a_test_has_the_risk_and_the_policies_of_its_pod(shop):
+    privileged = smoke("example/passes", "--privileged")
+    manifest = json.loads(parse(privileged).manifest)
+    del manifest["metadata"]["annotations"]
+    shop.propose("pod", operation={"type": "Apply", "apply": {"manifest": json.dumps(manifest)}})
+    shop.propose("test", action=privileged)
+    plain, test = shop.planned("pod"), shop.planned("test")
+    assert test["riskLevel"] == plain["riskLevel"]
+    assert test["plan"]["riskReasons"] == plain["plan"]["riskReasons"]
+    apply_policy(shop, deny={"message": "No new pods."}, match={"operations": ["Apply"]})
+    assert shop.ended("test", recorded=False)["phase"] == "Denied"
+
+
+def test_a_test_requires_the_permissions_of_a_pod(shop):
+    shop.allow("SetEnv")
+    assert "--allow Apply" in rejection(shop, **steps(FIX, PASSES))
+
+
+def test_a_command_in_a_restarted_workload_is_led_to_the_test(shop):
+    message = rejection(shop, **steps(FIX, "kubectl exec deploy/web -- curl -fsS localhost"))
+    assert "kubectl run smoke --rm -i --restart=Never" in message
+
+
+@pytest.mark.parametrize(
+    "flags",
+    [
+        "-- curl -fsS 'http://web/a b'",
+        "--command --env A=1 --env=B=x=y --port 80 -l app=check,tier=test -- sh -c 'exit 0'",
+        "--annotations=sidecar.istio.io/inject=false --image-pull-policy Never --privileged ping",
+        """--overrides='{"spec":{"containers":[{"name":"own","image":"a"}],"hostNetwork":true}}'""",
+        """--override-type=strategic --overrides='{"spec":{"containers":[{"name":"smoke","""
+        """"workingDir":"/tmp"}]}}' -- date""",
+    ],
+)
+def test_the_pod_is_the_one_that_kubectl_creates(shop, flags):
+    start = "run smoke --restart=Never --image=example/curl:1"
+    ours = json.loads(parse(f"kubectl {start} --rm --attach {flags}").manifest)
+    del ours["metadata"]["annotations"][TEST]
+    stored = (
+        shop.kubectl("create", "-f-", "--dry-run=server", "-ojson", input=json.dumps(ours)),
+        shop.kubectl(*shlex.split(f"{start} --dry-run=server -ojson {flags}")),
+    )
+    first, second = (json.loads(done.stdout) for done in stored)
+    for live in (first, second):
+        del live["metadata"]["uid"], live["metadata"]["creationTimestamp"], live["status"]
+        live["spec"].pop("volumes", None)  # The name of the token's volume is random.
+        live["spec"]["containers"][0].pop("volumeMounts", None)
+    assert first == second
