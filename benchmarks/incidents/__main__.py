@@ -14,7 +14,7 @@ from tests.node.cluster import run_on_nodes
 if __name__ == "__main__":
     # Without these programs, run_on_nodes reports what is missing.
     if parse(sys.argv[1:]).scenarios and shutil.which("mmdebstrap") and shutil.which("podman"):
-        packages = ("nginx", "gunicorn", "redis-server")
+        packages = ("nginx", "gunicorn", "redis-server", "curl")
         archive = debian_image("localhost/shop:1", packages, ("gunicorn", "app:app"))
         os.environ[EXTRA_IMAGE] = str(archive)
     sys.exit(run_on_nodes("bench-incidents", "benchmarks.incidents.shift", sys.argv[1:]))

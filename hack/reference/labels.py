@@ -86,6 +86,16 @@ KEYS = (
     ),
     Key(
         Section.ANNOTATIONS,
+        "test",
+        used_on="a Pod in the manifest of a request",
+        set_by="you, or the operator for `kubectl run --rm -i`",
+        example='"true"',
+        description="Makes the pod a [test](actions.md#tests), for which the exit code of its "
+        "first container counts. It requires `restartPolicy: Never`, and a manifest of its own. "
+        "The pod has a scheduling gate of the same name until the request has recorded it.",
+    ),
+    Key(
+        Section.ANNOTATIONS,
         "granted-operations",
         used_on="the RoleBinding `countersign-can-objects`",
         set_by="`kubectl countersign setup` and `revoke`",

@@ -7,7 +7,9 @@ import json
 import pytest
 
 from tests.node.workloads import deployment
+from tests.support.cluster.steps import steps
 from tests.support.cluster.team import Team
+from tests.support.eventually import eventually
 from tests.support.objects.workloads import cron_job
 
 
@@ -41,3 +43,40 @@ def test_a_job_ends_as_its_container_does_and_reports_the_log(
 
     assert status["phase"] == phase, status["message"]
     assert "42 rows" in status["result"]["output"]
+
+
+def _test(command: str, image: str = "localhost/web:1") -> str:
+    return f"kubectl run smoke --rm -it --restart=Never --image={image} --command -- {command}"
+
+
+@pytest.mark.parametrize(
+    ("test", "reason", "output"),
+    [
+        (_test("sh -c 'cat; echo $((6 * 7)) rows'"), None, "42 rows"),
+        (_test("sh -c 'echo $((6 * 7)) rows >&2; exit 3'"), "CheckFailed", "42 rows"),
+        (_test("curl http://web"), "OutcomeUnknown", ""),
+        (_test("cat", image="localhost/missing:1"), "OutcomeUnknown", ""),
+    ],
+    ids=["passes", "fails", "no such program", "no such image"],
+)
+def test_only_a_test_that_has_run_and_failed_causes_the_rollback(team, test, reason, output):
+    team.add(deployment())
+    safeguards = {"rollbackOnFailure": True, "observeFor": "1s", "verify": {"timeout": "30s"}}
+
+    status = team.executed("fix", **steps("kubectl label deploy/web fix=1", test, **safeguards))
+
+    assert status["progress"].get("failure", {}).get("reason") == reason, status["message"]
+    assert output in status["result"].get("output", "")
+    is_applied = "fix" in team.get("Deployment", "web")["metadata"].get("labels", {})
+    assert is_applied == (reason != "CheckFailed")
+    eventually(lambda: not team.find("Pod", "smoke"), what="the pod to be gone")
+
+
+def test_a_failed_test_reports_its_output_without_the_permission_to_read_logs(cluster):
+    team = Team.new(cluster, "none")
+    team.create(team.binding("RoleBinding", "countersign-can-objects"))
+    eventually(team.has_rights, what="the permissions")
+
+    status = team.executed("fix", action=_test("sh -c 'echo $((6 * 7)) rows; exit 3'"))
+
+    assert status["result"]["output"] == "42 rows", status["message"]

@@ -174,7 +174,12 @@ class _Generator:
         commands = [command for change in chosen for command in change()]
         others = [self._passing_check, self._passing_check, self._read, self._read, self._aside]
         extras = self._random.choices([*others, self._aside], k=self._pick(0, 1, 2, 3, 4))
-        for probability, extra in ((0.3, self._failing_check), (0.1, self._sleep)):
+        for probability, extra in (
+            (0.3, self._failing_check),
+            (0.1, self._sleep),
+            (0.3, self._test),
+            (0.1, self._test),
+        ):
             if self._chance(probability):
                 extras.append(extra)
         for extra in extras:
@@ -245,7 +250,7 @@ class _Generator:
         words = ["kubectl", arguments]
         if self._place:
             value = CONTEXT if "context" in self._place else self._value("NS", self._namespace)
-            is_simple = not set(arguments) & set("|<>")
+            is_simple = not set(arguments) & set("|<>") and " -- " not in arguments
             words.insert(self._pick(1, 2) if is_simple else 1, self._place + value)
         text = " ".join(words)
         if self._chance(0.15):
@@ -393,6 +398,20 @@ class _Generator:
             "wait --for=jsonpath='{.status.readyReplicas}'=1 deploy/green --timeout=1s",
         )
         return self._kubectl("check", check, lookup=check.startswith("get"))
+
+    def _test(self):
+        """kwok ends the containers of these images with the exit codes 0 and 22."""
+        image = self._pick("passes", "passes", "fails")
+        flags = [
+            self._pick("-i", "-it", "--attach", "--stdin --quiet"),
+            self._pick("--restart=Never", "--restart Never"),
+            self._pick(f"--image=example/{image}", f"--image example/{image}"),
+            "--rm",
+        ]
+        self._random.shuffle(flags)
+        command = self._pick("curl -fsS http://web/health", "sh -c 'curl -s web | grep -q ok'")
+        extra = self._pick("", "", " --command", " --env=MODE=check -l role=test")
+        return self._change(f"run smoke {' '.join(flags)}{extra} -- {command}")
 
     def _sleep(self):
         return _Command("sleep", self._pick("sleep 1", "sleep 1s"))

@@ -78,6 +78,8 @@ def _state(side: Twin):
             live.get("spec", {}).get("template", {}).get("spec", {}).get("containers", ())
         ):
             container.get("env", []).sort(key=lambda variable: variable["name"])
+    if side.team.find("Pod", "smoke"):
+        state["Pod/smoke"] = {"metadata": {}}
     if held := side.team.find("ConfigMap", "held"):
         state["ConfigMap/held"]["metadata"] |= {
             "finalizers": held["metadata"].get("finalizers"),

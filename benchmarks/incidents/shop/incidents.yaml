@@ -121,6 +121,28 @@
   expect: {outcome: [rolled back]}
   known_limit: ready pods can answer with errors
 
+- name: wrong-upstream-with-test  # The same repair ends with a test. Confined nodes have no DNS.
+  repair:
+  - |
+    kubectl patch configmap nginx -p '{"data": {"site.conf": "proxy_pass http://api:8080;"}}'
+  - kubectl rollout restart deployment/front
+  - &test |
+    kubectl run smoke --rm -i --restart=Never --image=localhost/shop:1 --command
+      -- curl -fsS 'http://$(FRONT_SERVICE_HOST):8080/'
+  expect: {outcome: [rolled back], rollback_within: 30, traffic: up}
+
+- name: right-upstream-with-test  # nginx has the wrong port, and the repair corrects it.
+  setup:
+  - |
+    kubectl patch configmap nginx -p '{"data": {"site.conf": "proxy_pass http://api:8080;"}}'
+  before: down
+  repair:
+  - |
+    kubectl patch configmap nginx -p '{"data": {"site.conf": "proxy_pass http://api:8000;"}}'
+  - kubectl rollout restart deployment/front
+  - *test
+  expect: {outcome: [verified, unverified], traffic: up}
+
 - name: crash-at-startup  # Redis gets an invalid setting and a restart. Its only pod crashes.
   repair:
   - |

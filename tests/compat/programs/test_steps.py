@@ -11,14 +11,15 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.changes import status_changes
 from countersign.client import split_steps
 from countersign.lifecycle.approval import transitions
+from countersign.parsing import parse
 from tests.support.cluster.audit_trail import OPERATOR
 from tests.support.cluster.caller import FORMS, place
 from tests.support.cluster.holds import argo_cd_applies, held, in_git, outcome, sync
 from tests.support.cluster.policies import apply_policy, delete_policies
-from tests.support.cluster.steps import partial_repair, steps
+from tests.support.cluster.steps import partial_repair, smoke, steps
 from tests.support.cluster.team import Team
 from tests.support.objects.builders import approval_of
-from tests.support.objects.workloads import workload
+from tests.support.objects.workloads import config_map, workload
 from tests.support.releases import released
 
 SCALE = "kubectl scale deployment/web --replicas=2"
@@ -231,3 +232,46 @@ def test_the_operator_of_0_4_0_skips_no_check(upgraded):
             ended = team.all_ended()
     assert [request["status"]["phase"] for request in ended.values()] == ["Failed"] * 9
     assert team.get("Deployment", "web")["metadata"]["generation"] == 1
+
+
+def test_the_operator_of_0_5_0_executes_no_part_of_a_plan_of_format_6(upgraded):
+    team = Team.new(upgraded, "all")
+    team.add(workload("Deployment"), config_map("old"))
+    test, deletion = smoke("example/passes"), "kubectl delete configmap old --timeout=10s"
+    typed = {"steps": [{"action": SCALE}, {"operation": parse(test).to_json()}]}
+    specs = {"test": steps(SCALE, test), "typed": typed, "timeout": {"action": deletion}}
+    for name, spec in specs.items():
+        for state in ("planned", "approved"):
+            team.propose(f"{state}-{name}", **spec)
+            assert team.planned(f"{state}-{name}")["plan"]["steps"][-1]["format"] == 6
+    arguments = ("show", "planned-test", "-n", team.namespace)
+    shown = released.plugin(upgraded, "alice", *arguments, version="0.5.0")
+    assert "curl" in shown.out, shown.err
+    with upgraded.operators_stopped():
+        for name in specs:
+            record_approval(team, f"approved-{name}")
+        with released.operator(upgraded, "0.5.0"):
+            for name in specs:
+                team.approve(f"planned-{name}")
+            for name in ("test", "typed"):
+                team.propose(f"new-{name}", **specs[name])
+            ended = team.all_ended()
+    assert [request["status"]["phase"] for request in ended.values()] == ["Failed"] * 8
+    assert team.get("Deployment", "web")["metadata"]["generation"] == 1
+    assert team.find("ConfigMap", "old")
+    assert not team.find("Pod", "smoke")
+
+
+def test_a_long_patch_does_not_disturb_the_other_requests_of_0_5_0(upgraded):
+    team = Team.new(upgraded, "all")
+    team.add(workload("Deployment"), config_map("rules", text="old"))
+    patch = {"type": "merge", "patch": json.dumps({"data": {"text": "rule " * 5000}})}
+    target = {"kind": "ConfigMap", "name": "rules"}
+    team.propose("long", operation={"type": "Patch", "target": target, "patch": patch})
+    team.planned("long")
+    with upgraded.operators_stopped(), released.operator(upgraded, "0.5.0"):
+        assert team.executed("short", action=SCALE)["phase"] == "Succeeded"
+    listed = released.plugin(
+        upgraded, "alice", "list", "--all", "-n", team.namespace, version="0.5.0"
+    )
+    assert "short" in listed.out, listed.err

@@ -11,7 +11,7 @@ from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.steps import FAILING_ROLLOUT, env_of, planned_steps, steps
 from tests.support.cluster.team import JsonObject, Team
 from tests.support.eventually import eventually
-from tests.support.objects.workloads import config_map, workload
+from tests.support.objects.workloads import config_map, pod, workload
 
 
 @pytest.fixture
@@ -155,3 +155,44 @@ def test_a_step_that_fails_before_a_later_one_gets_the_advice_to_reorder(shop):
     status = shop.executed("fix", **steps(FAILING_ROLLOUT, "kubectl label cm settings a=b"))
     assert "Reorder" in [advice["reason"] for advice in status["result"]["note"]["advice"]]
     assert "If step 1 needs a later step, reorder the steps or split" in status["message"]
+
+
+def test_a_denial_by_an_admission_policy_is_not_excused_by_an_earlier_step(shop):
+    """The policy's message names the kind that the first step changes, and the second one uses."""
+    about, group = {"name": shop.namespace}, "admissionregistration.k8s.io/v1"
+    rule = {
+        "apiGroups": [""],
+        "apiVersions": ["v1"],
+        "operations": ["CREATE"],
+        "resources": ["pods"],
+    }
+    denial = {
+        "expression": "false",
+        "message": "this ConfigMap is not allowed",
+        "reason": "Forbidden",
+    }
+    policy = {"matchConstraints": {"resourceRules": [rule]}, "validations": [denial]}
+    selector = {"matchLabels": {"kubernetes.io/metadata.name": shop.namespace}}
+    binding = {
+        "policyName": shop.namespace,
+        "validationActions": ["Deny"],
+        "matchResources": {"namespaceSelector": selector},
+    }
+    reader = pod("reader")
+    reader["spec"]["volumes"] = [{"name": "files", "configMap": {"name": "settings"}}]
+    for kind, spec in (("", policy), ("Binding", binding)):
+        body = {"apiVersion": group, "kind": f"ValidatingAdmissionPolicy{kind}", "metadata": about}
+        shop.kubectl("create", "-f-", input=json.dumps(body | {"spec": spec}))
+    shop.create(config_map())
+    attempt = ("create", "-f-", "--dry-run=server")
+    eventually(
+        lambda: "denied" in shop.kubectl(*attempt, input=json.dumps(reader), check=False).stderr,
+        what="the policy to take effect",
+    )
+    apply = {"type": "Apply", "apply": {"manifest": json.dumps(reader)}}
+    shop.propose("fix", steps=[{"action": "kubectl label cm settings a=b"}, {"operation": apply}])
+    status = shop.ended("fix", recorded=False)
+    shop.kubectl("delete", f"validatingadmissionpolicybinding/{shop.namespace}")
+    shop.kubectl("delete", f"validatingadmissionpolicy/{shop.namespace}")
+    assert "plan" not in status
+    assert "this ConfigMap is not allowed" in status["message"]

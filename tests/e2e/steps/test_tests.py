@@ -19,6 +19,7 @@ from tests.support.objects.workloads import pod, workload
 FIX = "kubectl set env deployment/web QUEUE=orders"
 PASSES, FAILS, HANGS = map(smoke, ("example/passes", "example/fails", "example/hangs"))
 NEVER_STARTS = smoke("example/passes", """--overrides='{"spec":{"nodeSelector":{"no":"node"}}}'""")
+WORKING_DIRECTORY = {"spec": {"containers": [{"name": "smoke", "workingDir": "/data"}]}}
 ROLLBACK = {"rollbackOnFailure": True, "observeFor": "1s"}
 
 
@@ -188,8 +189,7 @@ def test_a_command_in_a_restarted_workload_is_led_to_the_test(shop):
         "--command --env A=1 --env=B=x=y --port 80 -l app=check,tier=test -- sh -c 'exit 0'",
         "--annotations=sidecar.istio.io/inject=false --image-pull-policy Never --privileged ping",
         """--overrides='{"spec":{"containers":[{"name":"own","image":"a"}],"hostNetwork":true}}'""",
-        """--override-type=strategic --overrides='{"spec":{"containers":[{"name":"smoke","""
-        """"workingDir":"/tmp"}]}}' -- date""",
+        f"--override-type=strategic --overrides='{json.dumps(WORKING_DIRECTORY)}' -- date",
     ],
 )
 def test_the_pod_is_the_one_that_kubectl_creates(shop, flags):

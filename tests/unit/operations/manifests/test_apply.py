@@ -126,7 +126,7 @@ async def test_a_namespace_that_is_not_there_is_to_be_created_first() -> None:
     harness = Harness()
     harness.cluster.faults["dry-run"].append(not_found('namespaces "shop"'))
     with pytest.raises(
-        RejectedError, match=r'namespaces "shop" not found\. Create the missing resource first'
+        RejectedError, match=r'namespaces "shop" not found\. Create that first'
     ) as no:
         await harness.plan(apply(config({"x": "v"})))
     assert no.value.reason == "TargetNotFound"
