@@ -94,7 +94,7 @@ def _step(
     state = _forward_state(
         forward, has_stopped=has_stopped, is_suspended=bool(suspension_of(status))
     )
-    applied = None if forward.overwritten else False if forward.removed else forward.changed
+    applied = None if forward.overwritten else forward.changed and not forward.removed
     if rollback is not None:
         unfinished: StepState = "RollbackFailed" if has_ended else "RollingBack"
         ended: StepState = "RolledBack" if rollback.state == "Succeeded" else "RollbackFailed"

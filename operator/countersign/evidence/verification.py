@@ -45,6 +45,9 @@ _MAX_POLL_SECONDS = 5.0
 _RECHECK_SECONDS = 2.0
 _WATCH_SECONDS = 15.0
 """A watch that has lost its connection may not notice, so the target is read again after this."""
+_ROUTING_SECONDS = 5.0
+"""How long a test waits after another step. Until kube-proxy has noticed a rollout, it sends
+connections to the old pods, where they hang or get the old answer."""
 _MESSAGE_LIMIT = 900
 """Leaves room in the status for the words around it."""
 
@@ -191,10 +194,10 @@ class Verifier:
             ended = await self.step.operation.stop(self.api, self.step.planned, self.context)
         except (ApiError, RejectedError) as error:
             ended = f"the work in progress could not be stopped ({clip(str(error))})"
+        seen = "" if self.step.is_test else self.seen  # Its pod is deleted next.
         text, advice = NextStep(ended) if ended else continues or NextStep()
         message, cause = (
-            "; ".join(filter(None, (f"it was {reason}", middle, self.seen)))
-            for middle in (text, ended)
+            "; ".join(filter(None, (f"it was {reason}", middle, seen))) for middle in (text, ended)
         )
         parts = Diagnosis(cause=clip_words(cause), advice=advice)
         return Progress("stopped", message, diagnosis=parts)
@@ -240,6 +243,8 @@ class Verifier:
             raise ValueError("a test was applied without its pod")
         uid, container = outcome.live["metadata"]["uid"], self.step.operation.test_container or ""
         test = PodTest(self.api, outcome.watched, uid, container, timedelta(seconds=self._timeout))
+        if self.context.position:
+            await asyncio.sleep(max(0, min(_ROUTING_SECONDS, self._timeout / 2) - self.elapsed))
         while True:
             try:
                 progress = await test.poll(self.clock.now())

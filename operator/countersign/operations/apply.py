@@ -218,6 +218,8 @@ class Apply(DryRunOperation):
             )
         # Another object is missing, such as its namespace. It is no error if the target is.
         if error.not_found or (text.endswith('" not found') and not is_denial(error)):
+            # For a missing role, the API server names the resource of the binding.
+            text = re.sub(r"^(cluster)?rolebindings\S+", "role", text)
             message = (
                 f"{where} cannot be created yet: {clip(text, _MESSAGE)}. Create that first, "
                 "in an earlier step or higher up in the manifest."

@@ -51,12 +51,16 @@ def read_test(arguments: Arguments) -> Apply:
             f"An interactive shell cannot be approved. Specify the command to run: {TEST_FORM}",
             RejectionClass.INTERACTIVE,
         )
-    waits = arguments.is_set("attach" if "attach" in arguments.flags else "stdin")
-    runs_once = waits and arguments.is_set("rm") and arguments.value("restart") == "Never"
-    if not (runs_once and arguments.positionals and arguments.value("image")):
+    required = {
+        "NAME": arguments.positionals,
+        "--rm": arguments.is_set("rm"),
+        "-i": arguments.is_set("attach" if "attach" in arguments.flags else "stdin"),
+        "--restart=Never": arguments.value("restart") == "Never",
+        "--image": arguments.value("image"),
+    }
+    if missing := ", ".join(word for word, is_given in required.items() if not is_given):
         raise ParseError(
-            "To run a command once, kubectl run requires a name, --rm, -i, --restart=Never and "
-            f"--image: {TEST_FORM}",
+            f"To run a command once, kubectl run requires {missing}. For example: {TEST_FORM}",
             RejectionClass.UNSUPPORTED,
         )
     name = valid_name(arguments.positionals[0])
@@ -64,7 +68,7 @@ def read_test(arguments: Arguments) -> Apply:
     pod = _overridden(_pod(name, command, arguments), arguments)
     own: JsonObject = {"name": name, "annotations": {TEST: "true"}}
     own |= {"namespace": target.namespace} if target.namespace else {}
-    manifest = json.dumps(merge_patched(pod, {"metadata": own}), ensure_ascii=False)
+    manifest = json.dumps(pod | merge_patched(pod, {"metadata": own}), ensure_ascii=False)
     return Apply(target=target, apply=ApplyParameters(manifest=manifest, client_side=True))
 
 

@@ -46,7 +46,8 @@ def step_status(
 def _note(step: Step, *, has_failed: bool, has_own_verdict: bool) -> Phrase | None:
     """What the state does not already imply about the target."""
     entry = step.forward
-    if entry is None or step.state not in ("Succeeded", "Failed", "RollbackFailed"):
+    has_ended = step.state in ("Succeeded", "Failed", "RollbackFailed")
+    if entry is None or not has_ended or step.planned.is_test:
         return None
     if step.applied is None:
         return Phrase("overwritten") if entry.overwritten else Phrase("unknown whether applied")

@@ -199,6 +199,8 @@ def _undo(request: ApprovalRequest, plan: Plan) -> tuple[bool | None, Phrase | N
     if outlook.extent == "none" or request.has_expired_undo:
         return False, Phrase("Countersign cannot undo it.")
     if outlook.extent == "all":
+        if any(step.is_test for step in plan.steps):
+            return True, Phrase("Can be undone, except for what the test does.")
         return True, Phrase("Can be undone.")
     if outlook.lasting:
         return False, Phrase("Countersign can undo only part of it.")

@@ -133,6 +133,8 @@ def _planned(plan: Plan, language: Language) -> Iterator[Phrase]:
         yield Phrase("Rolls back on failure, without another approval.")
         if plan.may_keep_changes:
             yield _KEEPS_IF_EARNED if plan.safeguards.rollback_required else _KEEPS
+        if any(step.is_test for step in plan.steps):
+            yield Phrase("A failed test rolls back even a change that has helped.")
         if plan.safeguards.rollback_required:
             yield Phrase("A policy requires it, so it also runs if the requester cancels.")
         yield from _beyond_reverse(plan, language)

@@ -84,7 +84,7 @@ def _significance(step: PlanStep, steps: Sequence[PlanStep]) -> tuple[int, ...]:
     is_main, danger = not step.operation.is_supporting, severity(dangers_of_step(step))
     rank = object_lines([step], ENGLISH, {})[0].rank if step.operation.writes_fields else max(Rank)
     risk = step.risk.rank if step.risk else 0
-    return bool(step.deletes), danger, stays_at_zero, is_main, risk, -rank
+    return bool(step.deletes), not step.is_test, danger, stays_at_zero, is_main, risk, -rank
 
 
 def _plan_title(plan: Plan, language: Language) -> str:

@@ -71,7 +71,7 @@ def test_kubectl_has_each_command_alias_and_flag(cluster: Cluster, name: str) ->
     for flag in set(generator_command.FLAGS[name].split()) - (IN_SOME_VERSIONS - flags.keys()):
         short, default = flags[flag]
         assert (flag in generator_command.SWITCHES) == (default in ("false", "true"))
-        assert not short or generator_command.SHORT_FLAGS[short] == flag
+        assert not short or generator_command.SHORT_FLAGS[flag] == short
     for alias, kind in generator_command.ALIASES.items():
         if name.split()[1:2] == [kind]:
             assert f"{kind}, {alias}\n" in cluster.kubectl("create", kind, "--help").stdout

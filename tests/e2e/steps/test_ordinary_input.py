@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Iterator
+from contextlib import contextmanager
 
 import pytest
 
@@ -67,7 +69,7 @@ def test_a_step_can_take_a_node_port_that_an_earlier_one_frees_but_not_automatic
     status = shop.planned("fix")
     assert [step.get("needsEarlierStep") for step in planned_steps(status)] == [None, True]
     assert "NotValidated" in [notice["reason"] for notice in status["plan"]["notices"]]
-    assert "could not validate" in People(shop).run("alice", "policy", "explain", "fix").out
+    assert "could not validate" in People(shop).run("admin", "explain", "fix").out
     shop.approve("fix")
     status = shop.ended("fix")
     assert (status["phase"], status["approval"]["mode"]) == ("Succeeded", "Signatures")
@@ -157,42 +159,74 @@ def test_a_step_that_fails_before_a_later_one_gets_the_advice_to_reorder(shop):
     assert "If step 1 needs a later step, reorder the steps or split" in status["message"]
 
 
-def test_a_denial_by_an_admission_policy_is_not_excused_by_an_earlier_step(shop):
-    """The policy's message names the kind that the first step changes, and the second one uses."""
-    about, group = {"name": shop.namespace}, "admissionregistration.k8s.io/v1"
+@contextmanager
+def denying_new(team: Team, sample: JsonObject) -> Iterator[None]:
+    """An admission policy denies objects of a kind, with a message that names another kind."""
+    name, group = team.namespace, "admissionregistration.k8s.io/v1"
+    resources = [f"{sample['kind'].lower()}s"]
     rule = {
         "apiGroups": [""],
         "apiVersions": ["v1"],
         "operations": ["CREATE"],
-        "resources": ["pods"],
+        "resources": resources,
     }
-    denial = {
-        "expression": "false",
-        "message": "this ConfigMap is not allowed",
-        "reason": "Forbidden",
-    }
+    denial = {"expression": "false", "message": "no ConfigMap is allowed", "reason": "Forbidden"}
     policy = {"matchConstraints": {"resourceRules": [rule]}, "validations": [denial]}
-    selector = {"matchLabels": {"kubernetes.io/metadata.name": shop.namespace}}
-    binding = {
-        "policyName": shop.namespace,
-        "validationActions": ["Deny"],
-        "matchResources": {"namespaceSelector": selector},
-    }
+    selector = {"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": name}}}
+    binding = {"policyName": name, "validationActions": ["Deny"], "matchResources": selector}
+    specs = {"ValidatingAdmissionPolicy": policy, "ValidatingAdmissionPolicyBinding": binding}
+    for kind, spec in specs.items():
+        body = {"apiVersion": group, "kind": kind, "metadata": {"name": name}, "spec": spec}
+        team.kubectl("create", "-f-", input=json.dumps(body))
+    attempt = ("create", "-f-", "--dry-run=server")
+    try:
+        eventually(
+            lambda: (
+                "denied" in team.kubectl(*attempt, input=json.dumps(sample), check=False).stderr
+            ),
+            what="the policy to take effect",
+        )
+        yield
+    finally:
+        team.kubectl("delete", ",".join(specs), name)
+
+
+def assert_denied(team: Team) -> None:
+    status = team.ended("fix", recorded=False)
+    assert "plan" not in status
+    assert "no ConfigMap is allowed" in status["message"]
+
+
+def test_a_change_to_a_referenced_object_does_not_excuse_a_denial(shop):
     reader = pod("reader")
     reader["spec"]["volumes"] = [{"name": "files", "configMap": {"name": "settings"}}]
-    for kind, spec in (("", policy), ("Binding", binding)):
-        body = {"apiVersion": group, "kind": f"ValidatingAdmissionPolicy{kind}", "metadata": about}
-        shop.kubectl("create", "-f-", input=json.dumps(body | {"spec": spec}))
     shop.create(config_map())
-    attempt = ("create", "-f-", "--dry-run=server")
-    eventually(
-        lambda: "denied" in shop.kubectl(*attempt, input=json.dumps(reader), check=False).stderr,
-        what="the policy to take effect",
-    )
     apply = {"type": "Apply", "apply": {"manifest": json.dumps(reader)}}
-    shop.propose("fix", steps=[{"action": "kubectl label cm settings a=b"}, {"operation": apply}])
-    status = shop.ended("fix", recorded=False)
-    shop.kubectl("delete", f"validatingadmissionpolicybinding/{shop.namespace}")
-    shop.kubectl("delete", f"validatingadmissionpolicy/{shop.namespace}")
-    assert "plan" not in status
-    assert "this ConfigMap is not allowed" in status["message"]
+    with denying_new(shop, reader):
+        shop.propose(
+            "fix", steps=[{"action": "kubectl label cm settings a=b"}, {"operation": apply}]
+        )
+        assert_denied(shop)
+
+
+def test_a_conflict_does_not_hide_a_denial(shop):
+    port = node_port(shop.create(service("old")))
+    with denying_new(shop, service("new")):
+        shop.propose("fix", **replacing("old", service("new", nodePort=port)))
+        assert_denied(shop)
+
+
+def test_a_service_can_be_created_again_with_its_name_and_node_port(shop):
+    port = node_port(shop.create(service("web")))
+    status = shop.executed("fix", **replacing("web", service("web", nodePort=port, targetPort=81)))
+    assert status["phase"] == "Succeeded", status["message"]
+
+
+def test_a_patch_can_take_the_node_port_of_a_deleted_service(shop):
+    port = node_port(shop.create(service("old")))
+    shop.create(service("new"))
+    patch = json.dumps({"spec": {"ports": [{"port": 80, "nodePort": port}]}})
+    actions = ("kubectl delete service old", f"kubectl patch service new -p '{patch}'")
+    status = shop.executed("fix", **steps(*actions))
+    assert status["phase"] == "Succeeded", status["message"]
+    assert node_port(shop.get("Service", "new")) == port

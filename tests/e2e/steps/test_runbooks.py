@@ -196,7 +196,7 @@ def test_a_role_and_its_binding(team_with_roles: Team, text: str) -> None:
 
 def test_a_binding_names_the_role_that_it_lacks(team_with_roles: Team) -> None:
     status = paste(team_with_roles, document(BINDING, ROLE))
-    assert f"requires Role {team_with_roles.namespace}/reader, which does" in status["message"]
+    assert 'role "reader" not found. Create that first' in status["message"]
 
 
 def test_an_earlier_role_does_not_excuse_a_missing_permission(team: Team) -> None:

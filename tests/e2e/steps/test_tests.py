@@ -69,7 +69,9 @@ def test_a_repair_that_passes_its_test_stays_and_only_the_repair_can_be_undone(s
         (6, True),
         (6, False),
     ]
-    assert "annot be" not in people.run("alice", "show", "fix").out
+    shown = people.run("alice", "show", "fix").out
+    assert "Can be undone, except for what the test does." in " ".join(shown.split())
+    assert shown.count("runs once as a test") == 2
     shop.approve("fix")
     status = shop.ended("fix")
     assert (status["phase"], condition(status, "Verified")["status"]) == ("Succeeded", "True")
@@ -88,6 +90,7 @@ def test_a_failed_test_rolls_back_everything(shop):
         "Rolled back: step 1. Error: the test failed with exit code 22: No pro" in status["message"]
     )
     assert "Still applied" not in json.dumps(status)
+    assert "Step 2 (Failed): Run" in People(shop).run("alice", "show", "fix").out
     assert not status["result"]["note"].get("needsAttention")
     assert "All changes were rolled back." in People(shop).run("alice", "show", "fix").out
     assert not is_fixed(shop)

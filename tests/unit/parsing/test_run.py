@@ -109,7 +109,14 @@ def test_only_a_single_pod_that_is_never_restarted_can_be_marked_as_a_test(kind,
 
 
 @for_each(
-    "program", ["sudo kubectl", "microk8s kubectl", "minikube kubectl --", "/usr/bin/kubectl"]
+    "program",
+    [
+        "sudo kubectl",
+        "microk8s kubectl",
+        "microk8s.kubectl",
+        "minikube kubectl --",
+        "/usr/bin/kubectl",
+    ],
 )
 def test_commands_that_generate_a_manifest_accept_every_name_of_kubectl(program):
     [step] = read_steps([f"{program} create configmap flags --from-literal=mode=safe"]).steps

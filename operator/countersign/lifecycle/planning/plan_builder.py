@@ -174,6 +174,8 @@ class PlanBuilder:
             yield from (Notice.of("SideEffect", text, target) for text in step.draft.warnings)
             if step.not_validated:
                 text = f"Step {number} is not validated, because {step.not_validated}."
+                if step.needs_earlier_step:
+                    text += " The API server rejects it now, and may still do so then."
                 yield Notice.of("NotValidated", text, target)
             yield from step.rollback.warnings
         yield from replica_warnings(self.drafts)

@@ -9,12 +9,16 @@ from http import HTTPStatus
 from typing import Any
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
+from countersign.cluster.objects import part
 from countersign.errors import ApiError, is_denial, is_transient
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.operations.bases.simulation import patched
 from countersign.operations.model.operation import Draft
 from countersign.operations.objects.differences import compare, differences
 from countersign.operations.reverse.dependencies import names_object
+
+_Values = set[tuple[str, str]]
+"""Names of fields with their values, such as ``("nodePort", "30080")``."""
 
 
 class Anticipating:
@@ -38,7 +42,9 @@ class Anticipating:
         try:
             return await self._api.create(path, body, dry_run=dry_run)
         except ApiError as error:
-            return self._assume(error, path, body)
+            if freed := self._explain(error, path, body):
+                await self.create(path, _without(freed, body), dry_run=dry_run)
+            return body
 
     async def patch(
         self, path: ObjectPath, body: JsonObject | list[JsonObject], **options: Any
@@ -48,39 +54,55 @@ class Anticipating:
         except ApiError as error:
             if isinstance(body, list) or path.subresource or not self._may_explain(error):
                 raise
+            submitted = body
             with suppress(ApiError):  # An apply can create the object.
                 live = await self._api.get(path)
-                body = patched(live, body, options.get("form", PatchType.STRATEGIC))
-            return self._assume(error, path, body)
+                submitted = patched(live, body, options.get("form", PatchType.STRATEGIC))
+            if freed := self._explain(error, path, submitted):
+                if (rest := _without(freed, body)) == body:
+                    raise
+                await self.patch(path, rest, **options)
+            return submitted
 
     def _may_explain(self, error: ApiError) -> bool:
         return bool(self.earlier) and not (is_transient(error) or is_denial(error))
 
-    def _assume(self, error: ApiError, path: ObjectPath, submitted: JsonObject) -> JsonObject:
-        """Return the submitted object if an earlier step removes the error's cause, or raise it."""
+    def _explain(self, error: ApiError, path: ObjectPath, submitted: JsonObject) -> _Values:
+        """Note the earlier step that removes the cause of an error, or else raise the error.
+
+        Returns the values that this step frees. The dry run must pass without them, because their
+        conflict can hide a denial.
+        """
         for operation, draft in self.earlier if self._may_explain(error) else ():
             name = draft.target.described
-            if operation.is_deletion and _conflicts(error, submitted, draft):
+            if operation.is_deletion and (freed := _conflicts(error, submitted, draft)):
                 self.assumed = f"an earlier step deletes {name}"
-            elif not operation.is_deletion and _depends_on(error, submitted, path, draft):
+                return freed
+            if not operation.is_deletion and _depends_on(error, submitted, path, draft):
                 verb = "changes" if draft.live else "creates"
                 self.assumed = f"an earlier step {verb} {name}"
-            else:
-                continue
-            return submitted
+                return set()
         raise error
 
 
-def _conflicts(error: ApiError, submitted: JsonObject, deleted: Draft) -> bool:
-    """Whether the error is about a field whose value a deleted object has too, like a node port."""
+def _conflicts(error: ApiError, submitted: JsonObject, deleted: Draft) -> _Values:
+    """Return the values that an error is about, if a deleted object has them too."""
     if "already" not in str(error) or submitted.get("kind") != deleted.target.kind:
-        return False
+        return set()
     words = set(re.findall(r"[\w.:-]*\w", str(error)))
     own, taken = (
-        {(leaf.path[-1], str(leaf.after)) for leaf in compare({}, live or {})}
+        {(leaf.path[-1], str(leaf.after)) for leaf in compare({}, part(live, "spec"))}
         for live in (submitted, deleted.live)
     )
-    return any(field in str(error) and value in words for field, value in own & taken)
+    return {
+        (field, value) for field, value in own & taken if field in str(error) and value in words
+    }
+
+
+def _without(values: _Values, body: Any) -> Any:
+    if isinstance(body, dict):
+        return {k: _without(values, v) for k, v in body.items() if (k, str(v)) not in values}
+    return [_without(values, item) for item in body] if isinstance(body, list) else body
 
 
 def _depends_on(error: ApiError, submitted: JsonObject, path: ObjectPath, changed: Draft) -> bool:
@@ -88,11 +110,11 @@ def _depends_on(error: ApiError, submitted: JsonObject, path: ObjectPath, change
 
     An object that is invalid in itself stays so, whatever happens to others.
     """
-    target = changed.target
+    target, text = changed.target, str(error).lower()
     return (
         error.code in (HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND)
         and bool(changed.changes)
         and target.namespace in (None, path.namespace)
-        and target.kind.lower() in str(error).lower()
+        and (target.kind.lower() in text or f'"{target.name}" not found' in text)
         and names_object(differences({}, submitted), target)
     )

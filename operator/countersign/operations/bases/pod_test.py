@@ -100,7 +100,7 @@ class PodTest:
             output = await self.api.logs(self.path, self.container)
         except ApiError as error:
             if not (output := termination_message(live, self.container)):
-                message += f"; its log cannot be read: {clip(str(error))}"
+                return replace(progress, output=f"(its log cannot be read: {clip(str(error))})")
         if progress.state == "test-failed" and (line := last_line(output, _LINE_LIMIT)):
             message += f": {line}"
         return replace(progress, message=message, output=tail(output))

@@ -77,7 +77,7 @@ _REFERENCE = re.compile(
 _NAME_OR_COUNT = re.compile(
     rf"(?<![a-z])(?:ca|cert|pull|ssl|tls)[-_]?secret(?={_IS}{_OBJECT_NAME})"
     rf"""|(?<!erlang_)cookie(?={_IS}{_QUOTE}(?-i:[a-z][a-z_-]{{0,19}})(?![^\s"',}}\\]))"""
-    rf"""|token(?={_IS}{_QUOTE}[0-9]{{1,9}}(?![^\s"',}}\\]))""",
+    rf"""|(?<![a-z])(?:max|min|num)[\w-]{{0,24}}token(?={_IS}{_QUOTE}[0-9]{{1,9}}(?![^\s"',}}\\]))""",
     re.IGNORECASE,
 )
 """Fields that most likely hold the name of a Secret or cookie, or a number of tokens."""

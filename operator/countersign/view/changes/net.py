@@ -55,9 +55,9 @@ def net_change(
 ) -> NetChange:
     """Return the most dangerous lines that fit on one screen, and count the others."""
     by_target: dict[object, list[PlanStep]] = {}
-    for step in plan.steps:
-        if step.changes:
-            by_target.setdefault(step.target.key, []).append(step)
+    for index, step in enumerate(plan.steps):
+        if step.changes:  # Each test has a pod of its own, even with the same name.
+            by_target.setdefault(index if step.is_test else step.target.key, []).append(step)
     lines = [
         (steps[0].described, line)
         for steps in by_target.values()
@@ -92,8 +92,8 @@ def object_lines(
     containers = {match[0] for history in fields if (match := CONTAINER.match(history.path))}
     several = len(containers) > 1
     if any(map(_creates, steps)):
-        text = _with_values(Phrase("created"), fields, language)
-        lines.append(NetLine(text, Rank.CHANGE))
+        what = Phrase("runs once as a test") if steps[0].is_test else Phrase("created")
+        lines.append(NetLine(_with_values(what, fields, language), Rank.CHANGE))
         fields = [history for history in fields if history.is_dangerous]
     else:
         for pattern, required in _PARTS:

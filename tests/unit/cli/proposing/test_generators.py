@@ -12,6 +12,7 @@ from countersign.cli.plugin.inputs import kubectl
 from countersign.cli.plugin.inputs.generators import generate
 from countersign.cli.plugin.options import ClusterOptions
 from countersign.client.errors import ClientError
+from countersign.parsing import parse
 from tests.support.for_each import for_each
 
 DRY_RUN = ["--dry-run=client", "--output=json"]
@@ -86,15 +87,7 @@ def test_other_texts_are_left_to_the_parser(text: str, calls: list[list[str]]) -
         ("kubectl create cm a --kuberc=mine", '"--kuberc" is not supported'),
         ("kubectl create cm a --edit", '"--edit" is not supported'),
         ("kubectl expose -f web.yaml", '"--filename" is not supported'),
-        ("kubectl run a --image=a -it", '"-it" is not supported .* kubectl create job'),
-        ("kubectl run a --image=a --rm", '"--rm" is not supported'),
         ("kubectl run a --image=a --expose", '"--expose" is not supported'),
-        ("kubectl run a --image", "--image requires a value"),
-        ("kubectl run a --image=$IMAGE", "is a variable"),
-        ('kubectl run a --image="$(cat image)"', "command substitution"),
-        ("kubectl run a --image=a > log", "shell operator"),
-        ("kubectl run a --image=a || true", "shell operator"),
-        ("kubectl run a --image=a\0", "invisible character"),
         ("kubectl create cm a --from-file=missing", "is not a file or directory"),
         ("kubectl create cm a --from-file=a=/dev/stdin,", "is not a file or directory"),
         ("kubectl create cm a --from-file='\"a,b\"'", "has a quote"),
@@ -104,6 +97,25 @@ def test_other_texts_are_left_to_the_parser(text: str, calls: list[list[str]]) -
 def test_a_rejected_command_runs_nothing(text: str, message: str, calls: list[list[str]]) -> None:
     with pytest.raises(ClientError, match=message):
         generate(text, ClusterOptions())
+    assert not calls
+
+
+@for_each(
+    ("text", "message"),
+    [
+        ("kubectl run a --image=a -it", "interactive shell"),
+        ("kubectl run a --image=a --rm", "requires -i, --restart=Never."),
+        ("kubectl run a --image", "--image requires a value"),
+        ("kubectl run a --image=$IMAGE", "is a variable"),
+        ('kubectl run a --image="$(cat image)"', "command substitution"),
+        ("kubectl run a --image=a > log", "shell operator"),
+        ("kubectl run a --image=a || true", "shell operator"),
+        ("kubectl run a --image=a\0", "invisible character"),
+    ],
+)
+def test_the_parser_rejects_what_is_wrong_with_any_command(text, message, calls):
+    assert generate(text, ClusterOptions()) is None
+    assert message in parse(text).message
     assert not calls
 
 

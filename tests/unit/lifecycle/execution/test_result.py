@@ -38,6 +38,7 @@ def progress(*steps, back=None, reason=None, roll_back=False, cause="it was dele
 
 
 CAUSE = " Error: it was deleted."
+ORDER = " If step 2 needs a later step, reorder the steps or split the request."
 UNOBSERVED = "It is unknown whether Deployment shop/web has recovered."
 OUTCOMES = [
     (progress(DONE, DONE, DONE), "All 3 steps succeeded."),
@@ -52,7 +53,7 @@ OUTCOMES = [
     ),
     (
         progress(DONE, BROKEN, reason="Timeout"),
-        f"Step 2 of 3 failed. Still applied: step 1, step 2. Not run: step 3.{CAUSE}{UNDO}",
+        f"Step 2 of 3 failed. Still applied: step 1, step 2. Not run: step 3.{CAUSE}{ORDER}{UNDO}",
     ),
     (
         progress(UNCHANGED, UNCHANGED, UNKNOWN, reason="OutcomeUnknown"),

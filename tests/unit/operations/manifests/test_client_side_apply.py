@@ -74,7 +74,7 @@ HASH = "ab" * 32
         ("TLS_SECRET: Hunter+22", "TLS_SECRET"),
         ("JWT_SECRET: changeme", "JWT_SECRET"),
         ("MAX_TOKEN: '128000'", None),
-        ("API_TOKEN: '1280004711080815'", "API_TOKEN"),
+        ("API_TOKEN: '48291047'", "API_TOKEN"),
         ("PASSWORD: '12345678'", "PASSWORD"),
         ("DB_PASSWORD: hunter2", "DB_PASSWORD"),
     ],
