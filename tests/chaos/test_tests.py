@@ -88,8 +88,8 @@ def planned(cluster, stack, result: str) -> Team:
 
 def runs(team: Team) -> int:
     """The scheduler reports each pod that it gives to a node."""
-    events = (e for e in team.every("Event") if e["involvedObject"]["name"] == "smoke")
-    return len({e["involvedObject"]["uid"] for e in events if e["reason"] == "Scheduled"})
+    events = (e for e in team.every("Event") if e["regarding"]["name"] == "smoke")
+    return len({e["regarding"]["uid"] for e in events if e["reason"] == "Scheduled"})
 
 
 @pytest.fixture(scope="module")

@@ -186,6 +186,8 @@ def _after_rollback(
         left = {*progress.possibly_applied} - {*progress.rolled_back}
         is_whole = not any(plan.steps[index].operation.leaves_a_change for index in left)
         text += "." if is_whole else ", but not all changes were rolled back."
+        if any(e.verified is False and plan.steps[e.step].is_test for e in progress.steps):
+            text += " The test was not run again."
     elif first.as_before:
         text = f"{first.workload} is still unhealthy, as before the request{why}"
     elif broken:

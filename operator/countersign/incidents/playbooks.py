@@ -193,7 +193,7 @@ def _steps_in(notes: str, namespace: str) -> tuple[PlaybookStep, ...]:
     operations = [each.in_namespace(namespace) for each in found if isinstance(each, Operation)]
     if len(operations) != len(found) or any(map(needs_lookup, operations)):
         return ()
-    return tuple(PlaybookStep(operation=each) for each in operations)
+    return tuple(map(_step, operations))
 
 
 def _steps(learned: str, plan: Plan | None) -> tuple[PlaybookStep, ...]:
@@ -201,7 +201,13 @@ def _steps(learned: str, plan: Plan | None) -> tuple[PlaybookStep, ...]:
         return (PlaybookStep(ssh=visible(learned.strip())[:_SSH_LIMIT]),)
     if plan is None or plan.has_waits:  # A playbook would run the steps without their waits.
         return ()
-    return tuple(PlaybookStep(operation=each) for each in operations_of(plan))
+    return tuple(map(_step, operations_of(plan)))
+
+
+def _step(operation: Operation) -> PlaybookStep:
+    """The API server rejects an Apply with a target, because its manifest names the objects."""
+    bare = operation if operation.needs_target else operation.model_copy(update={"target": None})
+    return PlaybookStep(operation=bare)
 
 
 def _parts(group: Sequence[Operation]) -> list[Sequence[Operation]]:

@@ -135,6 +135,8 @@ def _planned(plan: Plan, language: Language) -> Iterator[Phrase]:
             yield _KEEPS_IF_EARNED if plan.safeguards.rollback_required else _KEEPS
         if any(step.is_test for step in plan.steps):
             yield Phrase("A failed test rolls back even a change that has helped.")
+            if not plan.safeguards.rollback_required:
+                yield Phrase("A test that cannot start rolls nothing back.")
         if plan.safeguards.rollback_required:
             yield Phrase("A policy requires it, so it also runs if the requester cancels.")
         yield from _beyond_reverse(plan, language)

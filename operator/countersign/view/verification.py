@@ -20,7 +20,8 @@ def verification_section(request: ApprovalRequest, language: Language) -> Sectio
     plan, verification = request.status.plan, request.verification
     if plan is None or request.status.result is not None:
         return None
-    if not (workloads_of(plan) or any(isinstance(s.operation, Polled) for s in plan.steps)):
+    waits = (isinstance(s.operation, Polled) or s.timeout_seconds for s in plan.steps)
+    if not (workloads_of(plan) or any(waits)):
         return None
     lines = [Phrase("None. The request does not wait for the result.")]
     if verification.enabled:

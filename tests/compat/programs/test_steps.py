@@ -238,7 +238,12 @@ def test_the_operator_of_0_5_0_executes_no_part_of_a_plan_of_format_6(upgraded):
     team = Team.new(upgraded, "all")
     team.add(workload("Deployment"), config_map("old"))
     test, deletion = smoke("example/passes"), "kubectl delete configmap old --timeout=10s"
-    typed = {"steps": [{"action": SCALE}, {"operation": parse(test).to_json()}]}
+    typed = {
+        "steps": [
+            {"action": SCALE},
+            {"operation": {"type": "Apply", "apply": {"manifest": parse(test).manifest}}},
+        ]
+    }
     specs = {"test": steps(SCALE, test), "typed": typed, "timeout": {"action": deletion}}
     for name, spec in specs.items():
         for state in ("planned", "approved"):
@@ -271,7 +276,9 @@ def test_a_long_patch_does_not_disturb_the_other_requests_of_0_5_0(upgraded):
     team.planned("long")
     with upgraded.operators_stopped(), released.operator(upgraded, "0.5.0"):
         assert team.executed("short", action=SCALE)["phase"] == "Succeeded"
-    listed = released.plugin(
-        upgraded, "alice", "list", "--all", "-n", team.namespace, version="0.5.0"
+    shown = released.plugin(
+        upgraded, "alice", "show", "long", "-n", team.namespace, version="0.5.0"
     )
-    assert "short" in listed.out, listed.err
+    assert "Use the plugin version that matches the operator" in " ".join(shown.err.split())
+    team.approve("long")
+    assert team.ended("long")["phase"] == "Succeeded"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import shlex
+from datetime import datetime, timedelta
 
 import pytest
 
@@ -90,11 +91,27 @@ def test_a_failed_test_rolls_back_everything(shop):
         "Rolled back: step 1. Error: the test failed with exit code 22: No pro" in status["message"]
     )
     assert "Still applied" not in json.dumps(status)
+    assert status["result"]["note"]["state"].endswith("has recovered. The test was not run again.")
     assert "Step 2 (Failed): Run" in People(shop).run("alice", "show", "fix").out
     assert not status["result"]["note"].get("needsAttention")
     assert "All changes were rolled back." in People(shop).run("alice", "show", "fix").out
     assert not is_fixed(shop)
     assert not shop.find("Pod", "smoke")
+
+
+def test_a_failed_test_rolls_back_even_replicas_that_serve(shop):
+    scale = "kubectl scale deployment/web --replicas=3"
+    status = shop.executed("fix", **steps(scale, FAILS, **ROLLBACK))
+    assert states(status, "rollback") == [(0, "Succeeded")]
+    assert shop.get("Deployment", "web")["spec"]["replicas"] == 1
+
+
+def test_a_test_gives_services_time_to_notice_the_step_before_it(shop):
+    running(shop)
+    live = shop.get("Pod", "smoke")
+    times = (live["metadata"]["creationTimestamp"], live["status"]["startTime"])
+    created, started = map(datetime.fromisoformat, times)
+    assert started - created >= timedelta(seconds=4)
 
 
 def test_a_failed_test_stops_the_later_steps_even_without_verification(shop):
@@ -145,6 +162,25 @@ def test_a_cancellation_deletes_the_running_pod(shop):
     shop.patch("ApprovalRequest", "fix", {"spec": {"cancelled": True}}, user="agent")
     assert "Still applied: step 1. " in shop.ended("fix")["message"]
     assert_pod_is_removed(shop)
+
+
+def test_deleting_the_request_deletes_the_running_pod(shop):
+    running(shop)
+    shop.delete("ApprovalRequest", "fix")
+    assert_pod_is_removed(shop)
+
+
+def test_a_repair_with_a_test_becomes_a_playbook_that_can_be_proposed_again(shop):
+    about = {
+        "apiVersion": "countersign.dev/v1alpha1",
+        "kind": "Incident",
+        "metadata": {"name": "errors"},
+    }
+    shop.create(about | {"spec": {"summary": "web answers with errors"}})
+    assert shop.executed("fix", **steps(FIX, PASSES, incident="errors"))["phase"] == "Succeeded"
+    [playbook] = eventually(lambda: shop.every("Playbook"), what="the playbook")
+    shop.propose("again", steps=playbook["spec"]["steps"])
+    assert planned_steps(shop.planned("again"))[1]["summary"].startswith("Run Pod")
 
 
 def test_a_pod_that_takes_the_name_meanwhile_is_neither_trusted_nor_deleted(shop):

@@ -45,6 +45,10 @@ class TakenOverError(CountersignError):
     """The record cannot be written: another attempt has changed it, or the request is gone."""
 
 
+class GoneError(TakenOverError):
+    """The request has been deleted, so no other attempt will continue it."""
+
+
 class Journal(ABC):
     """The record of one attempt. ``request`` is the version that the next status is based on."""
 
@@ -262,7 +266,7 @@ class StoredJournal(Journal):
                 self.request = await self._status_writer.save_if_unchanged(self.request, running)
             except ApiError as error:
                 if not (error.conflict or is_transient(error)):
-                    raise TakenOverError(str(error)) from error
+                    raise (GoneError if error.not_found else TakenOverError)(str(error)) from error
                 if not error.conflict:
                     log.warning("progress could not be written", error=str(error))
                     await asyncio.sleep(_RETRY_SECONDS)

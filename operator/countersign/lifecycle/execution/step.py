@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import AsyncIterator, Coroutine
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from typing import Any
@@ -31,7 +31,7 @@ from countersign.lifecycle.api_errors import explanation
 from countersign.lifecycle.approval.stage import ApprovalStage
 from countersign.lifecycle.execution import result
 from countersign.lifecycle.execution.actions import StepRef
-from countersign.lifecycle.execution.journal import Journal
+from countersign.lifecycle.execution.journal import GoneError, Journal
 from countersign.lifecycle.execution.reporting import verify_and_report
 from countersign.lifecycle.execution.rollback_order import is_verified
 from countersign.lifecycle.execution.status import STOPPED, retry_delay, unknown_advice
@@ -191,9 +191,10 @@ class StepRunner:
     async def remove_test(self) -> None:
         """Record the result of a test, and then delete its pod. An error leaves it applied."""
         journal, step = self._journal, self._planned
-        await journal.checkpoint(
-            result.verifying_message(journal.plan, self._ref, "deleting its pod")
-        )
+        with suppress(GoneError):
+            await journal.checkpoint(
+                result.verifying_message(journal.plan, self._ref, "deleting its pod")
+            )
         try:
             path = await path_of(self._api, step.target)
             await pod_test.remove(self._api, path, journal.context(self._ref))

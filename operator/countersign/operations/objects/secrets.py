@@ -75,7 +75,7 @@ _REFERENCE = re.compile(
 )
 """Names of fields that look like those of passwords, but whose values only refer to one."""
 _NAME_OR_COUNT = re.compile(
-    rf"(?<![a-z])(?:ca|cert|pull|ssl|tls)[-_]?secret(?={_IS}{_OBJECT_NAME})"
+    rf"(?<![a-z])(?:ca|cert|existing|pull|ssl|tls)[-_]?secret(?={_IS}(?-i:{_OBJECT_NAME}))"
     rf"""|(?<!erlang_)cookie(?={_IS}{_QUOTE}(?-i:[a-z][a-z_-]{{0,19}})(?![^\s"',}}\\]))"""
     rf"""|(?<![a-z])(?:max|min|num)[\w-]{{0,24}}token(?={_IS}{_QUOTE}[0-9]{{1,9}}(?![^\s"',}}\\]))""",
     re.IGNORECASE,

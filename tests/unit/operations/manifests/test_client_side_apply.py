@@ -72,6 +72,8 @@ HASH = "ab" * 32
         ("RABBITMQ_ERLANG_COOKIE: secretcookie", "RABBITMQ_ERLANG_COOKIE"),
         ("TLS_SECRET: web-tls", None),
         ("TLS_SECRET: Hunter+22", "TLS_SECRET"),
+        ("TLS_SECRET: Xk9fQ2mZp7Lw4Rt8", "TLS_SECRET"),
+        ("EXISTING_SECRET: postgres-auth", None),
         ("JWT_SECRET: changeme", "JWT_SECRET"),
         ("MAX_TOKEN: '128000'", None),
         ("API_TOKEN: '48291047'", "API_TOKEN"),
