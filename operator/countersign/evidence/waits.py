@@ -20,7 +20,6 @@ from countersign.operations.model.target import Target
 from countersign.operations.model.wait import Wait, awaited
 from countersign.operations.objects.json_path import has_value
 from countersign.operations.objects.rollout_status import rollout_progress
-from countersign.text.untrusted import clip
 
 _READINESS = ("ready=true", "available=true", "containersready=true")
 _READY_PODS = (".status.readyReplicas", ".status.availableReplicas", ".status.numberReady")
@@ -106,39 +105,35 @@ def _is_ignored(wait: Wait, target: Target, live: JsonObject) -> bool:
 
 
 def _why_not_deleted(target: Target, live: JsonObject, steps: StartedSteps) -> str | None:
-    named = _named(target, live)
-    return None if is_replacement(steps, named, live) else f"{named.described} still exists"
+    named = target.model_copy(update={"name": live["metadata"]["name"]})
+    return None if is_replacement(steps, named, live) else f"{awaited(target)} still exists"
 
 
 def _why_not_reached(wait: Wait, target: Target, live: JsonObject) -> str | None:
-    name = _named(target, live).described
+    """The message has only what the requester wrote, who may be unable to read the object."""
     if wait.condition is None:
-        progress = rollout_progress(target.kind, live)
-        return None if progress.state == "done" else f"{name}: {progress.message}"
-    if wait.json_path:  # The requester may not be permitted to read the actual value.
+        is_done = rollout_progress(target.kind, live).state == "done"
+        return None if is_done else f"{awaited(target)} is not rolled out"
+    if wait.json_path:
         is_met = has_value(live, wait.json_path, wait.value)
-        return None if is_met else f"{name} does not have {wait.condition}"
-    type_, _, wanted = wait.condition.partition("=")
+    else:
+        is_met = _has_condition(live, *wait.condition.split("=", 1))
+    return None if is_met else f"{awaited(target)} does not have {wait.condition}"
+
+
+def _has_condition(live: JsonObject, type_: str, wanted: str) -> bool:
     status = part(live, "status")
     conditions = (c for c in listed(status, "conditions") if _is_word(c.get("type"), type_))
-    if (condition := next(conditions, None)) is None:
-        return f"{name} has no condition {type_}"
+    condition = next(conditions, {})
     # Like kubectl, ignore a condition that is known to be about an earlier spec.
     generation = number(live["metadata"], "generation")
     observed = number(status, "observedGeneration", generation)
-    if number(condition, "observedGeneration", observed) < generation:
-        return f"the controller of {name} has not observed its latest change"
-    if _is_word(condition.get("status"), wanted):
-        return None
-    return f"{name} has the condition {type_}={clip(str(condition.get('status')), 32)}"
+    is_current = number(condition, "observedGeneration", observed) >= generation
+    return bool(condition) and is_current and _is_word(condition.get("status"), wanted)
 
 
 def _is_word(value: object, word: str) -> bool:
     return str(value).lower() == word.lower()
-
-
-def _named(target: Target, live: JsonObject) -> Target:
-    return target.model_copy(update={"name": live["metadata"]["name"]})
 
 
 def is_replacement(steps: StartedSteps, target: Target, live: JsonObject) -> bool:

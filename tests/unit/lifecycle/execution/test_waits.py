@@ -248,7 +248,7 @@ async def test_a_wait_that_times_out_is_a_failed_step():
     await runbook.pass_time(61)
     assert runbook.message.startswith(
         "Step 1 of 2 failed. Still applied: step 1. Not run: step 2. Error: the wait timed out "
-        "after 1m: Deployment shop/db has no condition migrated."
+        "after 1m: Deployment shop/db does not have migrated=True."
     )
     assert (runbook.phase, runbook.replicas) == (Phase.FAILED, 3)
     assert "timed out" not in Language(Locale.ZH_TW).translate(runbook.message)
