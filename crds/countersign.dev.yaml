@@ -6863,7 +6863,8 @@ spec:
                   rollbackOnFailure:
                     type: boolean
                     description: If true, the plan includes its rollback, as if the request had set spec.rollbackOnFailure.
-                      Steps that cannot be rolled back are still allowed; the plan names them.
+                      Steps that cannot be rolled back are still allowed, but are never approved automatically.
+                      The plan names them.
                   checks:
                     type: array
                     description: Prometheus queries that must stay within their thresholds after the last

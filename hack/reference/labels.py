@@ -180,11 +180,13 @@ KEYS = (
     Key(
         Section.ANNOTATIONS,
         "original",
-        used_on="ApprovalRequest",
+        used_on="ApprovalRequest, Incident",
         set_by="the operator",
         example="6f1c2a9e-52b7-4c0d-9a41-3e8d7b05c6f2",
-        description="The request's own UID. A copy, such as one restored from a backup, has a new "
-        "UID that does not match the annotation, so no policy approves it automatically.",
+        description="The object's own UID. A copy, such as one restored from a backup, has a new "
+        "UID that does not match the annotation, so it "
+        "[runs nothing](../guides/operating.md#backup-and-restore). Requests that wait for "
+        "approvers, or have an approval with a digest, do not need it.",
     ),
     Key(
         Section.ANNOTATIONS,

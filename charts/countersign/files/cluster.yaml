@@ -801,7 +801,8 @@ spec:
                   rollbackOnFailure:
                     description: If true, the plan includes its rollback, as if the
                       request had set spec.rollbackOnFailure. Steps that cannot be
-                      rolled back are still allowed; the plan names them.
+                      rolled back are still allowed, but are never approved automatically.
+                      The plan names them.
                     type: boolean
                   signatures:
                     description: Number of required approvals. Defaults to 1 for low
@@ -10330,6 +10331,7 @@ rules:
   - get
   - list
   - watch
+  - patch
 - apiGroups:
   - countersign.dev
   resources:

@@ -28,10 +28,11 @@ rules:
 - apiGroups: [countersign.dev]
   resources: [approvalpolicies/status]
   verbs: [patch]
-# Incidents: read them and write their status.
+# Incidents: read them, write their status, and patch the annotation that identifies their copies. Rating and
+# closing through the spec require the verb `judge`, which it does not have.
 - apiGroups: [countersign.dev]
   resources: [incidents]
-  verbs: [get, list, watch]
+  verbs: [get, list, watch, patch]
 - apiGroups: [countersign.dev]
   resources: [incidents/status, playbooks/status]
   verbs: [patch, operate]

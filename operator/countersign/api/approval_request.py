@@ -70,6 +70,19 @@ class ApprovalRequest(Model):
         return self.status.blocks if is_waiting else ()
 
     @property
+    def is_restored(self) -> bool:
+        """Whether this is a copy of an earlier request, for example from a backup.
+
+        Admission rejects another request's status, and an approval that names a plan before there
+        is one, so these were stored without it. Metadata counts only until the request is planned,
+        because users can edit it.
+        """
+        if self.status.uid not in (None, self.metadata.uid):
+            return True
+        names_a_plan = any(entry.plan for entry in self.spec.signatures)
+        return self.status.plan is None and (names_a_plan or self.metadata.is_copy)
+
+    @property
     def current_plan(self) -> Plan | None:
         """The plan that can be approved; None if there is none or if it is stale."""
         planned = self.status.condition(ConditionType.PLANNED)

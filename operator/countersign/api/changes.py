@@ -9,7 +9,7 @@ from pydantic import ValidationError
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.incident import Incident
-from countersign.api.metadata import Metadata
+from countersign.api.metadata import ORIGINAL, Metadata
 from countersign.api.playbook import Playbook
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError
@@ -63,3 +63,8 @@ def _merge_patch(before: JsonObject, after: JsonObject) -> JsonObject:
         elif old != new:
             patch[key] = new
     return patch
+
+
+def original_mark(metadata: Metadata) -> JsonObject:
+    """A merge patch that writes an object's UID into ``ORIGINAL``, if it has not changed."""
+    return {"metadata": {**precondition(metadata), "annotations": {ORIGINAL: metadata.uid}}}

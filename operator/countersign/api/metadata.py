@@ -11,7 +11,8 @@ from countersign.schema.models import Model, Time
 from countersign.schema.resources import GROUP
 
 ORIGINAL = f"{GROUP}/original"
-"""Annotation of a request with its own UID. In a copy, as from a backup, it names the original."""
+"""Annotation with an object's own UID. In a copy, as from a backup, it names the original."""
+_RESTORED_BY_VELERO = "velero.io/restore-name"
 OBJECT_NAME = r"^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
 
 
@@ -36,6 +37,7 @@ class Metadata(Model):
     creation_timestamp: Time
     deletion_timestamp: Time | None = None
     annotations: dict[str, str] | None = None
+    labels: dict[str, str] | None = Field(default=None, exclude=True)
     client_side_appliers: Annotated[tuple[int, ...], BeforeValidator(_client_side_appliers)] = (
         Field(default=(), validation_alias="managedFields", exclude=True)
     )
@@ -45,6 +47,11 @@ class Metadata(Model):
     def original(self) -> str | None:
         """The UID in the annotation ``ORIGINAL``; None if the operator has not written it yet."""
         return (self.annotations or {}).get(ORIGINAL)
+
+    @property
+    def is_copy(self) -> bool:
+        """Whether an annotation or a label shows that the object was copied from another one."""
+        return self.original not in (None, self.uid) or _RESTORED_BY_VELERO in (self.labels or ())
 
     @property
     def version(self) -> int:

@@ -16,7 +16,13 @@ from countersign.api.approval_request_status import (
     OLD_VALUES_STATE,
     ApprovalRequestStatus,
 )
-from countersign.api.changes import changed_fields, precondition, read_as, status_changes
+from countersign.api.changes import (
+    changed_fields,
+    original_mark,
+    precondition,
+    read_as,
+    status_changes,
+)
 from countersign.api.incident import Incident, IncidentStatus
 from countersign.api.playbook import Playbook, PlaybookSpec, PlaybookState, PlaybookStatus
 from countersign.cluster.connection import Call, Connection
@@ -123,6 +129,12 @@ class IncidentRepository:
     async def write_incident(self, incident: Incident, status: IncidentStatus) -> Incident:
         """Write the status."""
         return await self._write(incident, "status", status_changes(incident, status))
+
+    async def mark_original(self, incident: Incident) -> Incident:
+        """Write the annotation that identifies the copies of an incident."""
+        path = _path(Incident, incident.metadata.namespace, incident.metadata.name)
+        call = Call("PATCH", path.url, original_mark(incident.metadata), PatchType.MERGE)
+        return read_as(Incident, "incident", await self._connection.request(call))
 
     async def _admission(self, plural: str, name: str) -> JsonObject:
         path = ObjectPath("admissionregistration.k8s.io/v1", plural, None, name)

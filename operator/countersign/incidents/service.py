@@ -5,12 +5,19 @@
 
 from __future__ import annotations
 
+from collections.abc import Awaitable
 from functools import partial
 
 import structlog
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.incident import Disposition, Incident, IncidentPhase, IncidentStatus
+from countersign.api.incident import (
+    Disposition,
+    Incident,
+    IncidentPhase,
+    IncidentResponse,
+    IncidentStatus,
+)
 from countersign.errors import ApiError, StoreError
 from countersign.incidents.anomalies import anomaly_key
 from countersign.incidents.backends import Backends
@@ -32,6 +39,11 @@ from countersign.incidents.withdrawal import withdrawn
 from countersign.stores.records import ExecutionFilter, Occurrence
 
 log = structlog.get_logger()
+_RESTORED = IncidentStatus(
+    phase=IncidentPhase.CLOSED,
+    response=IncidentResponse(message="This is a copy of an earlier incident, so it is closed."),
+)
+"""A restore drops the status. If a copy were open, it would be repaired again."""
 
 
 class IncidentService:
@@ -56,6 +68,15 @@ class IncidentService:
         Raises ``ApiError`` or ``StoreError`` if this should be retried. If only the store is down,
         the phase is written nevertheless.
         """
+        if incident.metadata.is_copy and incident.status.phase in (None, IncidentPhase.CLOSED):
+            if incident.status.phase is None:
+                await _unless_changed(self._incident_repository.write_incident(incident, _RESTORED))
+            return
+        if incident.metadata.original is None:
+            marked = await _unless_changed(self._incident_repository.mark_original(incident))
+            if marked is None:
+                return
+            incident = marked
         status, failure = closed(incident.spec, incident.status), None
         try:
             status = await self._rated(incident, status)
@@ -67,11 +88,7 @@ class IncidentService:
         if incident.status.phase is None and status.phase is IncidentPhase.OPEN:
             response = await self._responder.respond(incident)
             status = status.model_copy(update={"response": response})
-        try:
-            await self._incident_repository.write_incident(incident, status)
-        except ApiError as error:
-            if not (error.conflict or error.not_found):  # A watch event follows the change.
-                raise
+        await _unless_changed(self._incident_repository.write_incident(incident, status))
         if failure is not None:
             raise failure
 
@@ -148,3 +165,13 @@ class IncidentService:
         frequency = await self._store.frequency(key, now)
         repairs = await self._store.executions(ExecutionFilter(anomaly=key))
         return opened(incident.model_copy(update={"status": status}), frequency, repairs, now)
+
+
+async def _unless_changed(write: Awaitable[Incident]) -> Incident | None:
+    """Return None if the incident was changed or deleted meanwhile. A watch event follows that."""
+    try:
+        return await write
+    except ApiError as error:
+        if error.conflict or error.not_found:
+            return None
+        raise

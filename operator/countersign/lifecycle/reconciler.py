@@ -34,13 +34,18 @@ from countersign.lifecycle.planning.planner import IsWriter, Planner
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.network.prometheus import Prometheus
 from countersign.notifications.events import warnings_since
-from countersign.policy.decision import Done, Execute, Record
+from countersign.policy.decision import Done, Execute, Record, Reject
 from countersign.telemetry.metrics import PrometheusMeter
 from countersign.timing.clock import Clock
 from countersign.timing.stopping import Stop
 
 log = structlog.get_logger()
 _RETRY_WRITE_SECONDS = 2.0
+_RESTORED = Reject(
+    "Restored",
+    "This is a copy of an earlier request, for example from a backup, so it does not run. If the "
+    "change is still needed, propose it again without the metadata and approvals of this one.",
+)
 
 
 @dataclass(frozen=True)
@@ -145,8 +150,7 @@ class Reconciler:
         if status is None:
             return Reconciled(requeue_at=step.requeue_at)
         if request.phase not in MOVING:
-            if step.automatic and request.metadata.original is None:
-                # Before it can run, so that every copy has the mark and needs manual approval.
+            if _needs_mark(request, status, is_automatic=step.automatic):
                 request = await self._status_writer.mark_original(request)
             saved = await self._status_writer.save_if_unchanged(request, status)
         elif awaits_first_record(request):
@@ -190,6 +194,8 @@ class Reconciler:
 
     async def _next_step(self, request: ApprovalRequest, stop: Stop | None) -> Transition:
         """``stop`` is that of an attempt. Without one, the action does not run."""
+        if request.is_restored and not request.phase.terminal:
+            return await self._approval.step(request, _RESTORED)
         if request.phase in MOVING and phase_of(request.status.conditions) is Phase.PENDING:
             status = transitions.set_by_hand(request, self._clock.now())
             event = event_draft(
@@ -197,9 +203,8 @@ class Reconciler:
             )
             return Transition(status, events=(event,))
         if request.phase in MOVING:  # Deciding could wait for policies that are not known yet.
-            if (stop := interruption(request, stop) or stop) is None:
-                return Transition()
-            return await self._engine.attempt(request, stop)
+            stop = interruption(request, stop) or stop
+            return Transition() if stop is None else await self._engine.attempt(request, stop)
         match await self._decider.decide(request):
             case Record():
                 return await self._follow_up(request)
@@ -248,6 +253,21 @@ class Reconciler:
             request, execution_status.outcome_unknown(summary, why, now), now
         )
         return request.with_status(status)
+
+
+def _needs_mark(
+    request: ApprovalRequest, status: ApprovalRequestStatus, *, is_automatic: bool
+) -> bool:
+    """Whether a request needs the annotation that identifies its copies, before it gets a status.
+
+    Most save that write: an entry with a digest identifies a copy too, and a request that only
+    waits for approvers has nothing that a copy could reuse.
+    """
+    spec = request.spec
+    if request.metadata.original or spec.dry_run or any(entry.plan for entry in spec.signatures):
+        return False
+    is_rejected = status.phase in (Phase.DENIED, Phase.EXPIRED, Phase.FAILED)
+    return is_automatic or is_rejected or bool(spec.signatures)
 
 
 def _logging_about(request: ApprovalRequest) -> AbstractContextManager[None]:

@@ -7,8 +7,7 @@ from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
-from countersign.api.changes import precondition, read_as, status_changes
-from countersign.api.metadata import ORIGINAL
+from countersign.api.changes import original_mark, precondition, read_as, status_changes
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.errors import ApiError
@@ -66,8 +65,7 @@ class KubernetesStatusWriter:
 
     async def mark_original(self, request: ApprovalRequest) -> ApprovalRequest:
         """Write the request's UID into its annotation ``ORIGINAL``, if it has not changed."""
-        mark = {ORIGINAL: request.metadata.uid}
-        body = {"metadata": {**precondition(request.metadata), "annotations": mark}}
+        body = original_mark(request.metadata)
         call = Call("PATCH", request_path(request).url, body, PatchType.MERGE)
         return read_as(ApprovalRequest, "request", await self._connection.request(call))
 

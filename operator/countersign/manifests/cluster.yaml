@@ -1049,6 +1049,7 @@ rules:
   - get
   - list
   - watch
+  - patch
 - apiGroups:
   - countersign.dev
   resources:

@@ -14,6 +14,7 @@ from countersign.api.status import Approval, ApprovalMode, MissingSignatures, Po
 from countersign.operations.model.plan import VALUE_LIMIT, Plan
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import Safeguards
+from countersign.operations.reverse.outlook import steps_without_rollback
 from countersign.policy.approval_policy import (
     ParsedPolicy,
     built_in_policy,
@@ -246,6 +247,10 @@ class Assessment:
             return (Objection(own),)
         if any(step.needs_earlier_step for step in self.plan.steps):
             return (Objection("The API server could not validate a step."),)
+        if self.safeguards.rollback_required and (lasting := steps_without_rollback(self.plan)):
+            return (
+                Objection(f"A policy requires a rollback, and step {lasting[0] + 1} has none."),
+            )
         found = tuple(
             replace(objection, message=f"Policy {each.name}: {objection.message}.")
             for each in deciding

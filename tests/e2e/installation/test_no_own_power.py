@@ -103,7 +103,8 @@ def test_the_operator_itself_writes_only_statuses_events_knowledge_and_its_lease
         ("create", "playbooks"),
         ("patch", "playbooks"),
         ("patch", "playbooks/status"),
-        ("patch", "approvalrequests"),  # The annotation of what may be approved automatically.
+        ("patch", "approvalrequests"),  # The annotation that identifies copies.
+        ("patch", "incidents"),
         ("create", "events"),
         ("create", "configmaps"),
         ("patch", "configmaps"),

@@ -217,7 +217,7 @@ class TestOperator:
             ("countersign.dev", "approvalrequests/status", "", "get,operate,patch,update"),
             ("countersign.dev", "approvalpolicies", "", "get,list,watch"),
             ("countersign.dev", "approvalpolicies/status", "", "patch"),
-            ("countersign.dev", "incidents", "", "get,list,watch"),
+            ("countersign.dev", "incidents", "", "get,list,patch,watch"),
             ("countersign.dev", "incidents/status", "", "operate,patch"),
             ("countersign.dev", "playbooks", "", "approve,create,get,list,patch"),
             ("countersign.dev", "playbooks/status", "", "operate,patch"),

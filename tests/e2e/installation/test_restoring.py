@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 import pytest
 
+from tests.support.cluster.caller import request_object
 from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.team import JsonObject, Team, condition
 
@@ -34,7 +35,7 @@ def backup(team: Team, name: str) -> JsonObject:
 @pytest.mark.parametrize(
     ("requester", "with_status"), [("agent", False), ("admin", True), ("admin", False)]
 )
-def test_an_automatically_approved_request_needs_users_after_a_restore(
+def test_the_copy_of_an_automatically_approved_request_fails(
     web: Team, requester: str, with_status: bool
 ) -> None:
     """Restore as the administrator. Some tools omit the status."""
@@ -43,12 +44,8 @@ def test_an_automatically_approved_request_needs_users_after_a_restore(
     assert web.ended("r")["phase"] == "Succeeded"
     saved = backup(web, "r")
     web.create({key: value for key, value in saved.items() if with_status or key != "status"})
-
-    def waits(status: JsonObject) -> bool:
-        return condition(status, "Approved").get("reason") == "SignaturesMissing"
-
-    web.when("r", waits)
-    body = {"status": saved["status"]}
+    assert condition(web.ended("r", recorded=False), "Planned")["reason"] == "Restored"
+    body = {"status": {"uid": saved["status"]["uid"]}}
     answer = web.by("admin").merge("approval", web.namespace, "r", body, sub="status")
     assert "This status belongs to a deleted object" in answer.message
     assert web.revisions() == 2
@@ -58,3 +55,31 @@ def test_a_signed_request_cannot_be_restored(web: Team) -> None:
     assert web.executed("r", action=RESTART)["phase"] == "Succeeded"
     answer = web.by("admin").create(backup(web, "r"), web.namespace)
     assert "You are admin and cannot approve or deny for carol." in answer.message
+
+
+def test_velero_s_label_identifies_a_copy_without_any_other_mark(web: Team) -> None:
+    apply_policy(web, autoApprove={"riskAtMost": "medium"})
+    body = request_object("r", action=RESTART)
+    body["metadata"]["labels"] = {"velero.io/restore-name": "nightly"}
+    web.create(body)
+    assert condition(web.ended("r", recorded=False), "Planned")["reason"] == "Restored"
+
+
+def test_a_forged_mark_neither_fails_a_planned_request_nor_closes_an_open_incident(
+    web: Team,
+) -> None:
+    mark = {"metadata": {"annotations": {"countersign.dev/original": "another"}}}
+    about = {
+        "apiVersion": "countersign.dev/v1alpha1",
+        "kind": "Incident",
+        "metadata": {"name": "i"},
+    }
+    web.create(about | {"spec": {"summary": "web is slow"}})
+    web.becomes("Incident", "i", lambda live: live.get("status", {}).get("phase"), "to be open")
+    web.propose("r", action=RESTART, incident="i")
+    web.planned("r")
+    web.patch("ApprovalRequest", "r", mark)
+    web.patch("Incident", "i", mark)
+    web.approve("r")
+    assert web.ended("r")["phase"] == "Succeeded"
+    web.becomes("Incident", "i", lambda live: live["status"]["phase"] == "Resolved", "to resolve")

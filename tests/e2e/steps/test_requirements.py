@@ -5,10 +5,14 @@ tests/unit/policy/test_steps.py has more combinations of policies and steps.
 
 from __future__ import annotations
 
+import pytest
+
 from tests.support.cluster.caller import request_object
+from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy
 from tests.support.cluster.steps import planned_steps, steps
 from tests.support.cluster.team import JsonObject, Team, condition
+from tests.support.objects.workloads import config_map
 
 RESTART = "kubectl rollout restart deployment/web"
 SCALE = "kubectl scale deployment/web --replicas=2"
@@ -109,3 +113,49 @@ def test_steps_and_safeguards_cannot_be_changed_added_or_removed(web: Team) -> N
         {"action": SCALE, "rollbackOnFailure": True},
     ):
         assert web.by("agent").create(request_object("wrong", **wrong), web.namespace).code == 422
+
+
+@pytest.mark.parametrize(
+    ("action", "is_automatic"),
+    [
+        ("kubectl set env deployment/web QUEUE=orders", True),
+        ("kubectl rollout restart deployment/web", True),
+        ("kubectl set env deployment/web API_TOKEN-", False),
+        ("kubectl delete configmap settings", False),
+    ],
+)
+def test_a_step_without_the_required_rollback_needs_a_user(web, action, is_automatic):
+    web.create(config_map())
+    web.kubectl("set", "env", "deployment/web", "API_TOKEN=abcdef123456")
+    web.settled()
+    apply_policy(web, rollbackOnFailure=True, observeFor="1s", autoApprove={"riskAtMost": "high"})
+    web.propose("fix", action=action)
+    status = web.when(
+        "fix",
+        lambda s: "approval" in s or condition(s, "Approved").get("reason") == "SignaturesMissing",
+    )
+    assert ("approval" in status) == is_automatic
+
+
+def test_resuming_a_rollout_with_an_untried_template_needs_a_user(web):
+    web.kubectl("rollout", "pause", "deployment/web")
+    web.kubectl("set", "env", "deployment/web", "QUEUE=orders")
+    web.becomes(
+        "Deployment", "web", lambda live: not live["status"].get("updatedReplicas"), "to wait"
+    )
+    apply_policy(web, rollbackOnFailure=True, autoApprove={"riskAtMost": "high"})
+    web.propose("fix", action="kubectl rollout resume deployment/web")
+    web.planned("fix")
+    assert "step 1 has none" in People(web).run("admin", "explain", "fix").out
+
+
+def test_a_failed_check_names_nothing_that_its_selector_has_matched(web):
+    [pod] = web.every("Pod")
+    checks = {
+        "gone": "kubectl wait --for=delete pod -l app --timeout=1s",
+        "unready": "kubectl wait --for=condition=Ready=False pod -l app --timeout=1s",
+    }
+    for name, check in checks.items():
+        status = web.executed(name, **steps(check, "kubectl label deployment/web tier=front"))
+        assert status["phase"] == "Failed"
+        assert pod["metadata"]["name"] not in str(status)

@@ -9,6 +9,7 @@ from typing import Any, Literal
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import MAX_DENIALS, ApprovalRequestStatus, PolicyDenial
 from countersign.api.conditions import DRY_RUN, NO_CHANGE, STALE, ConditionType
+from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode, Approvers
 from countersign.api.status_draft import StatusDraft
 from countersign.api.timeline import happened
@@ -140,6 +141,8 @@ def rejected(
         draft.fields["operation"] = operation.type
         draft.fields["target"] = _target_column(*operation.all_targets)
     draft.set(ConditionType.PLANNED, "False", reason, message)
+    if request.phase is not Phase.PENDING:  # A copy that was restored with its status.
+        draft.set(ConditionType.APPROVED, "False", reason, message)
     if reason == "Unparseable":
         draft.add_event("exec", "error", "Cannot parse the operation", message, role="planner")
     else:

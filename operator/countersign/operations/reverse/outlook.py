@@ -66,6 +66,20 @@ def undo_outlook(plan: Plan, applied: Collection[int] | None = None) -> UndoOutl
     return UndoOutlook(tuple(undone), limits, lasting)
 
 
+def steps_without_rollback(plan: Plan) -> list[int]:
+    """Return the steps whose changes would outlast a rollback.
+
+    That includes resuming a rollout, because pausing it again leaves the new pods.
+    """
+    lasting = undo_outlook(plan).lasting
+    return [
+        index
+        for index, step in enumerate(plan.steps)
+        if (index in lasting and step.operation.leaves_a_change)
+        or (step.pods and step.starts_rollout and not step.changes_template)
+    ]
+
+
 def _limit(step: PlanStep) -> Phrase | None:
     """Return what the reverse of a step does not restore; None if it restores everything."""
     if step.deletes:

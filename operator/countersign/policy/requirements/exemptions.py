@@ -132,7 +132,7 @@ def against_copies(request: ApprovalRequest) -> Iterator[Objection]:
     submitter, metadata = request.spec.submitted_by, request.metadata
     if submitter is not None:
         yield Objection(f"it was submitted by {submitter}, perhaps from a backup")
-    elif metadata.original not in (None, metadata.uid):
+    elif metadata.is_copy:
         yield Objection("it is a copy of an earlier request, perhaps from a backup")
 
 

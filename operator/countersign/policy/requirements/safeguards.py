@@ -17,8 +17,8 @@ class RequiredRollback(Requirement):
     rollback_on_failure: bool | None = Field(
         default=None,
         description="If true, the plan includes its rollback, as if the request had set "
-        "spec.rollbackOnFailure. Steps that cannot be rolled back are still allowed; the plan "
-        "names them.",
+        "spec.rollbackOnFailure. Steps that cannot be rolled back are still allowed, but are "
+        "never approved automatically. The plan names them.",
     )
     observe_for: Duration | None = Field(
         default=None,

@@ -90,7 +90,7 @@ async def test_an_automatic_approval_has_an_event() -> None:
 
 
 @for_each("policies", [(AUTO,), (AUTO, OFF)])
-async def test_a_copied_request_is_not_approved_automatically(
+async def test_the_copy_of_an_automatically_approved_request_fails(
     policies: tuple[ParsedPolicy, ...],
 ) -> None:
     """Also if it was made while the request still had to wait."""
@@ -100,8 +100,7 @@ async def test_a_copied_request_is_not_approved_automatically(
     copy = ReconcilerHarness(request().model_copy(update={"metadata": copied}))
     set_policies(copy, AUTO)
     await copy.reconcile()
-    await copy.reconcile()
-    assert copy.condition("Approved") == "False/SignaturesMissing"
+    assert copy.condition("Planned") == "False/Restored"
 
 
 async def test_a_request_that_users_approve_is_not_marked_as_original() -> None:
