@@ -45,11 +45,40 @@ subjects:
   kind: Group
   name: viewers
 ---
-# The operator's own, here already for the binding in it.
+# The operator's own, here already for the bindings in it.
 apiVersion: v1
 kind: Namespace
 metadata:
   name: countersign-system
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: devcluster-namespace-reader
+  namespace: countersign-system
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: countersign-namespace-reader
+subjects:
+- apiGroup: rbac.authorization.k8s.io
+  kind: Group
+  name: sre
+- apiGroup: rbac.authorization.k8s.io
+  kind: Group
+  name: sre-leads
+- apiGroup: rbac.authorization.k8s.io
+  kind: Group
+  name: owners
+- apiGroup: rbac.authorization.k8s.io
+  kind: Group
+  name: agents
+- apiGroup: rbac.authorization.k8s.io
+  kind: Group
+  name: viewers
+- apiGroup: rbac.authorization.k8s.io
+  kind: Group
+  name: gitops
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

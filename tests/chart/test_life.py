@@ -129,6 +129,27 @@ def test_an_upgrade_in_the_middle_of_an_approval_loses_nothing_and_an_uninstall_
     helm.run("uninstall", "countersign", *NAMESPACE)
 
 
+def test_an_upgrade_keeps_the_index_open_to_all_users_until_the_values_close_it(
+    cluster: Cluster, helm: Helm, tmp_path: Path
+) -> None:
+    def readers() -> str:
+        binding = ("rolebinding", "countersign-namespace-reader", *NAMESPACE)
+        return cluster.kubectl("get", *binding, "-o=jsonpath={.subjects[*].name}").stdout
+
+    older = shutil.copytree(CHART, tmp_path / "older")
+    with (older / "values.yaml").open("a", encoding="utf-8") as defaults:
+        defaults.write("namespaceReaders: [system:authenticated]\n")  # As in 0.4.0 and 0.5.0.
+    helm.run("install", "countersign", str(older), *NAMESPACE, "--create-namespace")
+    helm.run("upgrade", *RELEASE, "--reset-then-reuse-values")
+    assert readers() == "system:authenticated"
+    helm.run("upgrade", *RELEASE, values={"namespaceReaders": []})
+    assert readers() == ""
+    helm.run("upgrade", *RELEASE, values={"namespaceReaders": ["staff"]})
+    helm.run("upgrade", *RELEASE, "--reset-values")
+    assert readers() == ""
+    helm.run("uninstall", "countersign", *NAMESPACE)
+
+
 def test_approvals_cannot_be_forged_between_an_uninstall_and_the_next_installation(
     cluster: Cluster, helm: Helm
 ) -> None:

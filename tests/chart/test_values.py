@@ -135,11 +135,10 @@ def test_the_names_of_namespaces_can_be_restricted_to_groups(helm: Helm) -> None
     assert operator["name"] == "countersign-operator"
 
 
-@pytest.mark.parametrize(("value", "names"), [([], []), (None, ["system:authenticated"])])
-def test_only_an_empty_list_of_namespace_readers_binds_no_one(helm: Helm, value, names) -> None:
-    objects = by_name(helm.template(values={"namespaceReaders": value}))
-    subjects = objects["RoleBinding countersign-namespace-reader"]["subjects"]
-    assert [subject["name"] for subject in subjects] == names
+@pytest.mark.parametrize("values", [{}, {"namespaceReaders": []}, {"namespaceReaders": None}])
+def test_a_new_installation_has_no_namespace_readers(helm: Helm, values: JsonObject) -> None:
+    objects = by_name(helm.template(values=values))
+    assert not objects["RoleBinding countersign-namespace-reader"].get("subjects")
 
 
 def test_every_setting_can_be_a_value_as_users_write_it(

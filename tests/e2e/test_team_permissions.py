@@ -11,12 +11,13 @@ import sys
 import uuid
 from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import pytest
 
 from countersign.cli.plugin.exits import Exit
 from countersign.client.api import connect
+from countersign.client.namespaces import GRANT_INDEX
 from countersign.client.records.audit import cluster_name
 from countersign.reconciler.namespace_index import NamespaceIndex
 from countersign.schema.resources import DEFAULT_NAMESPACE, INDEX_KEY, INDEX_NAME
@@ -158,6 +159,19 @@ async def test_the_inbox_names_the_risks_of_each_namespace(teams: Teams, groups:
     assert "No namespace was found" not in page
 
 
+async def test_the_lists_name_the_command_that_grants_the_index_only_to_users_without_it(
+    teams: Teams,
+):
+    async def pages(user: User) -> list[bool]:
+        shown = (await inbox(user), await history(user, Filter()), await incidents(user))
+        return ["--role=countersign-namespace-reader" in page for page in shown]
+
+    async with teams.user() as user:
+        assert await pages(user) == [False] * 3
+    async with replace(teams, group="strangers").user() as user:
+        assert await pages(user) == [True] * 3
+
+
 async def test_an_approver_sees_the_incidents_of_the_team(teams: Teams):
     for team in (teams.search, teams.other):
         report(team, "inc-1")
@@ -169,9 +183,9 @@ async def test_an_approver_sees_the_incidents_of_the_team(teams: Teams):
     assert teams.other.namespace not in opened
 
 
-def test_every_user_can_read_the_names_and_nothing_else(teams: Teams):
-    stranger = Caller(teams.shop.cluster).acting_as("stranger")
-    index = stranger.get("ConfigMap", DEFAULT_NAMESPACE, INDEX_NAME)
+def test_a_team_can_read_the_names_of_other_teams_and_nothing_else(teams: Teams):
+    lead = Caller(teams.shop.cluster).acting_as("lead", teams.group)
+    index = lead.get("ConfigMap", DEFAULT_NAMESPACE, INDEX_NAME)
     assert teams.other.namespace in index["data"][INDEX_KEY].split()
     for method, path in (
         ("GET", place("ConfigMap", DEFAULT_NAMESPACE)),
@@ -182,7 +196,7 @@ def test_every_user_can_read_the_names_and_nothing_else(teams: Teams):
         ("GET", place("ApprovalRequest", "")),
         ("GET", place("ApprovalRequest", teams.other.namespace, "fix")),
     ):
-        stranger.ask(method, path, index if method == "PUT" else None).refused("forbidden")
+        lead.ask(method, path, index if method == "PUT" else None).refused("forbidden")
 
 
 async def test_a_new_index_has_earlier_requests_and_drops_deleted_namespaces(teams: Teams):
@@ -205,6 +219,7 @@ def test_history_and_holds_cover_the_namespaces_that_the_user_can_read(
 ) -> None:
     group = f"auditors-{team.namespace}"
     readable = sorted((team.namespace, teams.search.namespace))
+    team.cluster.kubectl(*GRANT_INDEX.replace("GROUP", group).split()[1:])
     for namespace in readable:
         role = ("--clusterrole=countersign-viewer", f"--group={group}")
         team.cluster.kubectl("create", "rolebinding", group, "-n", namespace, *role)

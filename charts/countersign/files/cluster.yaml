@@ -10534,10 +10534,6 @@ roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
   name: countersign-namespace-reader
-subjects:
-- apiGroup: rbac.authorization.k8s.io
-  kind: Group
-  name: system:authenticated
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

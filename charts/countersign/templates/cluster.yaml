@@ -7,12 +7,21 @@
 {{- end }}
 {{- /* The CRDs are not in crds/, because Helm does not upgrade that folder. */}}
 {{- $account := dict "metadata" (.Values.operator.serviceAccount | default dict) }}
+{{- $groups := .Values.namespaceReaders }}
+{{- /* Without the value, keep the default of earlier releases where it is in use. An empty list means no one. */}}
+{{- if kindIs "invalid" $groups }}
+{{- range (lookup "rbac.authorization.k8s.io/v1" "RoleBinding" "countersign-system" "countersign-namespace-reader").subjects }}
+{{- if and (eq .kind "Group") (eq .name "system:authenticated") }}{{ $groups = list .name }}{{ end }}
+{{- end }}
+{{- end }}
 {{- $readers := list }}
-{{- /* With --reuse-values, an older release can lack the value. An empty list means no one. */}}
-{{- range kindIs "invalid" .Values.namespaceReaders | ternary (list "system:authenticated") .Values.namespaceReaders }}
+{{- range $groups }}
 {{- $readers = append $readers (dict "apiGroup" "rbac.authorization.k8s.io" "kind" "Group" "name" .) }}
 {{- end }}
-{{- $patches := dict "ServiceAccount" $account "RoleBinding/countersign-namespace-reader" (dict "subjects" $readers) }}
+{{- $patches := dict "ServiceAccount" $account }}
+{{- if not (kindIs "invalid" $groups) }}
+{{- $_ := set $patches "RoleBinding/countersign-namespace-reader" (dict "subjects" $readers) }}
+{{- end }}
 {{ include "countersign.file" (list . "cluster.yaml" $patches) }}
 {{- if semverCompare ">=1.36-0" .Capabilities.KubeVersion.Version }}
 {{ include "countersign.file" (list . "since-1.36.yaml" dict) }}

@@ -12,7 +12,7 @@ resources:
 - playbook-approver.yaml
 - gitops-signer.yaml
 - knowledge-reader.yaml
-# For all users.
+# For users of the inbox and of `list -A`.
 - namespace-reader.yaml
 # For the operator.
 - operator-service-account.yaml

@@ -13,6 +13,8 @@ rules:
   resourceNames: [countersign-namespaces]
   verbs: [get]
 ---
+# Teams get their own bindings. This one is for other readers, and has none by default: on GKE, the group of all
+# authenticated users includes every Google account.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
@@ -24,7 +26,3 @@ roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
   name: countersign-namespace-reader
-subjects:
-- apiGroup: rbac.authorization.k8s.io
-  kind: Group
-  name: system:authenticated

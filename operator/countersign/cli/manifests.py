@@ -40,7 +40,7 @@ async def manifests(
         typer.Option(
             metavar="GROUPS",
             help="Who can read the namespace index besides the teams, separated by commas, or "
-            "empty for no one. The default is the cluster's list, or else system:authenticated.",
+            "empty for no one. The default is the cluster's list, or else no one.",
         ),
     ] = None,
     context: Context = None,

@@ -32,6 +32,10 @@ from countersign.schema.resources import (
 
 Read = TypeVar("Read")
 NONE_READABLE = "No namespace was found that has requests and that you can read."
+GRANT_INDEX = (
+    f"kubectl create rolebinding {INDEX_READER}:GROUP -n {DEFAULT_NAMESPACE} "
+    f"--role={INDEX_READER} --group=GROUP"
+)
 _CACHE_SECONDS = 60.0
 _PARALLEL_REVIEWS = 16
 
@@ -78,6 +82,8 @@ class Permitted(Generic[Read]):
     """The result for each namespace that the user could read, or for all of them (None)."""
 
     results: Mapping[str | None, Read]
+    lacks_index: bool = False
+    """Whether only the client's namespace was tried, because the index could not be read."""
 
     @property
     def namespaces(self) -> tuple[str, ...] | None:
@@ -107,10 +113,12 @@ async def read_permitted(
     if everywhere := await attempt(None):
         return Permitted(everywhere)
     permission = {"verb": "list", "group": GROUP, "resource": plural}
-    others = await indexed_namespaces(client) - {client.namespace}
+    indexed = await indexed_namespaces(client)
+    others = (indexed or set()) - {client.namespace}
     allowed = await (cache or PermissionCache()).allowed_in(client, permission, others)
     results = await gather(*map(attempt, (client.namespace, *allowed)))
-    return Permitted({name: value for result in results for name, value in result.items()})
+    merged = {name: value for result in results for name, value in result.items()}
+    return Permitted(merged, lacks_index=indexed is None)
 
 
 async def read_scope(
@@ -125,22 +133,23 @@ async def read_scope(
     """
     if namespace is not None:
         return {namespace: await read(namespace)}
-    results = (await read_permitted(client, read)).results
-    if None not in results and not await read_index(client):
+    permitted = await read_permitted(client, read)
+    if permitted.lacks_index:
         warn(
             f"Only namespace {client.namespace} was tried, because you cannot read the namespace "
-            f"index. Use -n for others, or ask for the Role {INDEX_READER}."
+            f"index. Use -n for others, or ask an administrator to run: {GRANT_INDEX}"
         )
-    if results:
-        return results
+    if permitted.results:
+        return permitted.results
     raise ClientError(
         f"{NONE_READABLE} Name one with -n, or ask for a role such as countersign-viewer."
     )
 
 
-async def indexed_namespaces(client: Client) -> set[str]:
-    """The namespaces that have had requests or incidents; none if the user cannot find out."""
-    return set((await read_index(client)).get(INDEX_KEY, "").split())
+async def indexed_namespaces(client: Client) -> set[str] | None:
+    """The namespaces that have had requests or incidents; None if the user cannot find out."""
+    index = await read_index(client)
+    return set(index.get(INDEX_KEY, "").split()) if index else None
 
 
 async def read_index(client: Client) -> dict[str, str]:

@@ -36,7 +36,7 @@ def objects(
     """The objects of an installation, in an order in which they can be applied.
 
     ``mutating_policies`` is whether the API server has MutatingAdmissionPolicy. With an ``image``,
-    the operator's Deployment is included. ``index_readers`` replace the default subject of the
+    the operator's Deployment is included. ``index_readers`` are the subjects of the
     binding for the namespace index.
     """
     from countersign.manifests.crds import all_crds  # noqa: PLC0415 - the models are slow to import

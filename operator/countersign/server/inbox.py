@@ -19,6 +19,7 @@ async def inbox(user: User, number: int = 1) -> str:
     menu = await pages.menu(user)
     shown: list[ApprovalRequest] = list(menu.to_sign[(number - 1) * _PER_PAGE : number * _PER_PAGE])
     everywhere = [risk for risk in Risk if await _may_approve_in(user, risk, {""})]
+    known = await indexed_namespaces(user.client) if menu.namespaces is None else menu.namespaces
     return pages.render(
         "inbox.html",
         user,
@@ -28,17 +29,17 @@ async def inbox(user: User, number: int = 1) -> str:
         number=number,
         has_more=len(menu.to_sign) > number * _PER_PAGE,
         may_sign=everywhere,
-        may_sign_in=await _namespaces_by_risks(user, menu, everywhere),
+        may_sign_in=await _namespaces_by_risks(user, menu, everywhere, set(known or ())),
+        has_index=known is not None,
     )
 
 
 async def _namespaces_by_risks(
-    user: User, menu: Menu, everywhere: list[Risk]
+    user: User, menu: Menu, everywhere: list[Risk], candidates: set[str]
 ) -> dict[tuple[Risk, ...], list[str]]:
     """The namespaces in which the user can approve more than ``everywhere``, by their risks."""
-    candidates = set(menu.namespaces or ())
     if menu.namespaces is None:
-        candidates = {user.client.namespace, *await indexed_namespaces(user.client)}
+        candidates = candidates | {user.client.namespace}
     waiting = {tier_of(each) for each in menu.to_sign}  # The cache may be older than these.
     allowed = {
         risk: {tier.namespace for tier in waiting if tier.risk == risk}.union(

@@ -14,7 +14,7 @@ from countersign.api.conditions import SUSPENDED
 from countersign.api.phase import Phase
 from countersign.client.api import Client, Person, gather, read_or_none
 from countersign.client.inbox import inbox_of
-from countersign.client.namespaces import PermissionCache, Permitted, read_permitted
+from countersign.client.namespaces import GRANT_INDEX, PermissionCache, Permitted, read_permitted
 from countersign.client.permitted import PermittedReader
 from countersign.cluster.interface import JsonObject
 from countersign.policy.approval_policy import ParsedPolicy
@@ -48,6 +48,7 @@ _templates.globals |= {
     "moment": words.moment,
     "title": lambda request: title(request, words.current()),
     "actor": actor,
+    "grant_index": GRANT_INDEX,
 }
 _templates.filters |= {
     "_": words.page_text,
@@ -91,18 +92,20 @@ class Menu:
     stops: Mapping[str, str | None] = field(default_factory=dict)
     namespaces: Sequence[str] | None = None
     with_incident: Collection[str] = ()
+    lacks_index: bool = False
 
 
 async def menu(user: User) -> Menu:
     """Read what every page shows, the most urgent request first. Raises ``ApiError``."""
     reader = PermittedReader(user.client)
-    (pending, namespaces), policies = await gather(_pending(user), reader.policies())
+    (pending, read), policies = await gather(_pending(user), reader.policies())
     inbox = await inbox_of(user.client, pending, user.person)
-    return Menu(inbox.requests, _stops(pending, policies), namespaces, inbox.with_incident)
+    stops = _stops(pending, policies)
+    return Menu(inbox.requests, stops, read.namespaces, inbox.with_incident, read.lacks_index)
 
 
-async def _pending(user: User) -> tuple[list[ApprovalRequest], Sequence[str] | None]:
-    """The pending requests that the user may list, and the namespaces as in ``Menu``."""
+async def _pending(user: User) -> tuple[list[ApprovalRequest], Permitted[list[JsonObject]]]:
+    """The pending requests that the user may list, and where they were looked for."""
     pending: list[ApprovalRequest] = []
 
     def collect(item: JsonObject) -> bool:
@@ -111,7 +114,7 @@ async def _pending(user: User) -> tuple[list[ApprovalRequest], Sequence[str] | N
             pending.append(request)
         return False
 
-    return pending, (await listed(user, collect, phases=(str(Phase.PENDING),))).namespaces
+    return pending, await listed(user, collect, phases=(str(Phase.PENDING),))
 
 
 def _stops(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -88,7 +89,7 @@ def test_changed_policies_replace_those_that_another_tool_has_installed(
     assert matched(bare) == [CHANGED] * len(policies)
 
 
-def test_a_restricted_index_survives_an_upgrade_and_teams_can_read_it(
+def test_only_teams_can_read_the_index_and_an_upgrade_keeps_other_readers(
     installed: tuple[Cluster, str],
 ) -> None:
     bare, _ = installed
@@ -104,7 +105,14 @@ def test_a_restricted_index_survives_an_upgrade_and_teams_can_read_it(
         return not asked.returncode
 
     index, agent = "countersign-namespaces", "system:serviceaccount:default:bot"
-    assert can("get", index, "stranger")
+    assert not can("get", index, "stranger")
+    install("--namespace-readers=system:authenticated")
+    install()
+    binding = ("get", "rolebinding/countersign-namespace-reader", "-n=countersign-system", "-oyaml")
+    assert "name: system:authenticated" in bare.kubectl(*binding).stdout
+    bare.kubectl(*APPLY, bare.project_manifests, "--force-conflicts")
+    assert "name: system:authenticated" not in bare.kubectl(*binding).stdout
+    install("--namespace-readers=system:authenticated")
     install("--namespace-readers=")
     install()
     for option in ("--approvers=sre", "--agent=bot"):
@@ -115,20 +123,21 @@ def test_a_restricted_index_survives_an_upgrade_and_teams_can_read_it(
     assert not can("patch", index, agent)
     assert not can("get", "knowledge", agent)
     listed = bare.kubectl("countersign", "history", "-A", "--as=stranger", check=False)
-    assert "you cannot read the namespace index" in listed.stderr
+    [grant] = re.findall("cannot read the namespace index.*?: kubectl (.*)", listed.stderr)
+    bare.kubectl(*grant.replace("GROUP", "guests").split())
+    eventually(lambda: can("get", index, "stranger", "guests"), what="the suggested binding")
     printed = bare.kubectl("countersign", "setup", "-n=default", "--proposers=dev", "--print")
     assert "countersign-namespace-reader:default:dev" in printed.stdout
 
 
-def test_the_component_for_a_restricted_index_binds_no_one(
+def test_kustomize_binds_no_group_of_all_users_with_or_without_the_component(
     installed: tuple[Cluster, str], tmp_path: Path
 ) -> None:
     base = os.path.relpath(MANIFESTS, tmp_path)
     overlay = {"resources": [base], "components": [f"{base}/restricted-index"]}
     (tmp_path / "kustomization.yaml").write_text(json.dumps(overlay))
-    default = "name: system:authenticated"
-    assert default in installed[0].kubectl("kustomize", MANIFESTS).stdout
-    assert default not in installed[0].kubectl("kustomize", tmp_path).stdout
+    for folder in (MANIFESTS, tmp_path):
+        assert "name: system:authenticated" not in installed[0].kubectl("kustomize", folder).stdout
 
 
 @pytest.mark.oldest

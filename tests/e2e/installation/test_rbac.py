@@ -254,7 +254,6 @@ class TestOperator:
             cluster, OPERATOR, namespace
         ) == {
             ("", "configmaps", "", "create,get,list,patch,update,watch"),
-            ("", "configmaps", "countersign-namespaces", "get"),  # As every user.
             ("coordination.k8s.io", "leases", "", "create"),
             ("coordination.k8s.io", "leases", "countersign-operator", "get,patch,update"),
         }

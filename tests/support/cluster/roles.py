@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import yaml
 
+from countersign.schema.resources import INDEX_READER
 from devcluster import Cluster
 from devcluster.install import USERS_MANIFEST
 from tests.support.cluster.caller import Caller, JsonObject
@@ -46,12 +47,12 @@ def set_cluster_wide_roles(cluster: Cluster, *, granted: bool) -> None:
     admin, carol = Caller(cluster), Caller(cluster, "carol")
     for body in (each for each in objects if each and "roleRef" in each):
         namespace = body["metadata"].get("namespace", "")
-        if granted:
+        if granted or body["roleRef"]["name"] == INDEX_READER:  # `setup` binds that one too.
             admin.apply(body, namespace, "devcluster").accepted()
         else:
             answer = admin.delete(body["kind"], namespace, body["metadata"]["name"])
             assert not answer.there or answer.accepted()
-    eventually(  # The last ClusterRoleBinding, and the only RoleBinding.
+    eventually(  # The last ClusterRoleBinding, and the last RoleBinding.
         lambda: (
             carol.may("approve", "playbooks")
             == carol.may("list", "configmaps", namespace="countersign-system")

@@ -308,3 +308,13 @@ async def test_the_inbox_reports_a_stop_without_access_to_policies(site: Site) -
     page = await inbox(site.alice)
     assert page.count("<b>Suspended</b>: Failover.") == 1
     assert page.count('class="tag bad">Suspended') == 2
+
+
+async def test_a_viewer_of_all_namespaces_who_lacks_the_index_learns_how_to_get_it() -> None:
+    def answer(call: Call) -> dict[str, Any]:
+        if "/configmaps/" in call.path:
+            raise ApiError("it may not", code=403)
+        return {"items": [], "status": {"allowed": False}}
+
+    page = await inbox(User(Server(*[answer] * 13).client, Person("alice", ())))
+    assert "--role=countersign-namespace-reader" in page
