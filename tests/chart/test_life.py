@@ -150,6 +150,24 @@ def test_an_upgrade_keeps_the_index_open_to_all_users_until_the_values_close_it(
     helm.run("uninstall", "countersign", *NAMESPACE)
 
 
+def test_the_documented_upgrade_works_after_the_documented_downgrade(
+    cluster: Cluster, helm: Helm
+) -> None:
+    def follow(heading: str, *options: str) -> str:
+        """Run the first commands under a heading, and return the operator's image."""
+        block = DOCUMENTED.split(f"\n## {heading}\n")[1].split("```")[1]
+        for program, *arguments in map(str.split, block.strip().splitlines()[1:]):
+            (helm.run if program == "helm" else cluster.kubectl)(*arguments, *options)
+        path = "-o=jsonpath={.spec.template.spec.containers[0].image}"
+        return cluster.kubectl("get", "deployment/countersign-operator", *NAMESPACE, path).stdout
+
+    helm.run("install", *RELEASE, "--create-namespace", "--set=image.tag=older")
+    assert follow("Upgrade", "--set=image.tag=newer").endswith(":newer")
+    assert follow("Downgrade").endswith(":older")
+    assert follow("Upgrade", "--set=image.tag=newer").endswith(":newer")
+    helm.run("uninstall", "countersign", *NAMESPACE)
+
+
 def test_approvals_cannot_be_forged_between_an_uninstall_and_the_next_installation(
     cluster: Cluster, helm: Helm
 ) -> None:
