@@ -12,7 +12,7 @@ from tests.support.cluster.caller import Caller
 from tests.support.cluster.plugin import People
 from tests.support.cluster.team import EXECUTOR, Team
 from tests.support.eventually import eventually
-from tests.support.services.helm import CHART, Helm
+from tests.support.services.helm import CHART, NAMESPACE, Helm
 
 GUIDE = (CHART.parents[1] / "docs/guides/teams.md").read_text("utf-8")
 
@@ -45,3 +45,16 @@ def test_the_guide_works_with_helm_and_with_namespaces_that_exist(tmp_path: Path
         )
         assert not auditor.may("list", "approvalrequests", namespace="shop")
         assert not auditor.may("patch", "approvalrequests", namespace="payments")
+
+        helm.run(*arguments, values=values)
+        assert admin.find("ApprovalPolicy", "", "production") is None
+
+        helm.run(*arguments, values=values | policy)
+        cluster.kubectl("create", "-f", CHART.parents[1] / "manifests/samples/stop-everything.yaml")
+        policies = ("get", "approvalpolicies", "-o=name")
+        before = set(cluster.kubectl(*policies).stdout.split())
+        helm.run("uninstall", "countersign", *NAMESPACE)
+        deleted = before - set(cluster.kubectl(*policies).stdout.split())
+        assert deleted == {"approvalpolicy.countersign.dev/production"} != before
+        helm.run(*arguments, values=values | policy)
+        assert set(cluster.kubectl(*policies).stdout.split()) == before
