@@ -148,10 +148,9 @@ def test_only_the_requester_or_an_approver_cancels_a_request(people: People) -> 
     assert eve.err.count("\n") == 1
     assert people.run("agent", "cancel", "r", "-m", "It is over").status == Exit.DONE
     ended = people.team.ended("r")
-    assert (ended["phase"], ended["message"]) == (
-        "Cancelled",
-        "Cancelled by agent (It is over); nothing was done.",
-    )
+    by = " by agent" if _has_defaults(people.team) else ""
+    assert ended["phase"] == "Cancelled"
+    assert ended["message"] == f"Cancelled{by} (It is over); nothing was done."
     people.team.executed("s", action=RESTART)
     late = people.run("agent", "cancel", "s")
     assert late.status == Exit.REFUSED
@@ -179,8 +178,8 @@ def test_a_suspended_request_is_listed_for_missing_signers(people: People) -> No
     team.planned("r")
     wanted = [{"name": "SRE", "groups": ["sre"]}, {"name": "owner", "groups": ["owners"]}]
     apply_policy(team, suspend=True, from_=wanted)
-    team.sign("r", user="alice")
-    team.sign("r", user="bob")
+    for user in ("alice", "bob"):  # Before Kubernetes 1.36, admission does not add the groups.
+        team.sign("r", user=user, groups=["sre"])
     status = team.when("r", lambda status: status["signed"] == "1/2")
     assert status["message"].startswith("Suspended")
 
@@ -556,6 +555,8 @@ def test_one_user_can_break_the_glass_and_is_shown_the_command(people: People) -
 def test_the_plugin_fills_in_what_an_api_server_without_defaults_leaves_out(people: People) -> None:
     """As it is without MutatingAdmissionPolicy."""
     team = people.team
+    if not _has_defaults(team):
+        pytest.skip("this cluster has no defaults to turn off, so the other tests cover this")
     team.kubectl("delete", "mutatingadmissionpolicybinding", "countersign-defaults")
     try:
         eventually(lambda: "requestedBy is empty" in _proposed_by_hand(team), what="it to be off")
@@ -576,6 +577,11 @@ def test_the_plugin_fills_in_what_an_api_server_without_defaults_leaves_out(peop
         assert entry["plan"] == request["status"]["plan"]["digest"]
     finally:
         team.cluster.install(team.cluster.project_manifests / "cluster")
+
+
+def _has_defaults(team: Team) -> bool:
+    """Asks the cluster, because ``make test-kind`` also runs on clusters of unknown versions."""
+    return team.cluster.project_manifests.name != "before-1.36"
 
 
 def _proposed_by_hand(team: Team) -> str:
