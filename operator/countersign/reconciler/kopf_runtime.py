@@ -141,6 +141,7 @@ async def log_in(**_: Any) -> kopf.AiohttpSession:
         token = await configuration.get_api_key_with_prefix("BearerToken", alias="authorization")
         if token:
             request.headers["Authorization"] = token
+        request.server_hostname = configuration.tls_server_name  # A session has no such option.
         response = await handler(request)
         if response.status == HTTPStatus.UNAUTHORIZED:
             response.close()

@@ -1,9 +1,10 @@
-"""Whatever kubeconfig works with kubectl works with the plugin."""
+"""Whatever kubeconfig works with kubectl works with the plugin and the operator."""
 
 from __future__ import annotations
 
 import os
 import signal
+import socket
 import subprocess
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
@@ -14,8 +15,14 @@ from typing import Any
 import psutil
 import pytest
 import yaml
+from kopf._cogs.clients.auth import APIContext
 
 from countersign.cli.plugin.app import invoke
+from countersign.cluster.connection import Call
+from countersign.cluster.transport.credentials import load_context
+from countersign.cluster.transport.https import HttpsConnection
+from countersign.errors import ApiError
+from countersign.reconciler.kopf_runtime import log_in
 from devcluster import Cluster
 from tests.support.eventually import eventually
 from tests.support.network.fault_proxy import Fault, FaultProxy, refused
@@ -173,6 +180,43 @@ def test_the_plugin_reads_what_kubectl_reads(
         assert rejection in without_kubectl[2]
     else:
         assert without_kubectl == (0, "", kubectl.stderr)
+
+
+@pytest.fixture(params=["direct", "proxy"])
+def other_address(
+    request: pytest.FixtureRequest, place: Place, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """A kubeconfig whose server has a name that its certificate lacks, as with a tunnel."""
+    server = place.cluster["server"].replace("127.0.0.1", "localhost")
+    if request.param == "proxy":
+        proxy_of_the_kubeconfig(place)
+        closed = place.stack.enter_context(socket.socket())  # Only the proxy leads anywhere.
+        closed.bind(("127.0.0.1", 0))
+        server = f"https://localhost:{closed.getsockname()[1]}"
+    place.cluster.update({"server": server, "tls-server-name": "127.0.0.1"})
+    monkeypatch.setenv("KUBECONFIG", written(place)["KUBECONFIG"])
+
+
+@pytest.mark.usefixtures("other_address")
+async def test_kopf_expects_the_tls_server_name() -> None:
+    context = APIContext(await log_in())
+    try:
+        async with context.session.get(f"{context.server}/api") as answer:
+            assert answer.status == 200
+    finally:
+        await context.close()
+
+
+@pytest.mark.usefixtures("other_address")
+async def test_a_websocket_expects_the_tls_server_name() -> None:
+    connection = HttpsConnection((await load_context()).configuration, timeout=30)
+    call = Call("GET", "/api/v1/namespaces/default/pods/missing/exec")
+    try:
+        with pytest.raises(ApiError) as raised:
+            await anext(connection.messages(call, "v5.channel.k8s.io"))
+    finally:
+        await connection.close()
+    assert raised.value.not_found, raised.value  # The API server itself has answered.
 
 
 def test_the_server_can_be_below_a_path_and_the_credentials_can_expire(cluster: Cluster) -> None:

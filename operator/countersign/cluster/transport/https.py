@@ -150,6 +150,8 @@ class HttpsConnection(Connection):
                     headers=headers,
                     protocols=(protocol,),
                     heartbeat=_HEARTBEAT,
+                    proxy=self._configuration.proxy,
+                    server_hostname=self._configuration.tls_server_name,
                 ) as websocket,
             ):
                 async for message in websocket:
