@@ -102,6 +102,7 @@ def test_an_agent_cannot_approve_even_outside_of_its_tools(people: People, tmp_p
     file = tmp_path / "claude.yaml"
     saved = people.run("admin", "setup", "--agent", "claude", "--save", str(file))
     assert saved.out.endswith(f"kubectl countersign mcp --kubeconfig {file}\n"), saved
+    assert "warning" not in saved.err
     assert file.stat().st_mode & 0o777 == 0o600
     agent = People(people.team, kubeconfig=file)
     refused = agent.run("claude", "approve", "r", "-y")

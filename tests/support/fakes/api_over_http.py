@@ -36,6 +36,8 @@ class StoringApi:
         self.managers: list[str] = []
         """The field manager of each write that stores something, as in ``managedFields``."""
         self.refuses: tuple[str, ...] = ()
+        self.unknown_tokens: set[str] = set()
+        """Tokens whose reads get 401, as at a gateway that accepts only its own."""
         self.rights = {"approve", "break-glass"}
         """The verbs that a SelfSubjectAccessReview allows."""
         self.targets_exist = True
@@ -144,7 +146,9 @@ def served(api: StoringApi, directory: Path) -> Iterator[Path]:
             query = dict(parse_qsl(address.query))
             if address.path.endswith("/approvalrequests"):
                 api.lists.append(query.get("fieldSelector", ""))
-            if "watch" in query:
+            if self.headers.get("Authorization", "").removeprefix("Bearer ") in api.unknown_tokens:
+                self._answer(401, _status(401, "must authenticate"))
+            elif "watch" in query:
                 code, events = api.watch(query.get("resourceVersion", ""))
                 self._answer(code, *events)
             else:

@@ -221,3 +221,14 @@ def test_an_agent_gets_a_kubeconfig_that_only_the_user_can_read(
         assert invoke([*command[:-1], str(path)]) == Exit.REFUSED
         assert f"error: {path} " in (err := capsys.readouterr().err)
         assert why in err
+
+
+def test_setup_warns_if_the_server_rejects_the_saved_kubeconfig(
+    api: StoringApi, capsys: pytest.CaptureFixture[str], tmp_path: Path
+) -> None:
+    api.unknown_tokens, file = {"t0ken"}, tmp_path / "claude.yaml"
+    assert invoke(["setup", "--agent", "claude", "--save", str(file)]) == Exit.DONE
+    said = capsys.readouterr().err
+    assert said.startswith(f"warning: A request with {file} failed: must authenticate. ")
+    assert "omit --save" in said
+    assert file.is_file()

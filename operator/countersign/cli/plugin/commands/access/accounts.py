@@ -21,6 +21,7 @@ from countersign.errors import ApiError
 from countersign.schema.resources import DEFAULT_NAMESPACE, GROUP, INDEX_READER
 
 if TYPE_CHECKING:
+    from countersign.cli.plugin.output.screen import Screen
     from countersign.client.api import Client
     from countersign.operations.grants.grants import Grants, ResourceGrant
 
@@ -264,3 +265,22 @@ def save(file: Path, kubeconfig: JsonObject) -> None:
         raise ClientError(f"{file} already exists. To renew it, delete it first.") from error
     except OSError as error:
         raise ClientError(f"{file} cannot be written: {error.strerror}.") from error
+
+
+async def warn_if_unusable(screen: Screen, file: Path) -> None:
+    """Try an agent's kubeconfig, because a gateway may accept only its own credentials."""
+    from countersign.cluster.connection import Call
+    from countersign.cluster.transport.connecting import connect_as_user
+    from countersign.cluster.transport.kubeconfig import KubeconfigError
+
+    try:
+        # Without patience, a 401 would be reported as an unavailable server.
+        async with connect_as_user(str(file), timeout=10, patience=1) as (connection, _):
+            await connection.request(Call("GET", "/api"))  # Open to all authenticated users.
+    except (ApiError, KubeconfigError) as error:
+        screen.info(
+            ("warning: ", "bold yellow"),
+            f"A request with {file} failed: {str(error).rstrip('.')}. If the server is a gateway "
+            "that rejects service account tokens, use a context that reaches the API server "
+            "directly, or omit --save (docs/guides/agents.md).",
+        )

@@ -189,6 +189,7 @@ async def setup(
             return
         if identity.save is not None:
             accounts.save(identity.save, await accounts.credentials(client, agent, where))
+            await accounts.warn_if_unusable(screen, identity.save)
         screen.info(_agent_summary(client.namespace, identity))
         command_ = accounts.server_command(where, client.namespace, agent, identity.save)
         screen.print_lines([line(command_)])  # Whole, to be copied.
