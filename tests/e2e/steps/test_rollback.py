@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import json
+from contextlib import contextmanager
 
 import pytest
 
 from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.steps import env_of, planned_steps, steps
-from tests.support.cluster.team import Team
+from tests.support.cluster.team import Team, condition
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import config_map, workload
 
@@ -296,19 +297,20 @@ def test_the_plan_warns_if_scaling_down_and_up_ends_with_other_replicas(team):
         assert sum("has 4 replicas now, and the steps leave it with" in w for w in said) == warnings
 
 
-def test_an_image_that_admission_pins_is_planned_and_rolled_back(team):
-    digest, image = f"@sha256:{'a' * 64}", "object.spec.template.spec.containers[0].image"
+@contextmanager
+def rewriting_image(team, value, *, when="true"):
+    """An admission policy that sets the first image of the team's Deployments, with CEL."""
     path = "/spec/template/spec/containers/0/image"
-    pin = f'[JSONPatch{{op: "replace", path: "{path}", value: {image} + "{digest}"}}]'
+    patch = f'[JSONPatch{{op: "replace", path: "{path}", value: {value}}}]'
     rule = {"apiGroups": ["apps"], "apiVersions": ["v1"], "resources": ["deployments"]}
     policy = {
         "matchConstraints": {
             "namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": team.namespace}},
             "resourceRules": [rule | {"operations": ["CREATE", "UPDATE"]}],
         },
-        "matchConditions": [{"name": "unpinned", "expression": f'!{image}.contains("@")'}],
+        "matchConditions": [{"name": "applies", "expression": when}],
         "reinvocationPolicy": "Never",
-        "mutations": [{"patchType": "JSONPatch", "jsonPatch": {"expression": pin}}],
+        "mutations": [{"patchType": "JSONPatch", "jsonPatch": {"expression": patch}}],
     }
     named = {"apiVersion": "admissionregistration.k8s.io/v1", "metadata": {"name": team.namespace}}
     items = [
@@ -317,21 +319,38 @@ def test_an_image_that_admission_pins_is_planned_and_rolled_back(team):
     ]
     manifest = json.dumps({"apiVersion": "v1", "kind": "List", "items": items})
 
-    def image_of(live):
-        return live["spec"]["template"]["spec"]["containers"][0]["image"]
-
-    def is_pinning():
+    def is_in_force():
         answer = team.by("admin").create(workload("Deployment"), team.namespace, dryRun="All")
-        return image_of(answer.accepted()).endswith(digest)
+        return image_of(answer.accepted()) != image_of(workload("Deployment"))
 
     team.kubectl("apply", "-f", "-", input=manifest)
     try:
-        eventually(is_pinning, what="the policy to be in force")
+        eventually(is_in_force, what="the policy to be in force")
+        yield
+    finally:
+        team.kubectl("delete", "-f", "-", input=manifest)
+
+
+def image_of(live):
+    return live["spec"]["template"]["spec"]["containers"][0]["image"]
+
+
+def test_an_image_that_admission_pins_is_planned_and_rolled_back(team):
+    digest, image = f"@sha256:{'a' * 64}", "object.spec.template.spec.containers[0].image"
+    with rewriting_image(team, f'{image} + "{digest}"', when=f'!{image}.contains("@")'):
         team.add(workload("Deployment"))
         before = image_of(team.get("Deployment", "web"))
         status = observed(team, **steps("kubectl set image deployment/web '*=web:2'"))
         assert planned_steps(status)[0]["changes"][0]["after"] == f"web:2{digest}"
         assert "Rolled back: step 1." in rolled_back(team)["message"]
         assert image_of(team.get("Deployment", "web")) == before
-    finally:
-        team.kubectl("delete", "-f", "-", input=manifest)
+
+
+def test_a_change_that_admission_undoes_is_not_offered_for_approval(team):
+    with rewriting_image(team, '"web:fixed"'):
+        team.add(workload("Deployment"))
+        team.propose("r", action="kubectl set image deployment/web '*=web:2'")
+        status = team.ended("r")
+    planned = condition(status, "Planned")
+    assert (status["phase"], planned["reason"]) == ("Failed", "Invalid")
+    assert "Admission undoes" in planned["message"]

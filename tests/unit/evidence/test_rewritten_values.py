@@ -89,6 +89,22 @@ async def test_a_plan_that_shows_the_requested_value_runs_without_another_dry_ru
     assert "dry-run" not in harness.cluster.calls
 
 
+async def test_a_change_that_admission_undoes_is_rejected():
+    harness = set_image()
+    with_admission(harness, lambda live: container(live).update(image="web:1"))
+    await harness.reconcile()
+    assert harness.phase is Phase.FAILED
+    assert "Admission undoes this change to Deployment shop/web" in harness.request.status.message
+
+
+async def test_a_change_that_admission_undoes_in_part_is_planned():
+    harness = ReconcilerHarness(action="kubectl label deployment/web a=1 b=2")
+    with_admission(harness, lambda live: live["metadata"]["labels"].pop("a"))
+    await harness.reconcile()
+    [step] = harness.request.status.plan.steps
+    assert [(change.before, change.after) for change in step.changes] == [(None, None), (None, "2")]
+
+
 async def test_the_title_has_the_replicas_that_admission_allows():
     harness = ReconcilerHarness(action="kubectl scale deployment/web --replicas=9")
     with_admission(harness, lambda live: live["spec"].update(replicas=4))

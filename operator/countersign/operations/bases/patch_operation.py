@@ -20,7 +20,7 @@ from typing import ClassVar
 
 from countersign.cluster.interface import Api, JsonObject, PatchType
 from countersign.cluster.objects import part
-from countersign.errors import ApiError, StaleError
+from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.operations.bases.hold_marks import write
 from countersign.operations.bases.stamp import (
     STAMP,
@@ -122,10 +122,17 @@ class PatchOperation(Operation):
     def _after_dry_run(self, draft: Draft, live: JsonObject, after: JsonObject) -> Draft:
         """Complete a draft with the result of the dry run."""
         changes = self._as_admitted(draft.changes, after)
+        is_rewritten = texts(changes) != texts(draft.changes)
+        if is_rewritten and all(each.before == each.after != HIDDEN for each in changes):
+            raise RejectedError(
+                "Invalid",
+                f"Admission undoes this change to {self.one.described}. Check the cluster's "
+                "mutating webhooks and admission policies.",
+            )
         if draft.undo is None and self.leaves_a_change:
             draft = replace(draft, undo=reverse_of(self, live, after))
         end = replaced_pods(self.one.kind, changes, live, after)
-        if texts(changes) != texts(draft.changes):
+        if is_rewritten:
             end += "; admission rewrites what was requested"
         return replace(draft, changes=changes, after=after, summary=clip_before(draft.summary, end))
 
