@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import shlex
+import shutil
 import tempfile
 from copy import deepcopy
 
@@ -75,6 +76,14 @@ def test_the_patch_has_only_the_edited_value(edited, script):
 def test_other_edits_propose_nothing(edited, text, script, message):
     with pytest.raises(ClientError, match=message):
         edited(text, script)
+
+
+def test_the_editor_is_found_under_another_file_name_as_on_windows(edited, monkeypatch, tmp_path):
+    program = tmp_path / "sed.cmd"
+    program.write_text('#!/bin/sh\nexec sed -i.old s/blue/red/ "$3"\n')
+    program.chmod(0o700)
+    monkeypatch.setattr(shutil, "which", {"sed": str(program)}.get)
+    assert edited(EDIT)["operation"]["patch"]["patch"] == '{"data": {"color": "red"}}'
 
 
 def test_the_editor_shows_the_replicas_that_an_earlier_step_sets(edited, monkeypatch):

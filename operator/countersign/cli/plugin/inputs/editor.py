@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import os
 import shlex
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -120,8 +121,9 @@ def _editor() -> list[str]:
 
 
 def _run(editor: Sequence[str], name: str) -> None:
+    program = shutil.which(editor[0]) or editor[0]  # Windows itself adds only .exe, not .cmd.
     try:
-        status = subprocess.run([*editor, name], check=False).returncode
+        status = subprocess.run([program, *editor[1:], name], check=False).returncode
     except OSError as error:
         message = f"Cannot start the editor {editor[0]}: {error.strerror}. Set KUBE_EDITOR."
         raise ClientError(message) from error
