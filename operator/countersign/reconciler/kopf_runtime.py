@@ -15,10 +15,10 @@ from typing import Any
 import aiohttp
 import kopf
 from kubernetes.aio.client import Configuration
-from kubernetes.aio.client.rest import RESTClientObject
 
 from countersign.api.approval_request_status import COMPLETED_ON
 from countersign.cluster.transport.credentials import load_configuration
+from countersign.cluster.transport.https import Pool
 from countersign.schema.resources import GROUP, PLURAL
 from countersign.settings import Settings
 
@@ -132,14 +132,13 @@ async def log_in(**_: Any) -> kopf.AiohttpSession:
     and might hang afterwards. But it tries again after errors of the network.
     """
     configuration: Configuration = await load_configuration()
-    configuration.disable_strict_ssl_verification = True  # As for our own connection.
+    pool = Pool(configuration)
 
     async def authorized(
         request: aiohttp.ClientRequest, handler: aiohttp.ClientHandlerType
     ) -> aiohttp.ClientResponse:
         """Send a request with the present token: that of a pod changes every hour."""
-        token = await configuration.get_api_key_with_prefix("BearerToken", alias="authorization")
-        if token:
+        if token := await pool.authorization():
             request.headers["Authorization"] = token
         request.server_hostname = configuration.tls_server_name  # A session has no such option.
         response = await handler(request)
@@ -148,9 +147,7 @@ async def log_in(**_: Any) -> kopf.AiohttpSession:
             raise aiohttp.ClientConnectionError(f"{response.status} {response.reason}")
         return response
 
-    tls = RESTClientObject(configuration).ssl_context
-    connector = aiohttp.TCPConnector(limit=0, ssl=tls)
     session = aiohttp.ClientSession(
-        connector=connector, proxy=configuration.proxy, middlewares=(authorized,)
+        connector=pool.new_connector(), proxy=configuration.proxy, middlewares=(authorized,)
     )
     return kopf.AiohttpSession(server=configuration.host, aiohttp_session=session)

@@ -17,6 +17,7 @@ from typing import Any
 
 from kubernetes.aio import config as kubernetes_config
 from kubernetes.aio.client import Configuration
+from kubernetes.aio.config.kube_config import FileOrData
 
 from countersign.cluster.transport.kubeconfig import (
     Context,
@@ -118,7 +119,7 @@ def _missing_file(context: Context) -> str | None:
 
 
 Refresh = Callable[[Configuration], Awaitable[None] | None]
-"""Called before each request, to replace the token."""
+"""Called before each request, to replace the token or the client certificate."""
 
 
 async def _user(context: Context) -> tuple[dict[str, Any], Refresh | None]:
@@ -142,9 +143,13 @@ async def _user(context: Context) -> tuple[dict[str, Any], Refresh | None]:
     plugin = LoginPlugin(context)
 
     async def log_in_again(configuration: Configuration) -> None:
-        with suppress(KubeconfigError):  # The API server rejects the old token.
-            if token := (await plugin.credentials()).get("token"):
+        with suppress(KubeconfigError):  # The API server rejects the old credentials.
+            renewed = await plugin.credentials()
+            if token := renewed.get("token"):
                 configuration.api_key["BearerToken"] = f"Bearer {token}"
+            elif configuration.cert_file:  # The web UI removes it, to act only as its users.
+                files = (FileOrData(renewed, key).as_file() for key in _FILES[1:])
+                configuration.cert_file, configuration.key_file = files
 
     return await plugin.credentials(), log_in_again
 

@@ -62,17 +62,40 @@ class Sockets:
         return [each for each in self._sockets if each.fileno() != -1]
 
 
-class _Pool(RESTClientObject):
-    """The official client's connection pool, but ``close`` leaves no socket open."""
+class Pool(RESTClientObject):
+    """The official client's connection pool. It renews credentials, and closes all its sockets."""
 
     def __init__(self, configuration: Configuration) -> None:
+        configuration.connection_pool_maxsize = 0  # No limit: we have our own.
+        # Otherwise each request looks for a proxy and a netrc file, in a thread.
+        configuration.client_session_kwargs = {"trust_env": False}
+        configuration.retries = None  # None disables them; False would mean infinitely many. Since
+        # 3.13, Python would reject old clusters, whose authorities have no key identifiers.
+        configuration.disable_strict_ssl_verification = True
         super().__init__(configuration)
         self._sockets = Sockets()
+        self._configuration = configuration
+        self._certificate = configuration.cert_file
 
-    def _create_connector(self) -> aiohttp.TCPConnector:
+    async def authorization(self) -> str | None:
+        """Renew the credentials if they have expired, and return the ``Authorization`` header.
+
+        As in client-go, a new client certificate closes all connections, which use the old one.
+        """
+        configuration = self._configuration
+        token = await configuration.get_api_key_with_prefix("BearerToken", alias="authorization")
+        if configuration.cert_file not in (None, self._certificate):
+            self.ssl_context.load_cert_chain(configuration.cert_file, configuration.key_file)
+            self._certificate = configuration.cert_file
+            await self._sockets.close()
+        return token
+
+    def new_connector(self) -> aiohttp.TCPConnector:
         return aiohttp.TCPConnector(
             limit=self.maxsize, ssl=self.ssl_context, socket_factory=self._sockets.create
         )
+
+    _create_connector = new_connector
 
     @property
     def connector(self) -> aiohttp.BaseConnector | None:
@@ -94,15 +117,9 @@ class HttpsConnection(Connection):
     def __init__(self, configuration: Configuration, **options: Any) -> None:
         """``options`` are those of ``Connection``."""
         super().__init__(**options)
-        configuration.connection_pool_maxsize = 0  # No limit: we have our own.
-        # Otherwise each request looks for a proxy and a netrc file, in a thread.
-        configuration.client_session_kwargs = {"trust_env": False}
-        configuration.retries = None  # None disables them; False would mean infinitely many. Since
-        # 3.13, Python would reject old clusters, whose authorities have no key identifiers.
-        configuration.disable_strict_ssl_verification = True
         self.server = str(configuration.host)
         self._configuration = configuration
-        self._pool = _Pool(configuration)
+        self._pool = Pool(configuration)
 
     async def close(self) -> None:
         await self._pool.close()
@@ -170,12 +187,8 @@ class HttpsConnection(Connection):
     async def _with_credentials(self, headers: Headers) -> CIMultiDict[str]:
         """Add the configuration's own token, unless there is another one."""
         complete = CIMultiDict(headers)
-        if "Authorization" not in complete:
-            token = await self._configuration.get_api_key_with_prefix(
-                "BearerToken", alias="authorization"
-            )
-            if token:
-                complete["Authorization"] = token
+        if "Authorization" not in complete and (token := await self._pool.authorization()):
+            complete["Authorization"] = token
         return complete
 
 
