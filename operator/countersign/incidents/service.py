@@ -72,11 +72,9 @@ class IncidentService:
             if incident.status.phase is None:
                 await _unless_changed(self._incident_repository.write_incident(incident, _RESTORED))
             return
-        if incident.metadata.original is None:
-            marked = await _unless_changed(self._incident_repository.mark_original(incident))
-            if marked is None:
-                return
-            incident = marked
+        if incident.metadata.original is None:  # The watch event of this write does the rest.
+            await _unless_changed(self._incident_repository.mark_original(incident))
+            return
         status, failure = closed(incident.spec, incident.status), None
         try:
             status = await self._rated(incident, status)
@@ -167,11 +165,10 @@ class IncidentService:
         return opened(incident.model_copy(update={"status": status}), frequency, repairs, now)
 
 
-async def _unless_changed(write: Awaitable[Incident]) -> Incident | None:
-    """Return None if the incident was changed or deleted meanwhile. A watch event follows that."""
+async def _unless_changed(write: Awaitable[Incident]) -> None:
+    """Ignore that the incident was changed or deleted meanwhile. A watch event follows that."""
     try:
-        return await write
+        await write
     except ApiError as error:
-        if error.conflict or error.not_found:
-            return None
-        raise
+        if not (error.conflict or error.not_found):
+            raise

@@ -152,9 +152,9 @@ def test_without_the_account_the_operator_makes_one_lookup_and_proposes_nothing(
 ) -> None:
     report(web, "inc-1")
     assert "response" not in opened(web, "inc-1")
-    asked = once_logged(2, lambda: audit.by_operator(f"/namespaces/{web.namespace}/"))
+    asked = once_logged(3, lambda: audit.by_operator(f"/namespaces/{web.namespace}/"))
     of = [(each.verb, each.resource) for each in asked]
-    assert of == [("get", "serviceaccounts"), ("patch", "incidents/status")]
+    assert of == [("patch", "incidents"), ("get", "serviceaccounts"), ("patch", "incidents/status")]
     assert web.requests() == {}
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import uuid
 from pathlib import Path
 
@@ -291,7 +292,6 @@ class TestOperator:
             ("sign-as", "approvalrequests"),
             ("request-as", "approvalrequests"),
             ("create", "incidents"),
-            ("patch", "incidents"),
             ("judge", "incidents"),
             ("delete", "incidents"),
             ("delete", "playbooks"),
@@ -312,6 +312,16 @@ class TestOperator:
     @pytest.mark.parametrize("risk", RISKS)
     def test_it_cannot_approve(self, cluster: Cluster, risk: str) -> None:
         assert not may(cluster, OPERATOR, "approve", "approvalrequests", sub=risk)
+
+    @pytest.mark.parametrize("spec", ['{"closed": true}', '{"effectivenessScore": 5}'])
+    def test_it_cannot_close_or_rate_an_incident(self, cluster: Cluster, team: str, spec) -> None:
+        about = {"apiVersion": "countersign.dev/v1alpha1", "kind": "Incident"}
+        body = json.dumps(about | {"metadata": {"name": "i"}, "spec": {"summary": "web is slow"}})
+        cluster.kubectl("apply", "-n", team, "-f-", input=body)
+        patch = ("patch", "incident/i", "-n", team, "--type=merge", f'-p={{"spec": {spec}}}')
+        own = cluster.service_account_kubeconfig("countersign-system", "countersign-operator")
+        answer = cluster.kubectl(*patch, f"--kubeconfig={own}", check=False)
+        assert "requires the judge verb" in answer.stderr
 
     def test_it_acts_as_the_account_that_a_team_made_for_it(
         self, cluster: Cluster, team: str

@@ -8,6 +8,7 @@ from typing import Any
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.incident import Incident
+from countersign.api.metadata import ORIGINAL
 from countersign.api.playbook import Playbook
 from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.api.signature import Signature
@@ -266,7 +267,7 @@ def incident(
     version: str = "100",
     **spec: Any,
 ) -> Incident:
-    """An Incident of one signal; ``spec`` in snake case."""
+    """An Incident of one signal, with the operator's mark; ``spec`` in snake case."""
     usual = {
         "summary": "web crash-loops",
         "signals": [{"labels": LABELS if labels is None else labels}],
@@ -275,7 +276,7 @@ def incident(
     }
     return Incident.model_validate(
         {
-            "metadata": _metadata(name, namespace, uid, version),
+            "metadata": _metadata(name, namespace, uid, version) | {"annotations": {ORIGINAL: uid}},
             "spec": usual | spec,
             "status": status or {},
         }

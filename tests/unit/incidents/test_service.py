@@ -46,7 +46,7 @@ from tests.support.objects.store_records import entry
 from tests.support.virtual_time import START, FakeClock, LoopClock, in_virtual_time
 
 KEY = anomaly_key(incident().spec)
-MARK, STATUS = "patch incidents", "patch incidents/status"
+STATUS = "patch incidents/status"
 
 
 class CountingStore(MemoryStore):
@@ -166,7 +166,7 @@ async def test_an_unchanged_incident_is_not_counted_or_written_again() -> None:
     await incidents.reconcile()
     await incidents.reconcile()
     assert incidents.store.asked == 1
-    assert incidents.incident_repository.server.journal == [MARK, STATUS]
+    assert incidents.incident_repository.server.journal == [STATUS]
     assert await incidents.store.frequency(KEY, after(1)) == Frequency(1, 1, 1)
 
 
@@ -177,11 +177,12 @@ async def test_a_closed_incident_has_the_phase_closed() -> None:
     assert (await incidents.reconcile()).status.phase is IncidentPhase.CLOSED
     incidents.change(closed=False)
     assert (await incidents.reconcile()).status.phase is IncidentPhase.CLOSED
-    assert incidents.incident_repository.server.journal == [MARK, STATUS, STATUS]
+    assert incidents.incident_repository.server.journal == [STATUS, STATUS]
 
 
 async def test_the_copy_of_an_incident_is_closed_and_not_counted() -> None:
-    original = await Incidents(incident()).reconcile()
+    new = incident().metadata.model_copy(update={"annotations": None})
+    original = await Incidents(incident().model_copy(update={"metadata": new})).reconcile()
     copied = original.metadata.model_copy(update={"uid": "another"})
     incidents = Incidents(incident().model_copy(update={"metadata": copied}))
     for _ in range(2):
@@ -401,7 +402,7 @@ async def test_an_incident_is_open_while_the_store_is_down_and_counted_later() -
     )
     with pytest.raises(StoreError):
         await incidents.reconcile()
-    assert incidents.incident_repository.server.journal == [MARK, STATUS]
+    assert incidents.incident_repository.server.journal == [STATUS]
     incidents.store.down = False
     await incidents.incident_service.reconcile_by_name("shop", "inc-2031")
     assert incidents.live().status.anomaly is not None
