@@ -36,15 +36,18 @@ spec:
         : []) + (oldObject == null && has(object.spec.undoes) && !has(object.spec.requesterGroups)
         && !variables.isCopyOrForAnother && variables.groups.size() > 0 && variables.groups.size()
         <= 64 ? [JSONPatch{op: "add", path: "/spec/requesterGroups", value: variables.groups}]
-        : []) + (variables.cancels && !has(object.spec.cancelledBy) ? [JSONPatch{op:
-        "add", path: "/spec/cancelledBy", value: variables.caller}] : []) + (has(object.spec.holdEnded)
-        && !has(object.spec.holdEndedBy) ? [JSONPatch{op: "add", path: "/spec/holdEndedBy",
-        value: variables.caller}] : []) + (variables.signed && variables.hasPlan &&
-        !has(variables.after[variables.index].plan) ? [JSONPatch{op: "add", path:
-        variables.path + "/plan", value: oldObject.status.plan.digest}] : []) + (variables.signed
-        && !has(variables.after[variables.index].groups) && variables.groups.size()
-        > 0 && variables.groups.size() <= 64 ? [JSONPatch{op: "add", path: variables.path
-        + "/groups", value: variables.groups}] : [])'
+        : []) + (variables.dropsMark && !has(object.metadata.annotations) ? [JSONPatch{op:
+        "add", path: "/metadata/annotations", value: {}}] : []) + (variables.dropsMark
+        ? [JSONPatch{op: "add", path: "/metadata/annotations/countersign.dev~1original",
+        value: oldObject.metadata.uid}] : []) + (variables.cancels && !has(object.spec.cancelledBy)
+        ? [JSONPatch{op: "add", path: "/spec/cancelledBy", value: variables.caller}]
+        : []) + (has(object.spec.holdEnded) && !has(object.spec.holdEndedBy) ? [JSONPatch{op:
+        "add", path: "/spec/holdEndedBy", value: variables.caller}] : []) + (variables.signed
+        && variables.hasPlan && !has(variables.after[variables.index].plan) ? [JSONPatch{op:
+        "add", path: variables.path + "/plan", value: oldObject.status.plan.digest}]
+        : []) + (variables.signed && !has(variables.after[variables.index].groups)
+        && variables.groups.size() > 0 && variables.groups.size() <= 64 ? [JSONPatch{op:
+        "add", path: variables.path + "/groups", value: variables.groups}] : [])'
     patchType: JSONPatch
   reinvocationPolicy: IfNeeded
   variables:
@@ -74,6 +77,10 @@ spec:
   - expression: 'has(request.userInfo.groups) ? request.userInfo.groups.filter(g,
       g != ''system:authenticated'' && size(g) <= 256) : []'
     name: groups
+  - expression: oldObject != null && !object.metadata.?annotations[?'countersign.dev/original'].hasValue()
+      && oldObject.metadata.?annotations[?'countersign.dev/original'].orValue('')
+      == oldObject.metadata.uid
+    name: dropsMark
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy

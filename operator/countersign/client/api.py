@@ -128,6 +128,9 @@ class Client:
     async def create(self, namespace: str, body: JsonObject) -> JsonObject:
         """Create a request. Fields that the API server does not know are rejected, not dropped."""
         query = (("fieldManager", MANAGER), ("fieldValidation", "Strict"))
+        # Like kubectl create, accept an exported request. The API server would answer with a 500.
+        body = {**body, "metadata": {**body.get("metadata", {})}}
+        body["metadata"].pop("resourceVersion", None)
         return await self.connection.request(Call("POST", _url(namespace), body, query=query))
 
     async def requests(

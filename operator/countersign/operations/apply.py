@@ -261,9 +261,7 @@ class Apply(DryRunOperation):
                 f"Run {where} once as a test, and delete it" if self.is_test else f"Create {where}"
             )
         if not changes:
-            if self._is_client_side:  # It can have more fields, which no one has applied.
-                return f"Applying the manifest does not change {where}"
-            return f"{where} already matches its manifest"
+            return f"Applying the manifest does not change {where}"
         taking = ", taking ownership of fields from other managers" if self.takes_ownership else ""
         return f"Apply {where}: {name_fields(changes)}{taking}"
 

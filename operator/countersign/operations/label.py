@@ -210,7 +210,7 @@ class _MetadataOperation(PatchOperation):
         return f"{self.what.capitalize()}s of {where}: {'; '.join(parts)}"
 
     def progress(self, planned: PlannedChange, live: JsonObject) -> Progress:
-        return Progress("done", f"{planned.described} has the requested metadata")
+        return Progress("done", f"{planned.described} has the planned metadata")
 
     def _entries(self, live: JsonObject) -> dict[str, str]:
         return dict(part(live, "metadata", self.entries))

@@ -173,7 +173,7 @@ class Patch(DryRunOperation):
     def summary(self, live: JsonObject | None, changes: tuple[Change, ...]) -> str:
         where = self.one.described
         if not changes:
-            return f"{where} already matches the patch"
+            return f"The patch changes nothing in {where}"
         return f"{'Restore' if self.edits else 'Patch'} {where}: {name_fields(changes)}"
 
 

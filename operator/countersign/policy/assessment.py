@@ -248,9 +248,8 @@ class Assessment:
         if any(step.needs_earlier_step for step in self.plan.steps):
             return (Objection("The API server could not validate a step."),)
         if self.safeguards.rollback_required and (lasting := steps_without_rollback(self.plan)):
-            return (
-                Objection(f"A policy requires a rollback, and step {lasting[0] + 1} has none."),
-            )
+            text = f"A policy requires a rollback, which cannot fully undo step {lasting[0] + 1}."
+            return (Objection(text),)
         found = tuple(
             replace(objection, message=f"Policy {each.name}: {objection.message}.")
             for each in deciding

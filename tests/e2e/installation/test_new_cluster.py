@@ -96,6 +96,9 @@ def live_a_year(shop: Team) -> None:
         shop.ended(name, recorded=False)["phase"] for name in ("denied", "automatic", "failed")
     ]
     assert phases == ["Denied", "Succeeded", "Failed"]
+    replaced = own("ApprovalRequest", "automatic", **shop.request("automatic")["spec"])
+    shop.ended("automatic")  # From now on, the operator does not see it.
+    shop.kubectl("replace", "-f-", input=json.dumps(replaced))
     shop.kubectl("create", "serviceaccount", "countersign-responder")
     account = f"--serviceaccount={shop.namespace}:countersign-responder"
     shop.kubectl(

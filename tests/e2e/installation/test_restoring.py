@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator
 
 import pytest
 
 from tests.support.cluster.caller import request_object
+from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.team import JsonObject, Team, condition
 
@@ -83,3 +85,13 @@ def test_a_forged_mark_neither_fails_a_planned_request_nor_closes_an_open_incide
     web.approve("r")
     assert web.ended("r")["phase"] == "Succeeded"
     web.becomes("Incident", "i", lambda live: live["status"]["phase"] == "Resolved", "to resolve")
+
+
+def test_an_exported_request_can_be_proposed_again(web: Team, tmp_path) -> None:
+    web.executed("r", action=RESTART)
+    exported = web.request("r")
+    del exported["status"], exported["spec"]["signatures"]
+    exported["metadata"] |= {"name": "again", "annotations": {}}
+    (tmp_path / "again.json").write_text(json.dumps(exported))
+    assert People(web).run("agent", "propose", "-f", str(tmp_path / "again.json")).status == 0
+    assert web.planned("again")["phase"] == "Pending"

@@ -146,7 +146,7 @@ def test_resuming_a_rollout_with_an_untried_template_needs_a_user(web):
     apply_policy(web, rollbackOnFailure=True, autoApprove={"riskAtMost": "high"})
     web.propose("fix", action="kubectl rollout resume deployment/web")
     web.planned("fix")
-    assert "step 1 has none" in People(web).run("admin", "explain", "fix").out
+    assert "cannot fully undo step 1" in People(web).run("admin", "explain", "fix").out
 
 
 def test_a_failed_check_names_nothing_that_its_selector_has_matched(web):

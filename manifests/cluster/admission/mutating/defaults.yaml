@@ -70,6 +70,12 @@ spec:
     expression: >-
       has(request.userInfo.groups)
       ? request.userInfo.groups.filter(g, g != 'system:authenticated' && size(g) <= 256) : []
+  # `kubectl replace` would drop the annotation that identifies the copies of a request. The operator does not watch
+  # complete requests, so it could not write it again.
+  - name: dropsMark
+    expression: >-
+      oldObject != null && !object.metadata.?annotations[?'countersign.dev/original'].hasValue() &&
+      oldObject.metadata.?annotations[?'countersign.dev/original'].orValue('') == oldObject.metadata.uid
   mutations:
   # One mutation instead of several, because each encodes and decodes the whole object.
   - patchType: JSONPatch
@@ -82,6 +88,11 @@ spec:
         (oldObject == null && has(object.spec.undoes) && !has(object.spec.requesterGroups) &&
         !variables.isCopyOrForAnother && variables.groups.size() > 0 && variables.groups.size() <= 64
         ? [JSONPatch{op: "add", path: "/spec/requesterGroups", value: variables.groups}] : []) +
+        (variables.dropsMark && !has(object.metadata.annotations)
+        ? [JSONPatch{op: "add", path: "/metadata/annotations", value: {}}] : []) +
+        (variables.dropsMark
+        ? [JSONPatch{op: "add", path: "/metadata/annotations/countersign.dev~1original", value: oldObject.metadata.uid}]
+        : []) +
         (variables.cancels && !has(object.spec.cancelledBy)
         ? [JSONPatch{op: "add", path: "/spec/cancelledBy", value: variables.caller}] : []) +
         (has(object.spec.holdEnded) && !has(object.spec.holdEndedBy)

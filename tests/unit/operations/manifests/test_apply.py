@@ -159,7 +159,7 @@ async def test_an_object_in_the_desired_state_is_not_written() -> None:
     harness = Harness(config({"x": "v"}))
     step = await harness.plan(apply(config({"x": "v"})))
     assert (step.changes, step.undo) == ((), None)
-    assert step.summary == "ConfigMap shop/a already matches its manifest"
+    assert step.summary == "Applying the manifest does not change ConfigMap shop/a"
     assert not (await harness.execute(step)).changed
     assert harness.cluster.count("patch") == 0
 

@@ -65,7 +65,7 @@ async def test_an_object_in_the_desired_state_is_not_written() -> None:
     harness = PatchHarness()
     step = await harness.plan(patch({"spec": {"replicas": 3}}))
     assert (step.changes, step.undo) == ((), None)
-    assert step.summary == "Deployment shop/web already matches the patch"
+    assert step.summary == "The patch changes nothing in Deployment shop/web"
     outcome = await harness.execute(step)
     assert (outcome.changed, outcome.earlier) == (False, False)
     assert harness.cluster.count("patch") == 0
