@@ -118,14 +118,13 @@ class ArgoCD:
         )
         common = ("--logformat=text", f"--redis=127.0.0.1:{self._ports['redis']}")
         env = self._env(
-            ARGOCD_BINARY_NAME=name,
             ARGOCD_CONTROLLER_SHARD="0",  # otherwise it is derived from the host's name
             ARGOCD_GPG_ENABLED="false",  # no keyring to set up
             KUBECONFIG=str(kubeconfig),
         )
-        return self._cluster.process(
-            name, [self.program, *flags, *common], env={**inherited, **env}
-        )
+        # As in the image. The name also becomes the field manager of writes that set none.
+        (program := self._home / _BIN / name).symlink_to(self.program)
+        return self._cluster.process(name, [program, *flags, *common], env={**inherited, **env})
 
     def _env(self, **own: str) -> Mapping[str, str]:
         git = shutil.which("git")
