@@ -5589,7 +5589,7 @@ spec:
                         reason:
                           type: string
                           description: Why the hold is Superseded or Ended, for example FieldSynced or
-                            ObjectDeleted. Absent if that is unknown.
+                            ObjectDeleted. While it is Held, why it has last ended for some fields.
                           maxLength: 63
                         field:
                           type: string
@@ -5603,6 +5603,10 @@ spec:
                           items:
                             type: string
                             maxLength: 200
+                        losses:
+                          type: integer
+                          description: How often the hold was lost for some or all fields.
+                          minimum: 1
                       required:
                       - step
                       - state

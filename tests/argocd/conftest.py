@@ -10,6 +10,8 @@ import pytest
 
 from devcluster import Cluster, OperatorProcess
 from devcluster.argocd import ArgoCD
+from devcluster.programs.builder import build
+from devcluster.programs.pins import HELM_BUNDLE
 from tests.support.cluster.roles import set_cluster_wide_roles
 from tests.support.cluster.team import Team
 from tests.support.services.gitops import Application, Repository
@@ -34,6 +36,7 @@ def argocd(cluster: Cluster) -> Iterator[ArgoCD]:
     """Argo CD, deploying as the user `gitops`. Its cache reads all namespaces."""
     set_cluster_wide_roles(cluster, granted=True)
     with ArgoCD(cluster) as running:
+        (cluster.state / "argocd/bin/helm").symlink_to(build(HELM_BUNDLE) / "helm")
         yield running
 
 

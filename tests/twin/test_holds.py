@@ -40,6 +40,8 @@ from tests.twin.holds.syncs import (
 from tests.twin.twins import grant_nodes_and_widgets
 
 WRITES = 10
+ADOPTED = "promised holds on objects that Argo CD has adopted client-side"
+PARTIAL = "commits that overruled only some fields of a hold"
 RELEASE_AFTER_MERGE = "release"
 """A plan that cannot detect when Git agrees shows this command."""
 
@@ -59,13 +61,21 @@ class Sequence:
         self.commits, self.approved, self.kept = [], {}, None
         self.has_written = self.is_skipped = False
         self.delay, self.endings = Delay(), []
-        self.log = [f"{self.subject.kind} by {self.pair.writer}"]
+        self.creator = chance.choice(("", "", "", "kubectl", "Helm"))
+        self.log = [
+            f"{self.subject.kind} by {self.pair.writer}, adopted from {self.creator or None}"
+        ]
         self.counts = Counter()
 
     def run(self) -> None:
         pair, chance = self.pair, self.chance
         while pair.sync(TWIN, git := self.subject.first_commit(chance)):
             pass  # It is invalid.
+        if self.creator:
+            pair.team.delete(self.subject.kind, TWIN)
+            pair.create_by_hand(git, self.creator)
+            git |= {("metadata", "labels", "app.kubernetes.io/instance"): "shop"}
+            assert pair.sync(TWIN, git) is None
         assert pair.sync(OURS, git) is None
         self.commits, self.holds.synced = [git], pair.values(TWIN)
         self.holds.git = comparable(self.subject.manifest(OURS, git))
@@ -74,7 +84,11 @@ class Sequence:
         writes |= {self.edit: 1, self.release: 1, self.expire: 0.5, self.unheld_request: 1}
         if self.subject.kind == "Deployment":
             writes |= {self.undo: 2, self.held_rollback: 1}
-        writes |= {self.quick_fix: 2, self.late_sync: 0 if pair.is_server_side else 6}
+        writes |= {
+            self.overrule: 3,
+            self.quick_fix: 2,
+            self.late_sync: 0 if pair.is_server_side else 6,
+        }
         for write in (
             chance.choice((self.request, self.request, self.quick_fix)),
             *self._some(writes, WRITES),
@@ -122,6 +136,17 @@ class Sequence:
 
     def commit(self) -> None:
         self.sync(self._change(self.commits[-1]))
+
+    def overrule(self) -> None:
+        """A request holds several fields, and a commit gives some of them a third value."""
+        self._check_after(lambda: self.request(counts=(2, 3)))
+        git, change = self.commits[-1], {}
+        some = self.chance.sample(list(self.approved), len(self.approved))
+        for keys in some[: self.chance.choice((1, 1, 2))]:
+            known = (git[keys], self.approved[keys])
+            thirds = [value for value in self.subject.choices[keys] if value not in known]
+            change[keys] = self.chance.choice(thirds or known)
+        self.sync(change)
 
     def merge(self) -> None:
         self.sync(self._merged())
@@ -222,9 +247,9 @@ class Sequence:
 
     # --- Requests -----------------------------------------------------------------------------
 
-    def request(self, hold: str | None = "1h") -> str | None:
+    def request(self, hold: str | None = "1h", counts=(1, 1, 1, 2, 3)) -> str | None:
         change, patches = {}, []
-        for _ in range(self.chance.choice((1, 1, 1, 2, 3))):
+        for _ in range(self.chance.choice(counts)):
             change |= (step := self._change(self.commits[-1] | change))
             patches.append(self.subject.patch(step))
         target = f"{self.subject.kind.lower()}/{OURS} --type={self.pair.form}"
@@ -292,13 +317,13 @@ class Sequence:
         self.counts["holds"] += 1
         if not self.holds.sees_merges and RELEASE_AFTER_MERGE not in str(warnings):
             raise BrokenRuleError("4: the plan does not say that a merge goes unnoticed", "")
-        if is_rollback:  # Its other fields are promised all the same.
-            warnings = [w for w in warnings if not re.search(r"cannot keep \S*annotations", w)]
         is_doubtful = any(words in str(warnings) for words in ("cannot keep", "may not be"))
         facts = {"is_promised": hold == "1h" and not is_doubtful, "is_rollback": is_rollback}
-        self.holds.start(name, before, self.pair.values(OURS), **facts)
-        if (started := self.holds.by_name[name]).is_promised:
-            values = {path: new for path, (_, new) in started.fields.items()}
+        started = self.holds.start(name, before, self.pair.values(OURS), **facts)
+        if started.promised:
+            is_adopted = bool(self.creator) and self.pair.writer == "Argo CD, client-side"
+            self.counts[ADOPTED] += is_adopted
+            values = {path: started.fields[path][1] for path in started.promised}
             self.endings.append(Ending(name, values))
 
     # --- Both objects -------------------------------------------------------------------------
@@ -352,8 +377,9 @@ def compare(cluster, seed) -> tuple[Counter, str]:
     finally:
         team.by("admin").ask("DELETE", place("Deployment", team.namespace)).accepted()
         team.clean_up()
+    counts = {f"sequences {result}": 1, PARTIAL: sequence.holds.partial_commits}
     report = "\n".join((f"Seed {seed} {result}: {details}", *sequence.log))
-    return sequence.counts + Counter({f"sequences {result}": 1}), "" if details is None else report
+    return sequence.counts + Counter(counts), "" if details is None else report
 
 
 @pytest.mark.timeout(300 + 20 * COUNT)
@@ -370,3 +396,5 @@ def test_random_writes_keep_the_rules_of_holds(cluster, operator, capsys):
         pytest.fail("\n\n".join(filter(None, reports)), pytrace=False)
     for what in ("syncs in which a value was kept", "late patches", "skipped syncs"):
         assert total[what] or COUNT < 10, f"no {what}"
+    for what in (ADOPTED, PARTIAL):
+        assert total[what] or COUNT < 50, f"no {what}"

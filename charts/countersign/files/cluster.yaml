@@ -3739,9 +3739,15 @@ spec:
                             type: string
                           maxItems: 30
                           type: array
+                        losses:
+                          description: How often the hold was lost for some or all
+                            fields.
+                          minimum: 1
+                          type: integer
                         reason:
                           description: Why the hold is Superseded or Ended, for example
-                            FieldSynced or ObjectDeleted. Absent if that is unknown.
+                            FieldSynced or ObjectDeleted. While it is Held, why it
+                            has last ended for some fields.
                           maxLength: 63
                           type: string
                         state:

@@ -232,15 +232,18 @@ spec:
       + '']'' : ''{'' + v.map(e, type(e) == map && ''name'' in e ? strings.quote(string(e.name))
       : '''').sort().join('','') + ''}''))'
     name: texts
-  - expression: lists.range(size(variables.partners)).filter(i, variables.values[0][size(variables.fields)
-      + i].at != variables.values[1][size(variables.fields) + i].at) .map(i, variables.partners[i])
+  - expression: 'lists.range(size(variables.partners)).filter(i, [variables.partners[i]].all(p,
+      [variables.values[0][size(variables.fields) + i].at].all(partner, partner !=
+      variables.values[1][size(variables.fields) + i].at && !(p[0].matches(''/((requests|limits)/(cpu|memory|ephemeral-storage)|(min|max)Replica(s|Count))$'')
+      && variables.indexes.exists(j, variables.fields[j][0] == p[1] && [variables.values[1][j].at].all(held,
+      held == null || partner == null || [held, partner].all(v, (type(v) == int ||
+      type(v) == string) && isQuantity(string(v))) && quantity(string(partner)).compareTo(quantity(string(held)))
+      != (p[0].matches(''/(requests/|min)[^/]+$'') ? 1 : -1))))))) .map(i, variables.partners[i])'
     name: changedPartners
   - expression: variables.indexes.filter(i, !variables.indexes.exists(j, j > i &&
       variables.fields[j][0] == variables.fields[i][0] && variables.fields[j][2] ==
       variables.texts[1][j]))
     name: active
-  - expression: variables.indexes.filter(i, !(i in variables.active)).map(i, variables.fields[i])
-    name: resting
   - expression: variables.active.filter(i, variables.texts[0][i] != variables.fields[i][2])
     name: reverted
   - expression: '[''spec'', ''data''].exists(k, dyn(object)[?k] != dyn(oldObject)[?k])
@@ -270,64 +273,65 @@ spec:
   - expression: 'variables.showsGit ? variables.active.filter(i, !(i in variables.reverted))
       : []'
     name: persisted
-  - expression: variables.active.filter(i, variables.texts[1][i] != variables.fields[i][2]).map(i,
-      variables.fields[i])
+  - expression: variables.active.filter(i, variables.texts[1][i] != variables.fields[i][2])
     name: edited
   - expression: variables.reverted.filter(i, variables.texts[0][i] != variables.fields[i][1]
       && !variables.isLateSelfHeal && !(variables.fields[i][1] == 'present' && type(variables.values[0][i].at)
-      == map)).map(i, variables.fields[i])
+      == map))
     name: committed
-  - expression: (variables.edited + variables.committed).map(f, f[4])
+  - expression: '[variables.edited + variables.committed].map(direct, [variables.fields.filter(m,
+      m[2] == ''none'' && direct.exists(i, variables.fields[i][4] == m[4] && (variables.fields[i][0]
+      + ''/'').startsWith(m[0] + ''/'')))] .map(maps, variables.indexes.filter(i,
+      i in direct || maps.exists(m, variables.fields[i][4] == m[4] && (variables.fields[i][0]
+      + ''/'').startsWith(m[0] + ''/''))))[0])[0]'
     name: overwritten
   - expression: '[object.metadata.managedFields.filter(e, e.manager == request.options.fieldManager
-      && has(e.time)) .map(e, timestamp(e.time))].map(times, variables.fields .filter(f,
-      size(times) == 0 ? size(variables.reverted) > 0 : times.exists(t, t >= timestamp(f[3]))).map(f,
-      f[4]))[0]'
+      && has(e.time)) .map(e, timestamp(e.time))].map(times, variables.indexes.filter(i,
+      size(times) == 0 ? size(variables.reverted) > 0 : times.exists(t, t >= timestamp(variables.fields[i][3]))))[0]'
     name: expired
   - expression: variables.overwritten + variables.expired
     name: endedDirectly
-  - expression: '[variables.reverted.filter(i, !(variables.fields[i][4] in variables.endedDirectly)).map(i,
+  - expression: '[variables.reverted.filter(i, !(i in variables.endedDirectly)).map(i,
       variables.fields[i])].map(restored, variables.changedPartners.filter(p, restored.exists(f,
       f[4] == p[2] && (f[0] + ''/'').startsWith(p[1] + ''/'')) && !restored.exists(f,
-      (p[0] + ''/'').startsWith(f[0] + ''/''))).map(p, p[2]) + variables.resting.filter(r,
-      !(r[4] in variables.endedDirectly) && !variables.active.exists(i, variables.fields[i][0]
-      == r[0] && !(variables.fields[i][4] in variables.endedDirectly) && !(i in variables.persisted))).map(r,
-      r[4]))[0]'
-    name: endedInTurn
-  - expression: variables.endedDirectly + variables.endedInTurn
-    name: endedSoFar
-  - expression: '[variables.reverted.filter(i, !(variables.fields[i][4] in variables.endedSoFar)).map(i,
-      variables.fields[i])].map(restored, variables.changedPartners.filter(p, restored.exists(f,
-      f[4] == p[2] && (f[0] + ''/'').startsWith(p[1] + ''/'')) && !restored.exists(f,
-      (p[0] + ''/'').startsWith(f[0] + ''/''))).map(p, p[2]) + variables.resting.filter(r,
-      !(r[4] in variables.endedSoFar) && !variables.active.exists(i, variables.fields[i][0]
-      == r[0] && !(variables.fields[i][4] in variables.endedSoFar) && !(i in variables.persisted))).map(r,
-      r[4]))[0]'
-    name: endedFurther
+      (p[0] + ''/'').startsWith(f[0] + ''/''))))[0]'
+    name: conflicts
+  - expression: variables.endedDirectly + variables.indexes.filter(i, variables.conflicts.exists(p,
+      variables.fields[i][4] == p[2] && (variables.fields[i][0] + '/').startsWith(p[1]
+      + '/')))
+    name: ended
+  - expression: '[variables.reverted.filter(i, !(i in variables.ended)).map(i, variables.fields[i])].map(restored,
+      variables.changedPartners.filter(p, restored.exists(f, f[4] == p[2] && (f[0]
+      + ''/'').startsWith(p[1] + ''/'')) && !restored.exists(f, (p[0] + ''/'').startsWith(f[0]
+      + ''/''))))[0]'
+    name: furtherConflicts
   - expression: has(object.metadata.annotations) && object.metadata.annotations.filter(k,
       k != 'countersign.dev/hold') .map(k, size(k) + size(bytes(object.metadata.annotations[k]))).sum()
       + size(bytes(oldObject.metadata.annotations['countersign.dev/hold'])) > 253
       * 1024
     name: isTooLarge
-  - expression: 'variables.isTooLarge || size(variables.endedFurther) > 0 ? variables.fields.map(f,
-      f[4]) : variables.overwritten + variables.endedInTurn'
-    name: superseded
-  - expression: variables.indexes.filter(i, !(i in variables.persisted) && !(variables.fields[i][4]
-      in variables.superseded + variables.expired))
+  - expression: 'variables.isTooLarge || size(variables.furtherConflicts) > 0 ? []
+      : [variables.active.filter(i, !(i in variables.persisted) && !(i in variables.ended)).map(i,
+      variables.fields[i][0])] .map(paths, variables.indexes.filter(i, !(i in variables.ended)
+      && variables.fields[i][0] in paths))[0]'
     name: kept
+  - expression: variables.indexes.filter(i, i in variables.overwritten || !(i in variables.kept
+      || i in variables.persisted || i in variables.expired))
+    name: superseded
   - expression: variables.kept.map(i, variables.fields[i][4])
     name: holding
-  - expression: variables.edited.map(f, [string(f[4]), 'FieldEdited', string(f[0])])
-      + variables.committed.map(f, [string(f[4]), 'FieldSynced', string(f[0])]) +
-      variables.fields.filter(f, variables.isTooLarge).map(f, [string(f[4]), 'TooLarge',
-      '']) + variables.resting.filter(r, !variables.kept.exists(i, variables.fields[i][0]
-      == r[0])) .map(f, [string(f[4]), 'TakenOver', string(f[0])]) + variables.changedPartners.filter(p,
-      p[2] in variables.endedInTurn + variables.endedFurther && !variables.fields.exists(f,
-      f[0] == p[0] && f[4] in variables.holding + [p[2]])) .map(p, [string(p[2]),
-      'PartnerSynced', string(p[0])])
+  - expression: variables.superseded.map(i, variables.fields[i][4])
+    name: losing
+  - expression: variables.edited.map(i, variables.fields[i]).map(f, [string(f[4]),
+      'FieldEdited', string(f[0])]) + variables.committed.map(i, variables.fields[i]).map(f,
+      [string(f[4]), 'FieldSynced', string(f[0])]) + variables.fields.filter(f, variables.isTooLarge).map(f,
+      [string(f[4]), 'TooLarge', '']) + variables.superseded.filter(i, !(i in variables.active)).map(i,
+      variables.fields[i]) .map(f, [string(f[4]), 'TakenOver', string(f[0])]) + (variables.conflicts
+      + variables.furtherConflicts).map(p, [string(p[2]), 'PartnerSynced', string(p[0])])
     name: causes
-  - expression: 'variables.fields.map(f, string(f[4])).distinct().filter(uid, !(uid
-      in variables.holding)) .map(uid, uid + (uid in variables.superseded ? ''=Superseded''
+  - expression: 'variables.fields.map(f, string(f[4])).distinct().filter(uid, uid
+      in variables.losing || !(uid in variables.holding)) .map(uid, uid + (uid in
+      variables.losing ? (uid in variables.holding ? ''=Held'' : ''=Superseded'')
       + variables.causes.filter(c, c[0] == uid) .map(c, '','' + uid + ''='' + c[1]
       + '':'' + c[2].find(''^[-A-Za-z0-9_./~]{1,200}$''))[?0].orValue('''') : variables.indexes.all(i,
       variables.fields[i][4] != uid || i in variables.persisted) ? ''=Persisted''

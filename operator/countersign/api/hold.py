@@ -16,7 +16,7 @@ _LOST = ("Superseded", "Expired")
 
 
 class HoldCause(StrEnum):
-    """Why a hold is Superseded or Ended. The admission policy writes the first five too."""
+    """Why a hold has ended, wholly or in part. The admission policy writes the first five too."""
 
     FIELD_EDITED = "FieldEdited"
     FIELD_SYNCED = "FieldSynced"
@@ -39,7 +39,7 @@ class HeldObject(Model):
     reason: str | None = Field(
         default=None,
         description="Why the hold is Superseded or Ended, for example FieldSynced or "
-        "ObjectDeleted. Absent if that is unknown.",
+        "ObjectDeleted. While it is Held, why it has last ended for some fields.",
         max_length=63,
     )
     field: str | None = Field(
@@ -51,11 +51,14 @@ class HeldObject(Model):
         max_length=MAX_FIELDS,
         json_schema_extra={"items": {"type": "string", "maxLength": 200}},
     )
+    losses: int | None = Field(
+        default=None, description="How often the hold was lost for some or all fields.", ge=1
+    )
 
     @property
     def is_lost(self) -> bool:
-        """Whether the hold has ended before Git had the change, and no user asked for that."""
-        if self.state == "Ended":
+        """Whether a field has lost its hold before Git had the change, and no user asked."""
+        if self.state in ("Held", "Ended"):
             return self.reason not in (None, HoldCause.RELEASED, HoldCause.UNDONE)
         return self.state in _LOST
 
@@ -79,5 +82,5 @@ class HoldStatus(Model):
 
     @property
     def losses(self) -> int:
-        """On how many objects the hold is lost. It can continue on others."""
-        return sum(held.is_lost for held in self.objects) or int(self.state in _LOST)
+        """How often a part of the hold was lost. Other fields and objects can still be held."""
+        return sum(held.losses or held.is_lost for held in self.objects) or int(self.state in _LOST)

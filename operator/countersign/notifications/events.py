@@ -59,10 +59,12 @@ def later_warnings(request: ApprovalRequest) -> Iterator[EventDraft]:
 
 
 def _hold_warnings(hold: HoldStatus) -> Iterator[EventDraft]:
-    """One Event for each object that can lose its change. A release may precede the merge."""
+    """One Event each time that a change can be lost. A release may precede the merge."""
     for held in hold.objects:
         if held.is_lost or held.reason == HoldCause.RELEASED:
-            yield EventDraft(f"hold-lost-{held.step}", "Warning", f"Hold{held.state}", hold.message)
+            step = f"hold-{held.step}-{held.losses or 1 if held.is_lost else 'released'}"
+            state = "Superseded" if held.state == "Held" else held.state
+            yield EventDraft(step, "Warning", f"Hold{state}", hold.message)
 
 
 def event_name(request: Noted, event_draft: EventDraft) -> str:

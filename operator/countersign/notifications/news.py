@@ -133,7 +133,7 @@ def _after_decision(request: ApprovalRequest) -> Iterator[News]:
 
 
 def _of_hold(hold: HoldStatus | None) -> Iterator[News]:
-    """A hold can be lost on one object after another, and each time is news."""
+    """A hold can be lost on one field or object after another, and each time is news."""
     if hold is not None and hold.losses:
         loss = News(NewsKind.HOLD_LOST, hold.losses if hold.state == "Held" else None)
         yield replace(loss, reply=loss.name)

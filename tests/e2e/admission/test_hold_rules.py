@@ -102,11 +102,19 @@ class TestHeldObjects:
         live = settings.sync(manager, a=in_git)
         assert (live["data"]["a"], lines(live), ended(live)) == (in_git, [], f"fix={outcome}")
 
-    def test_a_third_value_ends_the_hold_of_all_fields_of_a_request(
-        self, settings: Settings
+    @pytest.mark.parametrize("manager", [FLUX, ARGO_CD])
+    def test_a_third_value_ends_only_the_hold_of_its_field(
+        self, settings: Settings, manager: str
     ) -> None:
+        settings.hold(line("a"), line("b"), manager=manager, b="approved")
+        live = settings.sync(manager, a="third")
+        assert (live["data"], ended(live)) == ({"a": "third", "b": "approved"}, "fix=Held")
+        assert settings.sync(manager)["data"] == {"a": "git", "b": "approved"}
+
+    def test_an_edit_ends_only_the_hold_of_its_field(self, settings: Settings) -> None:
         settings.hold(line("a"), line("b"), b="approved")
-        assert settings.sync(a="third")["data"] == {"a": "third", "b": "git"}
+        settings.edit(data={"a": "third"})
+        assert settings.sync()["data"] == {"a": "git", "b": "approved"}
 
     def test_the_holds_of_two_requests_end_separately(self, settings: Settings) -> None:
         settings.hold(line("a", until=PAST), line("b", "other"), b="approved")

@@ -19,6 +19,7 @@ from tests.support.cluster.holds import (
     sync,
     values,
 )
+from tests.support.cluster.plugin import People
 from tests.support.cluster.steps import FAILING_ROLLOUT, partial_repair, steps
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import config_map
@@ -85,8 +86,7 @@ def test_a_new_checksum_does_not_end_a_held_rollback(team):
 
     release(V1, "a")
     release(V2, "b")
-    [warning] = held(team, "back", "kubectl rollout undo deployment/web")["plan"]["warnings"]
-    assert "cannot keep spec.template.metadata.annotations.checksum/config" in warning
+    assert not held(team, "back", "kubectl rollout undo deployment/web")["plan"].get("warnings")
     live = release(V2, "c")
     assert values(live) == (1, V1)
     assert live["spec"]["template"]["metadata"]["annotations"] == {"checksum/config": "c"}
@@ -111,6 +111,46 @@ def test_the_status_names_the_fields_that_are_left_to_merge(team):
     sync(team, in_git(replicas=2))
     look(team, "fix")
     team.when("fix", lambda status: status["hold"]["objects"][0]["fields"] == [IMAGE])
+
+
+@pytest.mark.core
+def test_each_field_that_loses_its_hold_is_announced_once(team):
+    def reported(losses):
+        look(team, "fix")
+        status = team.when("fix", lambda s: s["hold"]["objects"][0].get("losses") == losses)
+        return status["hold"]["objects"][0]
+
+    sync(team, config_map(a="1", b="1", c="1"))
+    patch = json.dumps({"data": dict.fromkeys("abc", "2")})
+    held(team, "fix", f"kubectl patch configmap/settings -p '{patch}'")
+    sync(team, config_map(a="3", b="1", c="1"))
+    assert reported(1) == {"step": 0, "state": "Held", "losses": 1} | {
+        "reason": "FieldSynced",
+        "field": "data.a",
+        "fields": ["data.b", "data.c"],
+    }
+    team.patch("ConfigMap", "settings", {"data": {"b": "4"}})
+    assert reported(2)["fields"] == ["data.c"]
+    assert sync(team, config_map(a="3", b="1", c="1"))["data"] == {"a": "3", "b": "1", "c": "2"}
+    sync(team, config_map(a="3", b="1", c="2"))
+    assert outcome(team, "fix") == "Superseded"
+    team.when("fix", lambda status: "completedOn" in status)
+    messages = announcements(team, "fix")
+    assert len(messages) == 2
+    assert all("Part of the hold on" in text and "are held until" in text for text in messages)
+
+
+def test_an_undo_that_restores_one_field_after_another_is_no_loss(team):
+    sync(team)
+    team.settled()
+    held(team, "fix", SET_IMAGE, scale(2))
+    assert People(team).run("agent", "undo", "fix", "--name=back").status == 0
+    team.planned("back")
+    team.approve("back")
+    team.becomes("Deployment", "web", lambda live: values(live)[0] == 1, "to be scaled back")
+    assert outcome(team, "fix") == "Ended"
+    objects = team.request("fix")["status"]["hold"]["objects"]
+    assert objects == [{"step": 0, "state": "Ended", "reason": "Undone"}]
 
 
 def test_an_apply_keeps_other_holds_and_warns_of_what_argo_cd_prunes(team):

@@ -33,7 +33,7 @@ def warnings(team: Team, name: str, *actions: str, **spec: object) -> str:
 def test_a_plan_names_the_holds_that_it_ends(team: Team):
     sync(team)
     held(team, "first", scale(2), SET_IMAGE)
-    ends = f"This ends the hold of request {team.namespace}/first on Deployment"
+    ends = f"This ends the hold of request {team.namespace}/first on "
     assert ends in warnings(team, "plain", scale(3))
     assert ends in warnings(team, "and-back", scale(0), scale(2))
     takeover = warnings(team, "held", scale(3), hold="1h")
@@ -69,7 +69,7 @@ def test_a_plan_reports_what_is_not_known_about_git(team: Team):
     team.executed("unheld", action=scale(2), verify={"enabled": False})
     assert "may not be the one in Git" in warnings(team, "second", scale(3), hold="1h")
     team.kubectl("scale", "deployment/web", "--replicas=4")
-    assert "kubectl has set it" in warnings(team, "third", scale(3), hold="1h")
+    assert "may not be the one in Git" in warnings(team, "third", scale(3), hold="1h")
 
     helm = {**in_git(), "metadata": {"name": "chart"}}
     team.kubectl("create", "--field-manager=helm-controller", "-f-", input=json.dumps(helm))

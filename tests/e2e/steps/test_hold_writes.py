@@ -158,7 +158,7 @@ def test_a_map_that_an_earlier_release_removed_stays_removed(team: Team):
 
 
 @pytest.mark.core
-def test_a_commit_that_changes_a_partner_ends_the_holds_that_depend_on_it(team: Team):
+def test_a_commit_ends_the_hold_of_a_bound_only_if_the_pair_would_be_invalid(team: Team):
     def memory(request, limit):
         return with_main(resources={"requests": {"memory": request}, "limits": {"memory": limit}})
 
@@ -168,8 +168,22 @@ def test_a_commit_that_changes_a_partner_ends_the_holds_that_depend_on_it(team: 
     held(team, "request", "kubectl set resources deployment/web --requests=memory=2Gi")
     live = sync(team, memory("64Mi", "128Mi"))
     assert main(live)["resources"] == main(memory("2Gi", "4Gi"))["resources"]
+    live = sync(team, memory("64Mi", "2048Mi"))
+    assert main(live)["resources"] == main(memory("2Gi", "2Gi"))["resources"]
     live = sync(team, memory("64Mi", "1Gi"))
     assert main(live)["resources"] == main(memory("64Mi", "1Gi"))["resources"]
+    assert lines(live) == [["spec/replicas", "1", "2"]]
+
+
+def test_a_held_limit_yields_to_a_request_only_if_that_is_higher(team: Team):
+    def memory(request, limit="4Gi"):
+        return with_main(resources={"requests": {"memory": request}, "limits": {"memory": limit}})
+
+    sync(team, memory("64Mi"))
+    held(team, "fix", "kubectl set resources deployment/web --limits=memory=1Gi", scale(2))
+    assert main(sync(team, memory("96Mi")))["resources"] == main(memory("96Mi", "1Gi"))["resources"]
+    live = sync(team, memory("2Gi"))
+    assert main(live)["resources"]["limits"] == {"memory": "4Gi"}
     assert lines(live) == [["spec/replicas", "1", "2"]]
 
 

@@ -153,7 +153,8 @@ def test_the_later_check_accepts_held_and_superseded_changes_and_a_hold_expires(
     apply = {"type": "Apply", "apply": {"manifest": manifest, "forceConflicts": True}}
     held(team, "other", steps=[{"operation": apply}])
     assert sync(team, config_map("other", color="red", size="s"))["data"]["size"] == "m"
-    assert sync(team, config_map("other", color="green", size="s"))["data"]["size"] == "s"
+    assert sync(team, config_map("other", color="green", size="s"))["data"]["size"] == "m"
+    sync(team, config_map("other", color="green", size="m"))
     held(team, "short", scale(2), hold="8s")  # It also expires if the step comes later than that.
 
     status = team.when("short", lambda status: status["hold"]["state"] != "Held")

@@ -56,6 +56,13 @@ class Pair:
         answer = self.team.by("admin").apply(manifest, self.team.namespace, manager, force="true")
         return answer.message if answer.is_refusal else None
 
+    def create_by_hand(self, git: Settings, creator: str) -> None:
+        """Create both objects as kubectl or Helm does, before a controller adopts them."""
+        arguments = ("apply",) if creator == "kubectl" else ("create", "--field-manager=helm")
+        for name in (OURS, TWIN):
+            manifest = self.subject.manifest(name, git)
+            assert self.kubectl(*arguments, "-f-", input=manifest) is None
+
     def edit(self, name: str, patch: Any, form: str = "", manager: str = "user") -> str | None:
         path, form = place(self.subject.kind, self.team.namespace, name), form or self.form
         answer = self.team.by("admin").ask("PATCH", path, patch, FORMS[form], fieldManager=manager)

@@ -5,12 +5,14 @@ It reads none of the marks.
 
 from __future__ import annotations
 
+import re
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Any
 
 Values = dict[str, Any]
-_PARTNERS = ("memory", "Replicas")
-"""Fields whose paths end alike depend on each other."""
+_BOUNDS = (("requests memory", "limits memory"), ("minReplicas", "maxReplicas"))
+"""The ends of the paths of a lower and an upper bound."""
 
 
 class BrokenRuleError(Exception):
@@ -41,29 +43,46 @@ class Delay:
 
 @dataclass
 class Hold:
-    """``fields`` has the replaced values and the approved one, as long as they may be kept."""
+    """``fields`` has the replaced values and the approved one, as long as they may be kept.
+
+    Those that are ``promised`` must be kept.
+    """
 
     fields: dict[str, tuple[list[Any], Any]]
-    is_promised: bool
+    promised: set[str]
     is_rollback: bool
     merged: set[str] = field(default_factory=set)
     """Fields that Git has caught up with. A writer that sends only differences may not show it."""
 
-    def is_related(self, path: str) -> bool:
-        """Whether a change of this path ends the hold, as the guide describes."""
-        if self.is_rollback and path.endswith("image"):
-            return True
-        return any(
-            path == own
-            or any(path.endswith(end) and own.endswith(end) for end in _PARTNERS)
-            or (approved is None and _is_inside(path, own))
-            for own, (_, approved) in self.fields.items()
-        )
+    def release(self, changed: Iterable[str]) -> None:
+        """Withdraw the promise for the fields whose hold these changes end, as the manual says."""
+        for path in changed:
+            self.promised -= {
+                own
+                for own, (_, approved) in self.fields.items()
+                if path == own
+                or (approved is None and _is_inside(path, own))
+                or (self.is_rollback and path.endswith("image") and "template" in own)
+            }
+
+
+def _conflicts(path: str, approved: Any, git: Values) -> bool:
+    """Whether a bound would be out of order with the other one in Git."""
+
+    def size(value: Any) -> int:
+        return int(re.sub("Mi$", "", str(value).replace("Gi", "000")))
+
+    values = git | {path: approved}
+    for ends in _BOUNDS:
+        for end in filter(path.endswith, ends):
+            lower, upper = (values.get(path.removesuffix(end) + other) for other in ends)
+            return None not in (lower, upper) and size(lower) > size(upper)
+    return False
 
 
 def _is_inside(path: str, removed: str) -> bool:
     """Whether both belong to a map that can be removed as a whole."""
-    maps = ("livenessProbe", "[sidecar]", "tls", "strategy")
+    maps = ("livenessProbe", "[sidecar]", "[MODE]", "[LEVEL]", "tls", "strategy")
     return any(name in path and name in removed for name in maps)
 
 
@@ -81,6 +100,8 @@ class Holds:
     git: Values = field(default_factory=dict)
     unapplied: set[str] = field(default_factory=set)
     """Fields that users and requests have changed since the controller last wrote."""
+    partial_commits: int = 0
+    """How often a commit gave some fields of a hold a third value, and left others alone."""
 
     def written(
         self, before: Values, after: Values, twin_before: Values, twin: Values
@@ -96,17 +117,14 @@ class Holds:
         ended = {}
         for name, hold in self.by_name.items():
             # A sync does not restore a default, so a hold does not keep one.
-            if hold.is_promised and (held := changed & hold.fields.keys() & self.git.keys()):
+            if held := changed & hold.promised & self.git.keys():
                 ended[name] = bool(held - hold.merged)
-            if any(map(hold.is_related, changed)):
-                hold.is_promised = False
+            hold.release(changed)
         return ended
 
-    def start(self, name: str, before: Values, after: Values, **facts: bool) -> None:
+    def start(self, name: str, before: Values, after: Values, **facts: bool) -> Hold:
         fields = {}
         for path in differing(before, after):
-            if facts["is_rollback"] and "metadata annotations" in path:
-                continue  # On purpose: a chart's checksum changes with unrelated commits.
             earlier = [hold.fields[path] for hold in self.by_name.values() if path in hold.fields]
             replaced = [before.get(path), *(value for old, _ in earlier for value in old)]
             is_missed = any(path in h.merged & h.fields.keys() for h in self.by_name.values())
@@ -118,11 +136,11 @@ class Holds:
             elif path in before:
                 fields[path] = (replaced, after.get(path))
                 facts["is_promised"] = False
-        hold = self.by_name[name] = Hold(fields, **facts)
-        # Git has moved on since the last sync, or another write has changed a partner.
-        unheld = differing(after, self.synced) - fields.keys()
-        if any(map(hold.is_related, unheld)) or not fields:
-            hold.is_promised = False
+        promised = set(fields) if facts["is_promised"] else set()
+        hold = self.by_name[name] = Hold(fields, promised, facts["is_rollback"])
+        # Git has moved on since the last sync, or another write has changed a related field.
+        hold.release(differing(after, self.synced) - fields.keys())
+        return hold
 
     def rewritten(self, name: str, paths: set[str], after: Values) -> None:
         """Record the fields that several steps of one request have changed.
@@ -136,16 +154,15 @@ class Holds:
         for path in paths:
             earlier = [v for hold in others if path in hold.fields for v in hold.fields[path][0]]
             if own and path not in own.fields and earlier:
-                own.fields[path], own.is_promised = (earlier, after.get(path)), False
+                own.fields[path], own.promised = (earlier, after.get(path)), set()
             for hold in others:
-                hold.is_promised &= not hold.is_related(path)
+                hold.release([path])
 
     def end(self, name: str) -> None:
-        """A hold that took over fields of an earlier one ends that one too."""
+        """The fields that a hold took over do not return to the earlier one."""
         fields = self.by_name.pop(name).fields
         for hold in self.by_name.values():
-            if any(map(hold.is_related, fields)):
-                hold.is_promised = False
+            hold.release(fields)
 
     def skipped(self, twin: Values, git: Values) -> None:
         """Argo CD owns only what it has applied, and removes nothing else, also without a hold."""
@@ -162,18 +179,20 @@ class Holds:
         for hold in self.by_name.values():
             merged = {path for path, (_, new) in hold.fields.items() if twin.get(path) == new}
             hold.merged |= merged
-            is_partly_removed = any(
-                hold.fields[path][1] is None and _is_inside(other, path)
+            partly_removed = {
+                other
                 for path in merged
                 for other in hold.fields.keys() - merged
-            )
-            if is_partly_removed or any(map(hold.is_related, moved - merged)):
-                hold.is_promised = False
+                if hold.fields[path][1] is None and _is_inside(other, path)
+            }
+            self.partial_commits += bool(hold.promised & moved - merged and hold.promised - moved)
+            hold.release(partly_removed | (moved - merged))
+            hold.promised -= {p for p in hold.promised if _conflicts(p, hold.fields[p][1], twin)}
             for path, (replaced, _) in list(hold.fields.items()):
                 is_seen = not delay.hides(path) and (self.sees_merges or path not in merged)
                 if is_seen and twin.get(path) not in replaced:
                     del hold.fields[path]
-            hold.is_promised &= bool(hold.fields.keys() - merged)
+            hold.promised &= hold.fields.keys() - merged
         kept = differing(ours, twin) - (self.diverged - git.keys())
         for path in sorted(kept - delay.changed):
             allowed = (hold.fields[path] for hold in self.by_name.values() if path in hold.fields)
@@ -181,14 +200,13 @@ class Holds:
                 details = f"{path} is {ours.get(path)!r}, and {twin.get(path)!r} in the twin"
                 raise BrokenRuleError("2: a change from Git did not arrive", details)
         for name, hold in self.by_name.items():
-            lost = [path for path, (_, new) in hold.fields.items() if ours.get(path) != new]
-            if hold.is_promised and lost:
+            if lost := [path for path in hold.promised if ours.get(path) != hold.fields[path][1]]:
                 raise BrokenRuleError(rule, f"{name}: {lost}")
         return kept
 
     def check_listed(self, listed: set[str]) -> None:
         """Check rule 4."""
-        promised = {name for name, hold in self.by_name.items() if hold.is_promised}
+        promised = {name for name, hold in self.by_name.items() if hold.promised}
         possible = {name for name, hold in self.by_name.items() if hold.fields}
         if possible and not self.sees_merges:  # A later hold may have taken over all fields.
             possible = set(self.by_name)

@@ -140,10 +140,17 @@ spec:
       : type(v) != list ? string(v)
       : v.all(e, type(e) == string) ? '[' + v.map(e, strings.quote(e)).join(',') + ']'
       : '{' + v.map(e, type(e) == map && 'name' in e ? strings.quote(string(e.name)) : '').sort().join(',') + '}'))
+  # A lower and an upper bound are no obstacle to each other while they are in order.
   - name: changedPartners
     expression: >-
-      lists.range(size(variables.partners)).filter(i,
-      variables.values[0][size(variables.fields) + i].at != variables.values[1][size(variables.fields) + i].at)
+      lists.range(size(variables.partners)).filter(i, [variables.partners[i]].all(p,
+      [variables.values[0][size(variables.fields) + i].at].all(partner,
+      partner != variables.values[1][size(variables.fields) + i].at &&
+      !(p[0].matches('/((requests|limits)/(cpu|memory|ephemeral-storage)|(min|max)Replica(s|Count))$') &&
+      variables.indexes.exists(j, variables.fields[j][0] == p[1] && [variables.values[1][j].at].all(held,
+      held == null || partner == null ||
+      [held, partner].all(v, (type(v) == int || type(v) == string) && isQuantity(string(v))) &&
+      quantity(string(partner)).compareTo(quantity(string(held))) != (p[0].matches('/(requests/|min)[^/]+$') ? 1 : -1)))))))
       .map(i, variables.partners[i])
 
   # --- What the sync means for each field ---
@@ -152,8 +159,6 @@ spec:
     expression: >-
       variables.indexes.filter(i, !variables.indexes.exists(j, j > i &&
       variables.fields[j][0] == variables.fields[i][0] && variables.fields[j][2] == variables.texts[1][j]))
-  - name: resting
-    expression: variables.indexes.filter(i, !(i in variables.active)).map(i, variables.fields[i])
   - name: reverted
     expression: variables.active.filter(i, variables.texts[0][i] != variables.fields[i][2])
   - name: setsValues
@@ -191,76 +196,82 @@ spec:
   - name: persisted
     expression: "variables.showsGit ? variables.active.filter(i, !(i in variables.reverted)) : []"
 
-  # --- The requests whose holds end ---
+  # --- The lines that end, by their indexes ---
   - name: edited
-    expression: variables.active.filter(i, variables.texts[1][i] != variables.fields[i][2]).map(i, variables.fields[i])
+    expression: variables.active.filter(i, variables.texts[1][i] != variables.fields[i][2])
   # Git has a third value. 0.3.0 wrote any map as "present".
   - name: committed
     expression: >-
       variables.reverted.filter(i, variables.texts[0][i] != variables.fields[i][1] && !variables.isLateSelfHeal &&
-      !(variables.fields[i][1] == 'present' && type(variables.values[0][i].at) == map)).map(i, variables.fields[i])
+      !(variables.fields[i][1] == 'present' && type(variables.values[0][i].at) == map))
+  # The lines of a removed map end together, because a part of it may not be valid.
   - name: overwritten
-    expression: (variables.edited + variables.committed).map(f, f[4])
+    expression: >-
+      [variables.edited + variables.committed].map(direct, [variables.fields.filter(m, m[2] == 'none' &&
+      direct.exists(i, variables.fields[i][4] == m[4] && (variables.fields[i][0] + '/').startsWith(m[0] + '/')))]
+      .map(maps, variables.indexes.filter(i, i in direct ||
+      maps.exists(m, variables.fields[i][4] == m[4] && (variables.fields[i][0] + '/').startsWith(m[0] + '/'))))[0])[0]
   # CEL has no clock, but the API server has just put the time of this write into managedFields, unless it changes nothing.
   - name: expired
     expression: >-
       [object.metadata.managedFields.filter(e, e.manager == request.options.fieldManager && has(e.time))
-      .map(e, timestamp(e.time))].map(times, variables.fields
-      .filter(f, size(times) == 0 ? size(variables.reverted) > 0 : times.exists(t, t >= timestamp(f[3]))).map(f, f[4]))[0]
+      .map(e, timestamp(e.time))].map(times, variables.indexes.filter(i,
+      size(times) == 0 ? size(variables.reverted) > 0 : times.exists(t, t >= timestamp(variables.fields[i][3]))))[0]
   - name: endedDirectly
     expression: variables.overwritten + variables.expired
-  - name: endedInTurn
+  - name: conflicts
     expression: >-
-      [variables.reverted.filter(i, !(variables.fields[i][4] in variables.endedDirectly)).map(i, variables.fields[i])].map(restored,
+      [variables.reverted.filter(i, !(i in variables.endedDirectly)).map(i, variables.fields[i])].map(restored,
       variables.changedPartners.filter(p,
       restored.exists(f, f[4] == p[2] && (f[0] + '/').startsWith(p[1] + '/')) &&
-      !restored.exists(f, (p[0] + '/').startsWith(f[0] + '/'))).map(p, p[2]) +
-      variables.resting.filter(r, !(r[4] in variables.endedDirectly) && !variables.active.exists(i, variables.fields[i][0] == r[0] &&
-      !(variables.fields[i][4] in variables.endedDirectly) && !(i in variables.persisted))).map(r, r[4]))[0]
-  - name: endedSoFar
-    expression: variables.endedDirectly + variables.endedInTurn
-  - name: endedFurther
+      !restored.exists(f, (p[0] + '/').startsWith(f[0] + '/'))))[0]
+  - name: ended
     expression: >-
-      [variables.reverted.filter(i, !(variables.fields[i][4] in variables.endedSoFar)).map(i, variables.fields[i])].map(restored,
+      variables.endedDirectly + variables.indexes.filter(i, variables.conflicts.exists(p,
+      variables.fields[i][4] == p[2] && (variables.fields[i][0] + '/').startsWith(p[1] + '/')))
+  - name: furtherConflicts
+    expression: >-
+      [variables.reverted.filter(i, !(i in variables.ended)).map(i, variables.fields[i])].map(restored,
       variables.changedPartners.filter(p,
       restored.exists(f, f[4] == p[2] && (f[0] + '/').startsWith(p[1] + '/')) &&
-      !restored.exists(f, (p[0] + '/').startsWith(f[0] + '/'))).map(p, p[2]) +
-      variables.resting.filter(r, !(r[4] in variables.endedSoFar) && !variables.active.exists(i, variables.fields[i][0] == r[0] &&
-      !(variables.fields[i][4] in variables.endedSoFar) && !(i in variables.persisted))).map(r, r[4]))[0]
+      !restored.exists(f, (p[0] + '/').startsWith(f[0] + '/'))))[0]
   # Annotations are limited to 256 KiB. The last 3 KiB are for the marker and the record of the outcomes.
   - name: isTooLarge
     expression: >-
       has(object.metadata.annotations) && object.metadata.annotations.filter(k, k != 'countersign.dev/hold')
       .map(k, size(k) + size(bytes(object.metadata.annotations[k]))).sum() +
       size(bytes(oldObject.metadata.annotations['countersign.dev/hold'])) > 253 * 1024
-  # If the consequences go on, all holds end: Git's version as a whole is valid.
-  - name: superseded
-    expression: >-
-      variables.isTooLarge || size(variables.endedFurther) > 0
-      ? variables.fields.map(f, f[4]) : variables.overwritten + variables.endedInTurn
+  # If the conflicts go on, all holds end: Git's version as a whole is valid. A resting line ends with the active one.
   - name: kept
     expression: >-
-      variables.indexes.filter(i, !(i in variables.persisted) &&
-      !(variables.fields[i][4] in variables.superseded + variables.expired))
+      variables.isTooLarge || size(variables.furtherConflicts) > 0 ? [] :
+      [variables.active.filter(i, !(i in variables.persisted) && !(i in variables.ended)).map(i, variables.fields[i][0])]
+      .map(paths, variables.indexes.filter(i, !(i in variables.ended) && variables.fields[i][0] in paths))[0]
+  - name: superseded
+    expression: >-
+      variables.indexes.filter(i, i in variables.overwritten ||
+      !(i in variables.kept || i in variables.persisted || i in variables.expired))
+
+  # --- The record for each request ---
   - name: holding
     expression: variables.kept.map(i, variables.fields[i][4])
-  # Why holds are superseded, the most direct cause first: the UID of the request, a reason and a path.
+  - name: losing
+    expression: variables.superseded.map(i, variables.fields[i][4])
+  # Why lines are superseded, the most direct cause first: the UID of the request, a reason and a path.
   - name: causes
     expression: >-
-      variables.edited.map(f, [string(f[4]), 'FieldEdited', string(f[0])]) +
-      variables.committed.map(f, [string(f[4]), 'FieldSynced', string(f[0])]) +
+      variables.edited.map(i, variables.fields[i]).map(f, [string(f[4]), 'FieldEdited', string(f[0])]) +
+      variables.committed.map(i, variables.fields[i]).map(f, [string(f[4]), 'FieldSynced', string(f[0])]) +
       variables.fields.filter(f, variables.isTooLarge).map(f, [string(f[4]), 'TooLarge', '']) +
-      variables.resting.filter(r, !variables.kept.exists(i, variables.fields[i][0] == r[0]))
+      variables.superseded.filter(i, !(i in variables.active)).map(i, variables.fields[i])
       .map(f, [string(f[4]), 'TakenOver', string(f[0])]) +
-      variables.changedPartners.filter(p, p[2] in variables.endedInTurn + variables.endedFurther &&
-      !variables.fields.exists(f, f[0] == p[0] && f[4] in variables.holding + [p[2]]))
-      .map(p, [string(p[2]), 'PartnerSynced', string(p[0])])
-  # The cause is a second entry of the request, because 0.3.0 and 0.4.0 read the first one.
+      (variables.conflicts + variables.furtherConflicts).map(p, [string(p[2]), 'PartnerSynced', string(p[0])])
+  # A request that loses only some lines stays Held. The cause is a second entry, because 0.3.0 and 0.4.0 read the first.
   - name: outcomes
     expression: >-
-      variables.fields.map(f, string(f[4])).distinct().filter(uid, !(uid in variables.holding))
-      .map(uid, uid + (uid in variables.superseded
-      ? '=Superseded' + variables.causes.filter(c, c[0] == uid)
+      variables.fields.map(f, string(f[4])).distinct().filter(uid, uid in variables.losing || !(uid in variables.holding))
+      .map(uid, uid + (uid in variables.losing
+      ? (uid in variables.holding ? '=Held' : '=Superseded') + variables.causes.filter(c, c[0] == uid)
       .map(c, ',' + uid + '=' + c[1] + ':' + c[2].find('^[-A-Za-z0-9_./~]{1,200}$'))[?0].orValue('')
       : variables.indexes.all(i, variables.fields[i][4] != uid || i in variables.persisted) ? '=Persisted' : '=Expired'))
 
@@ -385,7 +396,7 @@ spec:
       [object, oldObject].map(o,
       o.metadata.?labels[?'countersign.dev/held'].orValue('') == oldObject.metadata.uid
       ? o.metadata.?annotations[?'countersign.dev/hold'].orValue('').split('\n') : [])
-  # A write that changes the spec, as a rollback does, is not about the hold. It ends the hold only by changing a held field.
+  # A write that changes the spec, as a rollback does, is not about the hold. It ends only the holds on the fields that it changes.
   - name: kept
     expression: >-
       variables.isRequest ? variables.lines[0] : variables.lines[1].filter(l, l in variables.lines[0] ||

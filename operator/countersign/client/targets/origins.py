@@ -18,10 +18,10 @@ from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.metadata import controller_of, name_of
 from countersign.cluster.objects import listed, part, strings
 from countersign.errors import ApiError
-from countersign.operations.impact.overwriting import GITOPS_MANAGERS
 from countersign.operations.model.parameters import NAME_PATTERN
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.objects import application
+from countersign.operations.objects.gitops import GITOPS_MANAGERS, TRACKING_ID
 from countersign.operations.objects.secrets import without_secrets
 from countersign.text.untrusted import clip
 from countersign.view.origin import GitOpsOwner, GitOpsSource, Origin
@@ -125,7 +125,7 @@ def _owner_of(live: JsonObject) -> _Named | None:
     controller = controller_of(live) or {}
     if controller.get("kind") == "ApplicationSet":
         return _Named("ApplicationSet", metadata.get("namespace", ""), controller.get("name", ""))
-    tracking = strings(metadata, "annotations").get("argocd.argoproj.io/tracking-id", "")
+    tracking = strings(metadata, "annotations").get(TRACKING_ID, "")
     instance = tracking.partition(":")[0]
     if not instance:
         for kind, group in (("HelmRelease", "helm"), ("Kustomization", "kustomize")):

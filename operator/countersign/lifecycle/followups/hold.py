@@ -9,7 +9,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.hold import HeldObject, HoldCause, HoldState, HoldStatus
 from countersign.api.phase import Phase
 from countersign.api.tasks import HOLD, TaskResult, TaskState, pending
-from countersign.cluster.interface import JsonObject, PatchType
+from countersign.cluster.interface import PatchType
 from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.incidents.repair import ExecutedRequest
 from countersign.lifecycle.followups.hold_message import hold_message
@@ -23,7 +23,6 @@ from countersign.text.untrusted import clip
 LOOK_EVERY = timedelta(seconds=30)
 _LONGEST_WARNING = timedelta(hours=1)
 _FIELD_LIMIT = 200
-_HELD = HoldRecord("Held")
 _PRECEDENCE: tuple[HoldState, ...] = ("Held", "Expired", "Ended", "Superseded", "Persisted")
 """A request has the first of these states that any of its objects has."""
 
@@ -58,7 +57,7 @@ async def follow_hold(executed: ExecutedRequest) -> TaskResult:
             if reported is None or (held is not None and held.state == "Held"):
                 was_held = held is not None or _has_marked(request, step)
                 record = await _look(executed, step, until, was_held=was_held)
-                held = _reported(index, record) if record else None
+                held = _reported(index, record, held) if record else None
         except (ApiError, RejectedError) as error:
             if is_transient(error) or now < until:
                 raise
@@ -95,15 +94,19 @@ def _has_marked(request: ApprovalRequest, step: PlanStep) -> bool:
     return not own[-1].planned.is_deletion
 
 
-def _reported(index: int, record: HoldRecord) -> HeldObject:
+def _reported(index: int, record: HoldRecord, earlier: HeldObject | None) -> HeldObject:
     """Anyone who can edit the object can write its record, so only known causes are copied."""
-    return HeldObject(
+    held = HeldObject(
         step=index,
         state=cast("HoldState", record.state),
         reason=str(record.cause) if record.cause in set(HoldCause) else None,
         field=_field(record.path) or None,
         fields=tuple(map(_field, record.held_paths[: marks.MAX_FIELDS])) or None,
     )
+    earlier = earlier or HeldObject(step=index, state="Held")
+    is_known = earlier.is_lost and (held.reason, held.field) == (earlier.reason, earlier.field)
+    losses = (earlier.losses or 0) + (held.is_lost and not is_known)
+    return held.model_copy(update={"losses": losses or None})
 
 
 def _field(path: str) -> str:
@@ -126,7 +129,7 @@ async def _look(
     if live is None or live["metadata"]["uid"] != step.target.uid:
         return HoldRecord("Ended", HoldCause.OBJECT_DELETED) if was_held else None
     record, changes = marks.record_on(live, uid), marks.repairs(live)
-    if record == _HELD and (due := _due(request, live, until, executed.now)) != _HELD:
+    if record and record.state == "Held" and (due := _due(request, record, until, executed.now)):
         record = due
         for field, values in marks.ending(live, uid, record).items():
             changes[field] = changes.get(field, {}) | values
@@ -139,17 +142,26 @@ async def _look(
             cause = HoldCause.MARKS_REMOVED
         return HoldRecord("Ended", cause) if was_held else None
     if record.cause == HoldCause.FIELD_EDITED and await _is_undone(executed):
-        return HoldRecord("Ended", HoldCause.UNDONE)
+        return _as_undone(record)
     return record
 
 
-def _due(request: ApprovalRequest, live: JsonObject, until: datetime, now: datetime) -> HoldRecord:
-    """Return the state that a hold should have whose lines are still on an object."""
+def _as_undone(record: HoldRecord) -> HoldRecord:
+    """An edit by an undo is no loss. The fields that it has not restored stay held."""
+    if record.state == "Held":
+        return HoldRecord("Held", held_paths=record.held_paths)
+    return HoldRecord("Ended", HoldCause.UNDONE)
+
+
+def _due(
+    request: ApprovalRequest, record: HoldRecord, until: datetime, now: datetime
+) -> HoldRecord | None:
+    """Return how a hold ends whose lines are still on an object; None if it continues."""
     if cause := _why_ended(request):
         return HoldRecord("Ended", cause)
-    if path := marks.Marks.on(live).superseded(live).get(request.metadata.uid):
-        return HoldRecord("Superseded", HoldCause.FIELD_EDITED, path)
-    return HoldRecord("Expired") if now >= until else _HELD
+    if not record.held_paths:
+        return HoldRecord("Superseded", record.cause, record.path)
+    return HoldRecord("Expired") if now >= until else None
 
 
 def _why_ended(request: ApprovalRequest) -> HoldCause | None:

@@ -11,19 +11,18 @@ from countersign.schema.models import format_seconds
 from countersign.schema.notices import NOT_HELD
 from countersign.text.untrusted import clip_before
 
-_ENDED = "The hold on {target} has ended"
 _CAUSES: dict[str | None, str] = {
-    HoldCause.FIELD_EDITED: f"{_ENDED}: a user, a controller or a later request changed {{field}}.",
-    HoldCause.FIELD_SYNCED: f"{_ENDED}: a sync brought another value for {{field}}.",
-    HoldCause.PARTNER_SYNCED: f"{_ENDED}: a sync changed {{field}}, on which a held field depends.",
-    HoldCause.TAKEN_OVER: f"{_ENDED}: a later hold took over {{field}}, and has ended.",
-    HoldCause.TOO_LARGE: f"{_ENDED}: its annotations have reached their size limit.",
-    HoldCause.OBJECT_DELETED: f"{_ENDED}: the object was deleted, and the change with it.",
-    HoldCause.MARKS_REMOVED: f"{_ENDED}: a write removed the label or the annotation of the hold.",
-    HoldCause.REQUEST_FAILED: f"{_ENDED}: the request did not succeed.",
+    HoldCause.FIELD_EDITED: "{ended}: a user, a controller or a later request changed {field}.",
+    HoldCause.FIELD_SYNCED: "{ended}: a sync brought another value for {field}.",
+    HoldCause.PARTNER_SYNCED: "{ended}: a sync changed {field}, on which a held field depends.",
+    HoldCause.TAKEN_OVER: "{ended}: a later hold took over {field}, and has ended.",
+    HoldCause.TOO_LARGE: "{ended}: its annotations have reached their size limit.",
+    HoldCause.OBJECT_DELETED: "{ended}: the object was deleted, and the change with it.",
+    HoldCause.MARKS_REMOVED: "{ended}: a write removed the label or the annotation of the hold.",
+    HoldCause.REQUEST_FAILED: "{ended}: the request did not succeed.",
     HoldCause.REQUEST_DELETED: "Nothing is held, because the request was deleted.",
     HoldCause.RELEASED: "The hold was ended by {user}.",
-    HoldCause.UNDONE: f"{_ENDED}: the change was undone.",
+    HoldCause.UNDONE: "{ended}: the change was undone.",
 }
 _WITHOUT_CAUSE = {
     "Expired": "The hold has expired, so the next sync applies the values in Git.",
@@ -40,7 +39,7 @@ def hold_message(request: ApprovalRequest, hold: HoldStatus, problem: str) -> st
     reported = request.status.hold
     if reported is not None and hold == reported.model_copy(update={"message": hold.message}):
         return reported.message  # Otherwise, its sentences would change places.
-    ended = [held for held in hold.objects if held.state not in ("Held", "Persisted")]
+    ended = [held for held in hold.objects if held.is_lost or held.state == "Ended"]
     earlier = reported.objects if reported else ()
     ended.sort(key=lambda held: held in earlier)  # The latest news survives the length limit.
     causes = " ".join(dict.fromkeys(" ".join(_ending(request, held)) for held in ended))
@@ -52,8 +51,10 @@ def _ending(request: ApprovalRequest, held: HeldObject) -> Iterator[str]:
     if held.reason not in _CAUSES:
         yield _WITHOUT_CAUSE[held.state]
         return
+    target = request.holdable_steps[held.step].described
+    whole, part = f"The hold on {target} has ended", f"Part of the hold on {target} has ended"
     yield _CAUSES[held.reason].format(
-        target=request.holdable_steps[held.step].described,
+        ended=part if held.state == "Held" else whole,
         field=held.field or "<unknown>",
         user=request.spec.hold_ended_by,
     )

@@ -16,7 +16,7 @@ from countersign.operations.bases.stamp import path_of
 from countersign.operations.holds import values
 from countersign.operations.holds.changes import field_changes
 from countersign.operations.holds.exclusions import excluded_fields, interim_fields
-from countersign.operations.holds.marks import ARGO_CD, Marks
+from countersign.operations.holds.marks import Marks
 from countersign.operations.holds.selection import (
     awaits_sync,
     controllers_of,
@@ -27,6 +27,7 @@ from countersign.operations.impact.overwriting import Caution
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import FUTURE_UID, ObjectReference
 from countersign.operations.objects.differences import LAST_APPLIED
+from countersign.operations.objects.gitops import ARGO_CD
 from countersign.parsing.render import on_one_line
 from countersign.schema.notices import MERGE_UNSEEN, NOT_HELD, Notice
 from countersign.text.untrusted import clip
@@ -77,18 +78,14 @@ def changed_objects(
 ) -> list[ChangedObject]:
     """Select the held fields step by step, as the execution will."""
     objects: dict[str | None, ChangedObject] = {}
-    for index, (operation, draft) in enumerate(drafts):
+    for index, (_, draft) in enumerate(drafts):
         live, after, target = draft.live, draft.after, draft.target
         if target.uid == FUTURE_UID or not (live and after and draft.changes):
             continue
         changed = objects.setdefault(target.uid, ChangedObject(target, [(live, Marks.on(live))]))
         taken = {line.path for _, marks in changed.versions for line in marks.fields}
-        excluded = excluded_fields(
-            live,
-            after,
-            has_autoscaler=any(caution.scales == target.described for caution in cautions),
-            restores_revision=operation.restores_revision,
-        )
+        has_autoscaler = any(caution.scales == target.described for caution in cautions)
+        excluded = excluded_fields(live, after, has_autoscaler=has_autoscaler)
         present = changed.versions[-1][1]
         excluded += interim_fields(changed.versions[0][0], live, after, present)
         changed.excluded[index] = excluded
@@ -164,9 +161,8 @@ def _doubts(request: ApprovalRequest, held: Sequence[ChangedObject]) -> Iterator
 
 def doubt_about(target: ObjectReference, keys: values.Keys) -> Notice:
     text = (
-        f"An earlier request has changed {target.described}, so the present value of "
-        f"{clip('.'.join(keys), _FIELD_LIMIT)} may not be the one in Git. If it is not, the next "
-        "sync ends the hold and reverts the change."
+        f"The present value of {field_of(keys, target)} may not be the one in Git. If it is not, "
+        "the next sync ends the hold and reverts the change."
     )
     return Notice.of(_DOUBT, text, target.described)
 

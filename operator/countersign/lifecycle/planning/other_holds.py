@@ -20,7 +20,7 @@ from countersign.lifecycle.planning.holds import (
     is_sure_of_git,
 )
 from countersign.operations.bases.stamp import path_of
-from countersign.operations.holds.marks import Marks, holds_on
+from countersign.operations.holds.marks import HeldField, holds_on
 from countersign.operations.holds.values import keys_of
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import PlanStep
@@ -46,7 +46,8 @@ class OtherHolds:
         now: datetime,
     ) -> list[Notice]:
         """Raises ``ApiError``."""
-        affected = [*_affected(request, objects, now), *_deleted(drafts, now)]
+        taken = list(_taken(request, objects, now))
+        affected = [*_ended(request, objects, now), *_deleted(drafts, now), *taken]
         namespaces = {target.namespace or "" for _, target, _ in affected}
         requests = await self._holding(
             {request.metadata.namespace, *namespaces} if affected else ()
@@ -55,15 +56,15 @@ class OtherHolds:
         names = {uid: other.key for uid, other in by_uid.items()}
         undone = f"{request.metadata.namespace}/{request.spec.undoes}"
         warnings = [
-            _describe(names.get(uid, uid), target, path)
+            _describe(names.get(uid, uid), target, path, is_taken=(uid, target, path) in taken)
             for uid, target, path in affected
             if names.get(uid) != undone
         ]
         # A field is taken over with the value that the earlier hold took for the one in Git.
         warnings += (
             doubt_about(target, keys_of(path))
-            for uid, target, path in affected
-            if path is not None and not is_sure_of_git(by_uid.get(uid), target)
+            for uid, target, path in taken
+            if not is_sure_of_git(by_uid.get(uid), target)
         )
         synced = [(operation, draft.live) for operation, draft in drafts]
         return warnings + await self.defeating(request, synced, now)
@@ -118,26 +119,37 @@ class OtherHolds:
                     yield step
 
 
-def _affected(
+def _ended(
     request: ApprovalRequest, objects: Sequence[ChangedObject], now: datetime
-) -> Iterator[tuple[str, ObjectReference, str | None]]:
-    """The holds that end, and those of which this request takes over a field, with its path."""
-    has_hold = request.spec.hold is not None
+) -> Iterator[tuple[str, ObjectReference, str]]:
+    """The holds with a field that the request overwrites, each with the path of one."""
     for changed in objects:
-        live, present = changed.versions[0]
-        ended: set[str] = set()
-        for version, marks in changed.versions[1:]:
-            ended.update((marks if has_hold else present).superseded(version))
-        own = changed.held_paths(request) if has_hold else []
-        for uid in present.in_effect(live, now):
-            if uid in ended:
-                yield uid, changed.target, None
-            elif shared := _shared_path(present, uid, own):
-                yield uid, changed.target, shared
+        present = changed.versions[0][1]
+        lines = [
+            line
+            for version, marks in changed.versions[1:]
+            for line in (present if request.spec.hold is None else marks).overwritten(version)
+        ]
+        yield from _holds_of(changed, lines, now)
 
 
-def _shared_path(marks: Marks, request: str, paths: Sequence[str]) -> str | None:
-    return next((f.path for f in marks.fields if f.request == request and f.path in paths), None)
+def _taken(
+    request: ApprovalRequest, objects: Sequence[ChangedObject], now: datetime
+) -> Iterator[tuple[str, ObjectReference, str]]:
+    """The holds with a field that the request holds itself, each with the path of one."""
+    for changed in objects if request.spec.hold else ():
+        own = changed.held_paths(request)
+        lines = [line for line in changed.versions[0][1].fields if line.path in own]
+        yield from _holds_of(changed, lines, now)
+
+
+def _holds_of(
+    changed: ChangedObject, lines: Sequence[HeldField], now: datetime
+) -> Iterator[tuple[str, ObjectReference, str]]:
+    live, present = changed.versions[0]
+    earlier = present.overwritten(live)
+    paths = {line.request: line.path for line in lines if line not in earlier}
+    yield from ((uid, changed.target, paths[uid]) for uid in holds_on(live, now) if uid in paths)
 
 
 def _deleted(
@@ -148,19 +160,13 @@ def _deleted(
             yield from ((uid, draft.target, None) for uid in holds_on(draft.live, now))
 
 
-def _describe(name: str, target: ObjectReference, path: str | None) -> Notice:
-    if path is None:
-        return Notice.of(
-            "EndsHold",
-            f"This ends the hold of request {name} on {target.described}. The next sync reverts "
-            "all fields that it holds there.",
-            target.described,
-        )
+def _describe(name: str, target: ObjectReference, path: str | None, *, is_taken: bool) -> Notice:
+    where = field_of(keys_of(path), target) if path else target.described
+    if is_taken:
+        text = f"This takes over {where} from the hold of request {name}."
+        return Notice.of("TakesOverHold", text, target.described)
     return Notice.of(
-        "TakesOverHold",
-        f"This takes over {field_of(keys_of(path), target)} from the hold of request {name}. When "
-        "this hold ends, that one ends too, except after an undo or a rollback.",
-        target.described,
+        "EndsHold", f"This ends the hold of request {name} on {where}.", target.described
     )
 
 

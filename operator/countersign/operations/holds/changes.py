@@ -10,9 +10,8 @@ from typing import Any
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import strings
 from countersign.operations.holds.values import MAX_DEPTH, UNNAMED, Keys, members, text_of
-from countersign.schema.models import is_our_key
+from countersign.operations.objects.gitops import ARGO_CD_REPLACING, gitops_managers, is_bookkeeping
 
-_NOT_FROM_GIT = ("kubectl.kubernetes.io/", "deployment.kubernetes.io/")
 _SAME_IF_EMPTY = ("labels", "annotations", "nodeSelector", "limits", "requests", "data")
 """Maps whose keys are unrelated, and that mean the same whether they are empty or absent."""
 _DISCRIMINATORS = ("type", "sessionAffinity")
@@ -44,7 +43,7 @@ class FieldChange:
 def field_changes(live: JsonObject, after: JsonObject) -> Iterator[FieldChange]:
     common = _obstacle_of_object(after)
     for change in _changes(_content(live), _content(after), ()):
-        if not (is_our_key(change.keys[-1]) or change.keys[-1].startswith(_NOT_FROM_GIT)):
+        if not is_bookkeeping(change.keys[-1]):
             paths = (change.keys, *change.contents)
             own = "" if all(map(_can_be_written, paths)) else _INCOMPARABLE
             yield replace(change, obstacle=common or change.obstacle or own)
@@ -54,7 +53,8 @@ def _obstacle_of_object(body: JsonObject) -> str:
     annotations = strings(body, "metadata", "annotations")
     if body.get("kind") == "Secret" or "namespace" not in body["metadata"]:
         return "Secrets and cluster-scoped objects are not held"
-    if "Replace=true" in annotations.get("argocd.argoproj.io/sync-options", ""):
+    was_replaced = gitops_managers(body)[-1:] == [ARGO_CD_REPLACING]  # The Application says so.
+    if was_replaced or "Replace=true" in annotations.get("argocd.argoproj.io/sync-options", ""):
         return "Argo CD replaces the object (Replace=true)"
     annotated = sum(len(f"{key}{value}".encode()) for key, value in annotations.items())
     size = len(json.dumps(body, ensure_ascii=False).encode())

@@ -1,7 +1,6 @@
 """The fields that a hold leaves out because their values cannot last, or are not from Git.
 
-One overwritten field ends the hold on all fields of its object, so holding such a field would put
-the others at risk. Planning decides this for each step, and stores it in ``notHeld``.
+Planning decides this for each step, and stores it in ``notHeld``.
 """
 
 from __future__ import annotations
@@ -20,10 +19,8 @@ from countersign.operations.objects.differences import entry_path, field_path
 _KUSTOMIZE_HASH = re.compile(r".+-[2456789bcdfghkmt]{10}")
 """Kustomize appends ten hexadecimal digits, with g, h, k, m and t in place of 0, 1, 3, a and e."""
 _CONFIG_MAP = ("data", "binaryData", "immutable", "metadata")
-_ANNOTATIONS = ("metadata.annotations", "spec.template.metadata.annotations")
 _REASONS = {
     REPLICAS: "an autoscaler controls the replicas",
-    **dict.fromkeys(_ANNOTATIONS, "any commit can change an annotation that a rollback restores"),
     **dict.fromkeys(_CONFIG_MAP, "its name is generated, so a commit replaces the ConfigMap"),
 }
 _INTERIM = "an earlier step has set it, so its value in Git is unknown"
@@ -32,14 +29,10 @@ _MOST_INTERIM, _LONGEST_FIELD = 28, 253
 
 
 def excluded_fields(
-    live: JsonObject, after: JsonObject, *, has_autoscaler: bool, restores_revision: bool
+    live: JsonObject, after: JsonObject, *, has_autoscaler: bool
 ) -> tuple[str, ...]:
     """Return the fields in which a step replaces values that are not to be held."""
-    fields: tuple[str, ...] = ()
-    if has_autoscaler:
-        fields += (REPLICAS,)
-    if restores_revision:
-        fields += _ANNOTATIONS
+    fields: tuple[str, ...] = (REPLICAS,) if has_autoscaler else ()
     if live.get("kind") == "ConfigMap" and _KUSTOMIZE_HASH.fullmatch(live["metadata"]["name"]):
         fields += _CONFIG_MAP
     changes = field_changes(live, after) if fields else ()

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import dataclasses
 import re
 from dataclasses import astuple, dataclass
 from datetime import datetime
@@ -10,12 +9,12 @@ from datetime import datetime
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part, strings
 from countersign.errors import RejectedError
-from countersign.operations.holds.values import text_at
+from countersign.operations.holds.values import ABSENT, text_at
 from countersign.operations.objects.differences import LAST_APPLIED
+from countersign.operations.objects.gitops import ARGO_CD
 from countersign.schema.resources import GROUP
 
 HELD, HOLD, HOLD_ENDED = f"{GROUP}/held", f"{GROUP}/hold", f"{GROUP}/hold-ended"
-ARGO_CD = "argocd-controller"
 CONTROLLERS = (ARGO_CD, "kustomize-controller", "helm-controller")
 """The field managers against which a change can be held."""
 Metadata = dict[str, dict[str, str | None]]
@@ -39,10 +38,15 @@ class HeldField:
     def is_intact(self, live: JsonObject) -> bool:
         return text_at(live, self.path) == self.approved
 
+    def removes(self, other: HeldField) -> bool:
+        """Whether this line holds the removal of a map that contains the other line's field."""
+        is_inside = f"{other.path}/".startswith(f"{self.path}/")
+        return is_inside and (self.approved, self.request) == (ABSENT, other.request)
+
 
 @dataclass(frozen=True)
 class Partner:
-    """A sync that changes ``path`` ends the hold, if that keeps a field at or below ``held``."""
+    """A sync that changes ``path`` can end the hold on the fields at or below ``held``."""
 
     path: str
     held: str
@@ -74,26 +78,28 @@ class Marks:
             tuple(partner for partner in self.partners if partner.request != request),
         )
 
-    def superseded(self, live: JsonObject) -> dict[str, str]:
-        """The requests with a field whose value neither they nor a later request have approved.
+    def overwritten(self, live: JsonObject) -> list[HeldField]:
+        """The lines whose fields have a value that neither they nor a later line have approved.
 
-        Each has the path of one such field.
+        The next sync drops them. The lines of a removed map count as one.
         """
-        return {
-            field.request: field.path
+        edited = [
+            field
             for index, field in enumerate(self.fields)
             if not any(
                 later.path == field.path and later.is_intact(live) for later in self.fields[index:]
             )
-        }
+        ]
+        maps = [field for field in self.fields if any(map(field.removes, edited))]
+        return [f for f in self.fields if f in edited or any(line.removes(f) for line in maps)]
 
     def in_effect(self, live: JsonObject, now: datetime) -> dict[str, str]:
         """The requests whose values the next sync would keep, with their deadlines."""
-        superseded = self.superseded(live)
+        overwritten = self.overwritten(live)
         return {
             field.request: field.until
             for field in self.fields
-            if field.request not in superseded and _is_after(field.until, now)
+            if field not in overwritten and _is_after(field.until, now)
         }
 
     def metadata(self, live: JsonObject) -> Metadata:
@@ -117,27 +123,39 @@ def holds_on(live: JsonObject, now: datetime) -> dict[str, str]:
 
 @dataclass(frozen=True)
 class HoldRecord:
-    """The state of a request's hold on an object. The others are empty if they are unknown."""
+    """The state of a request's hold on an object. The others are empty if they are unknown.
+
+    With the state ``Held``, a cause means that some fields have lost their hold.
+    """
 
     state: str
     cause: str = ""
     path: str = ""
-    held_paths: tuple[str, ...] = dataclasses.field(default=(), compare=False)
+    held_paths: tuple[str, ...] = ()
 
 
 def record_on(live: JsonObject, request: str) -> HoldRecord | None:
     """``Held`` while a request has lines, then how its hold ended; None if there is no trace.
 
-    The annotation has an entry ``UID=STATE``, which ``UID=CAUSE:PATH`` can follow.
+    The annotation has entries ``UID=STATE``, newest first. ``UID=CAUSE:PATH`` can follow each.
     """
-    if paths := [field.path for field in Marks.on(live).fields if field.request == request]:
-        return HoldRecord("Held", held_paths=tuple(dict.fromkeys(paths)))
     entries = (outcome.partition("=") for outcome in _outcomes(live))
-    state, detail, *_ = (*(text for uid, _, text in entries if uid == request), "", "")
-    cause, colon, path = detail.partition(":")
-    if state in ("", "Held"):  # Users can write this annotation, and only lines hold anything.
+    state, *details = (*(text for uid, _, text in entries if uid == request), "")
+    marks = Marks.on(live)
+    own = [field for field in marks.fields if field.request == request]
+    if not own and state in ("", "Held"):  # Users can write the entries, so they hold nothing.
         return None
-    return HoldRecord(state, cause if colon else "", _storable(path))
+    # An earlier loss matters until the hold ends for a reason of its own.
+    relevant = details if own or state == "Persisted" else details[:1]
+    cause, _, path = next((text for text in relevant if ":" in text), "").partition(":")
+    path = _storable(path)
+    if not own:
+        return HoldRecord("Superseded" if cause and state == "Persisted" else state, cause, path)
+    overwritten = marks.overwritten(live)
+    if edited := next((field.path for field in own if field in overwritten), None):
+        cause, path = "FieldEdited", edited
+    paths = dict.fromkeys(field.path for field in own if field not in overwritten)
+    return HoldRecord("Held", cause, path, tuple(paths))
 
 
 def ending(live: JsonObject, request: str, record: HoldRecord) -> Metadata:

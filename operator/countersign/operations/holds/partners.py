@@ -1,7 +1,7 @@
 """Fields that are validated together with a held field, or that were released with it.
 
 The API server validates a sync after the policy has changed it. If Git changes a partner, the held
-value could make the write invalid, so the hold ends instead.
+value could make the write invalid, so the hold on that field ends instead.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Chooses the fields that a request holds. Planning and execution both do it here.
 
-The value that a request replaces is taken for the one in Git. ``managedFields`` shows who set it.
+The value that a request replaces is taken for the one in Git. The plan warns if that is in doubt.
 """
 
 from __future__ import annotations
@@ -8,15 +8,16 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
-from countersign.cluster.interface import FIELD_MANAGER, JsonObject
+from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import strings
 from countersign.operations.holds.changes import FieldChange, field_changes
 from countersign.operations.holds.exclusions import why_excluded
-from countersign.operations.holds.marks import ARGO_CD, CONTROLLERS, HOLD_ENDED, HeldField, Marks
+from countersign.operations.holds.marks import CONTROLLERS, HOLD_ENDED, HeldField, Marks
 from countersign.operations.holds.partners import images_of, partners_of
 from countersign.operations.holds.values import ABSENT, Keys, path_of, text_at
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.fields import managers, owners
+from countersign.operations.objects.gitops import ARGO_CD, gitops_managers, synced_manifest
 from countersign.operations.objects.managed_fields import entries_of
 
 
@@ -25,7 +26,7 @@ class Selection:
     """The marks of an object after a change.
 
     ``gaps`` are the changed fields that are not held, with the reasons. ``doubts`` are those that
-    are held against a value that Countersign has set, and that Git may not have.
+    are held against a value that Git may not have.
     """
 
     marks: Marks
@@ -48,7 +49,7 @@ def select(
     ``marks`` are those before the step, and ``excluded`` is the result of ``excluded_fields``.
     """
     # A controller loses its entry when a request takes its only field.
-    if not (controllers_of(live) or marks.fields):
+    if not (gitops_managers(live) or marks.fields):
         return Selection(marks)
     others = marks.without(request)
     own = {line.path: line for line in marks.fields if line.request == request}
@@ -90,11 +91,11 @@ def _prunes_additions(live: JsonObject, after: JsonObject) -> bool:
 def _known_git_values(marks: Marks, live: JsonObject, request: str) -> dict[str, str]:
     """Return the values that existing holds have recorded as those in Git, by path.
 
-    A sync removes a line unless Git still has its value. Superseded holds do not count, because
-    the operator removes their lines at any time, also between a plan and its execution.
+    A sync removes a line unless Git still has its value. The overwritten lines of others do not
+    count, because they can be removed at any time, also between a plan and its execution.
     """
-    ending = marks.superseded(live).keys() - {request}
-    return {line.path: line.in_git for line in marks.fields if line.request not in ending}
+    ending = [line for line in marks.overwritten(live) if line.request != request]
+    return {line.path: line.in_git for line in marks.fields if line not in ending}
 
 
 @dataclass(frozen=True)
@@ -107,19 +108,24 @@ class _Verdict:
 
 
 def _judge(change: FieldChange, live: JsonObject, known: dict[str, str]) -> _Verdict:
-    """Decide whether a change is held, from the managers of the values that it replaces."""
+    """Decide whether a change is held, from the origin of the values that it replaces."""
     by_path = {path_of(keys): set(managers(live, keys)) for keys in (*change.contents, change.keys)}
-    if not any(by_path.values()) and known.keys().isdisjoint(by_path):
-        return _Verdict()  # It is a default, or it is added.
-    not_from_git = [
-        names
+    unowned = {
+        path: names
         for path, names in by_path.items()
         if path not in known and names.isdisjoint(CONTROLLERS)
-    ]
-    if reason := _why_not(change, set().union(*not_from_git)):
-        return _Verdict(gap="" if change.is_added and not_from_git else reason)
-    is_doubtful = any(not_from_git) or _lacks_members(change, live, known)
-    return _Verdict(tuple(by_path), is_doubtful=is_doubtful)
+    }
+    manifest = synced_manifest(live)
+    is_missing = manifest is not None and text_at(manifest, path_of(change.keys)) == ABSENT
+    if len(unowned) == len(by_path) and (is_missing or not any(unowned.values())):
+        return _Verdict()  # It is a default, it is added, or Git does not have it.
+    if change.obstacle:
+        return _Verdict(gap="" if change.is_added and unowned else change.obstacle)
+    is_doubtful = any(
+        names and (manifest is None or text_at(manifest, path) != text_at(live, path))
+        for path, names in unowned.items()
+    )
+    return _Verdict(tuple(by_path), is_doubtful=is_doubtful or _lacks_members(change, live, known))
 
 
 def controllers_of(live: JsonObject) -> list[JsonObject]:
@@ -141,12 +147,6 @@ def awaits_sync(live: JsonObject) -> bool:
     ended = (str(entry.get("time")) for entry in owners(live, keys))
     synced = (str(entry.get("time")) for entry in controllers_of(live))
     return max(ended, default="") >= max(synced, default="9")
-
-
-def _why_not(change: FieldChange, set_by: set[str]) -> str:
-    if foreign := sorted(set_by - {FIELD_MANAGER}):
-        return change.obstacle or f"{foreign[0]} has set it, so its value in Git is unknown"
-    return change.obstacle
 
 
 def _lacks_members(change: FieldChange, live: JsonObject, known: dict[str, str]) -> bool:

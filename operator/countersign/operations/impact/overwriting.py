@@ -1,7 +1,4 @@
-"""Warns about what may overwrite a change: autoscalers, GitOps tools, Helm and owners.
-
-The API server records in ``metadata.managedFields`` who has written which field.
-"""
+"""Warns about what may overwrite a change: autoscalers, GitOps tools, Helm and owners."""
 
 from __future__ import annotations
 
@@ -16,22 +13,16 @@ from countersign.errors import ApiError
 from countersign.operations.model.affected_pods import loses_label
 from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.operation import Draft, Operation
-from countersign.operations.objects.fields import is_only_moved, managers
+from countersign.operations.objects.fields import is_only_moved
+from countersign.operations.objects.gitops import (
+    GITOPS_MANAGERS,
+    TRACKING_ID,
+    gitops_managers,
+    may_restore,
+)
 from countersign.operations.objects.managed_fields import entries_of
 from countersign.schema.notices import Notice
 
-GITOPS_MANAGERS = {
-    "argocd-controller": ("Argo CD", "may"),
-    # The field manager of old Argo CD versions, and of syncs that replace objects.
-    "argocd-application-controller": ("Argo CD", "may"),
-    "kustomize-controller": ("Flux", "will"),
-    "helm-controller": ("Flux", "may"),
-}
-"""The field managers of programs that apply what is in Git, and whether they restore it.
-
-Argo CD does so immediately only with ``selfHeal``, a HelmRelease only with ``driftDetection``. The
-executor service account may rarely read these settings.
-"""
 _REPLACED = ("Pod", "Job")
 """Kinds whose owners create new objects, but do not change existing ones."""
 _AUTOSCALERS = ("autoscaling/v2", "horizontalpodautoscalers")
@@ -70,8 +61,8 @@ async def cautions(api: Api, drafts: Sequence[tuple[Operation, Draft]]) -> list[
             if draft.replicas
             else []
         )
-        own += _gitops(operation, draft)
-        own += _helm(operation, draft)
+        # A program that has adopted a Helm release decides about it, and no longer Helm.
+        own += (_gitops if gitops_managers(draft.live) else _helm)(operation, draft)
         own += _owner(operation, draft.changes, draft.live)
         warnings += (_with_owner_step(caution, index, drafts) for caution in own)
     return warnings
@@ -151,11 +142,11 @@ def _autoscaler(autoscaler: JsonObject, wanted: int, changed: set[str]) -> str:
 
 
 def _overwritten(draft: Draft, manager: str) -> Iterator[str]:
-    """Yield the fields of a manager that a draft changes."""
+    """Yield the fields that a draft changes, and that a manager may write again."""
     live = draft.live or {}
     for change in draft.changes:
         keys = keys_of(change.field)
-        if manager in managers(live, keys) and not is_only_moved(live, draft.after, keys):
+        if may_restore(manager, live, keys) and not is_only_moved(live, draft.after, keys):
             yield change.field
 
 
@@ -164,10 +155,8 @@ def _gitops(operation: Operation, draft: Draft) -> Iterator[Caution]:
     live = draft.live or {}
     source, where = _source(live), operation.one.described
     named = f" ({source.kind} {source.name})" if source else ""
-    for manager in dict.fromkeys(str(entry.get("manager")) for entry in entries_of(live)):
-        program, will = GITOPS_MANAGERS.get(manager, ("", ""))
-        if not program:
-            continue
+    for manager in {GITOPS_MANAGERS[name]: name for name in gitops_managers(live)}.values():
+        program, will = GITOPS_MANAGERS[manager]
         if operation.is_deletion:
             text = (
                 f"{program} manages {where} and {will} create it again{named}. Delete it in Git "
@@ -184,7 +173,7 @@ def _gitops(operation: Operation, draft: Draft) -> Iterator[Caution]:
 
 def _source(live: JsonObject) -> Workload | None:
     """The object that defines what the GitOps program applies, if the target names it."""
-    application = strings(live, "metadata", "annotations").get("argocd.argoproj.io/tracking-id", "")
+    application = strings(live, "metadata", "annotations").get(TRACKING_ID, "")
     labels = strings(live, "metadata", "labels")
     if application:
         return Workload("", "Application", application.partition(":")[0])

@@ -233,3 +233,12 @@ def drop_hold_marker(applied: JsonObject) -> None:
     annotations = part(applied, "metadata", "annotations")
     for key in list(filter(is_our_key, annotations)):
         del annotations[key]
+
+
+def manifest_in(annotation: Any) -> JsonObject | None:
+    """The manifest that kubectl has recorded; None if the annotation has none."""
+    try:
+        manifest = json.loads(annotation)
+    except (TypeError, ValueError, RecursionError):
+        return None
+    return manifest if isinstance(manifest, dict) else None

@@ -25,6 +25,7 @@ from countersign.operations.objects.differences import (
     LAST_APPLIED,
     drop_hold_marker,
     is_same,
+    manifest_in,
 )
 
 Edit = JsonObject
@@ -58,15 +59,6 @@ def edits_between(before: Any, after: Any, path: Sequence[Any] = ()) -> Iterator
     else:
         values = {"was": after, "value": before}
         yield {"op": "restore", "path": path} | {k: v for k, v in values.items() if v is not ABSENT}
-
-
-def manifest_in(annotation: Any) -> JsonObject | None:
-    """The manifest that kubectl has recorded; None if the annotation has none."""
-    try:
-        manifest = json.loads(annotation)
-    except (TypeError, ValueError, RecursionError):
-        return None
-    return manifest if isinstance(manifest, dict) else None
 
 
 def selected(elements: Sequence[Any], selector: JsonObject) -> list[int]:

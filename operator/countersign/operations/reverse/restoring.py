@@ -9,7 +9,7 @@ from typing import Any
 
 from countersign.cluster.interface import JsonObject
 from countersign.operations.model.change import compact, digest_of, escaped_like_go
-from countersign.operations.objects.differences import ABSENT, field_path, is_same
+from countersign.operations.objects.differences import ABSENT, field_path, is_same, manifest_in
 from countersign.operations.objects.fields import is_allocated, is_time
 from countersign.operations.reverse.edits import (
     APPLIED_MANIFEST,
@@ -17,7 +17,6 @@ from countersign.operations.reverse.edits import (
     Edit,
     Path,
     edits_between,
-    manifest_in,
     selected,
 )
 

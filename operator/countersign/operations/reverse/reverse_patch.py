@@ -14,6 +14,7 @@ from countersign.operations.objects.differences import (
     compare,
     differences,
     is_data,
+    manifest_in,
 )
 from countersign.operations.objects.fields import SET_BY_SERVER
 from countersign.operations.objects.revisions import NUMBER, TEMPLATE_GENERATION
@@ -23,7 +24,6 @@ from countersign.operations.reverse.edits import (
     Edit,
     Path,
     edits_between,
-    manifest_in,
 )
 from countersign.schema.models import is_our_key
 

@@ -18,8 +18,9 @@ from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.operations.model.change import compact
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.parameters import CopyReference
+from countersign.operations.objects.differences import manifest_in
 from countersign.operations.objects.fields import value_at
-from countersign.operations.reverse.edits import APPLIED_MANIFEST, Edit, Path, manifest_in
+from countersign.operations.reverse.edits import APPLIED_MANIFEST, Edit, Path
 from countersign.schema.resources import API_VERSION, KIND
 
 _KEY = "values.json"

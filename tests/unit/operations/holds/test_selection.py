@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import copy
+import json
 from datetime import UTC, datetime
 
 import pytest
@@ -10,6 +11,7 @@ import pytest
 from countersign.errors import RejectedError
 from countersign.operations.holds.marks import HELD, HOLD, HOLD_ENDED, Marks, holds_on, repairs
 from countersign.operations.holds.selection import awaits_sync, select
+from countersign.operations.objects.gitops import gitops_managers, may_restore
 
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 UNTIL = "2030-01-01T00:00:00Z"
@@ -94,9 +96,10 @@ def test_what_cannot_be_held_safely_is_reported(before, after, reason):
             {"annotations": {"argocd.argoproj.io/sync-options": "Force=true,Replace=true"}},
             "Replace",
         ),
+        ({"manager": "argocd-application-controller"}, "Replace"),
         ({"annotations": {LAST_APPLIED: "x" * 200_000}}, "size limit"),
     ],
-    ids=["secret", "replaced", "large"],
+    ids=["secret", "replaced", "replaced-by-application", "large"],
 )
 def test_some_objects_are_not_held(facts, reason):
     selection = selected(managed({"a": "x"}, **facts), {"a": "y"})
@@ -115,11 +118,36 @@ def set_by(manager, live, owns, time="2"):
     return live
 
 
-def test_a_value_that_another_client_has_set_is_not_taken_for_the_one_in_git():
-    live = set_by("kubectl", managed({"a": 1}, owns={"f:b": {}}), {"f:spec": {"f:a": {}}})
-    assert selected(live, {"a": 2}).gaps == {
-        ("spec", "a"): "kubectl has set it, so its value in Git is unknown"
-    }
+def adopted(in_git):
+    """Argo CD applies client-side, and owns only its annotation."""
+    owns = {"f:metadata": {"f:annotations": {f"f:{LAST_APPLIED}": {}}}}
+    annotations = {} if in_git is None else {LAST_APPLIED: json.dumps({"spec": in_git})}
+    live = managed({"a": 1}, manager="helm", owns={"f:a": {}}, annotations=annotations)
+    return set_by("argocd-controller", live, owns)
+
+
+@pytest.mark.parametrize(
+    ("in_git", "is_held", "is_doubtful"),
+    [({"a": 1}, True, False), ({"a": 7}, True, True), (None, True, True), ({}, False, False)],
+)
+def test_a_field_of_another_manager_is_held_unless_git_lacks_it(in_git, is_held, is_doubtful):
+    selection = selected(live := adopted(in_git), {"a": 2})
+    assert (bool(selection.marks.fields), bool(selection.doubts)) == (is_held, is_doubtful)
+    assert may_restore("argocd-controller", live, ("spec", "a")) == is_held
+
+
+@pytest.mark.parametrize(("operation", "restores"), [("Update", True), ("Apply", False)])
+def test_flux_restores_the_fields_of_others_only_after_a_client_side_patch(operation, restores):
+    live = set_by("helm-controller", managed({"a": 1}, manager="helm"), {"f:metadata": {}})
+    live["metadata"]["managedFields"][1]["operation"] = operation
+    assert may_restore("helm-controller", live, ("spec", "a")) == restores
+
+
+@pytest.mark.parametrize(("kind", "is_tracked"), [("Widget", True), ("Deployment", False)])
+def test_a_tracking_id_counts_only_on_the_object_that_it_names(kind, is_tracked):
+    annotations = {"argocd.argoproj.io/tracking-id": f"shop:apps/{kind}:shop/web"}
+    live = managed({}, manager="kubectl", name="web", annotations=annotations)
+    assert bool(gitops_managers(live)) == is_tracked
 
 
 def test_a_value_that_a_request_has_set_is_held_with_a_doubt_unless_that_request_holds_it():
@@ -163,7 +191,8 @@ def test_a_hold_is_in_effect_until_a_value_is_overwritten_or_the_time_is_up():
     second = changed(first, {"a": 3, "b": 2}, "late")
     assert holds_on(second, before) == {"early": UNTIL, "late": UNTIL}
     assert holds_on(second, after) == {}
-    assert holds_on({**second, "spec": {"a": 3, "b": 9}}, before) == {"late": UNTIL}
+    assert holds_on({**second, "spec": {"a": 3, "b": 9}}, before).keys() == {"early", "late"}
+    assert holds_on({**second, "spec": {"a": 9, "b": 2}}, before) == {"early": UNTIL}
 
 
 def test_the_partners_of_held_fields_are_watched():
@@ -210,5 +239,5 @@ def test_a_superseded_hold_counts_no_more_than_after_the_operator_has_removed_it
         {"manager": "kubectl", "fieldsV1": {"f:spec": {"f:a": {}}}},
     ]
     selection = selected(live, {"a": 4, "b": 1})
-    assert "kubectl has set it" in selection.gaps["spec", "a"]
-    assert selection.marks.without("old") == Marks()
+    assert selection.doubts == (("spec", "a"),)
+    assert [line.in_git for line in selection.marks.without("old").fields] == ["3"]

@@ -13,9 +13,9 @@ from countersign.client.errors import ClientError
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import ALLOWED_OPERATIONS, allowed_operations, listed
 from countersign.operations.grants.grants import is_managed_by_helm
-from countersign.operations.impact.overwriting import GITOPS_MANAGERS
 from countersign.operations.model.permissions import operations_on_any_kind
 from countersign.operations.model.roles import OBJECTS
+from countersign.operations.objects.gitops import GITOPS_MANAGERS
 from countersign.operations.objects.managed_fields import entries_of
 
 
