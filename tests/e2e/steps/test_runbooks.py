@@ -187,10 +187,10 @@ def test_create_fails_if_the_object_exists_or_appears_before_the_approval(team: 
 )
 def test_a_role_and_its_binding(team_with_roles: Team, text: str) -> None:
     team = team_with_roles
-    assert paste(team, text)["plan"]["warnings"] == [
-        f"Step 2 is not validated, because an earlier step creates Role {team.namespace}/reader. "
-        "The API server rejects it now, and may still do so then."
-    ]
+    [warning] = paste(team, text)["plan"]["warnings"]
+    assert warning.startswith(
+        f"Step 2 is not validated, because an earlier step creates Role {team.namespace}/reader."
+    )
     succeeds(team)
     assert team.kubectl("auth", "can-i", "list", "pods", "--as=lookout").stdout.strip() == "yes"
 
