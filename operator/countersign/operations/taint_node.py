@@ -121,6 +121,10 @@ class TaintNode(PatchOperation):
 
         return on_node(live, is_evicted) if evicting else NO_PODS
 
+    def undo_limit(self, planned: PlannedChange) -> Phrase | None:
+        limit = Phrase("Evictions cannot be undone; an undo removes the taint.")
+        return limit if planned.changes and _evicting(self) else None
+
     @classmethod
     def write_objects(cls, targets: Sequence[Target]) -> list[str] | None:
         """Write ``nodes a b``, because kubectl taint does not accept ``node/a``."""

@@ -12,7 +12,7 @@ from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy
 from tests.support.cluster.steps import planned_steps, steps
 from tests.support.cluster.team import JsonObject, Team, condition
-from tests.support.objects.workloads import config_map
+from tests.support.objects.workloads import config_map, node, on_node, workload
 
 RESTART = "kubectl rollout restart deployment/web"
 SCALE = "kubectl scale deployment/web --replicas=2"
@@ -135,6 +135,25 @@ def test_a_step_without_the_required_rollback_needs_a_user(web, action, is_autom
         lambda s: "approval" in s or condition(s, "Approved").get("reason") == "SignaturesMissing",
     )
     assert ("approval" in status) == is_automatic
+
+
+@pytest.mark.parametrize(
+    ("command", "is_automatic"),
+    [("cordon {}", True), ("taint node {} k=v:NoExecute", False), ("drain {}", False)],
+)
+def test_evicting_pods_needs_a_user_if_a_rollback_is_required(web, command, is_automatic):
+    name, resident = f"node-{web.namespace}", workload("Deployment", "resident")
+    resident["spec"]["template"]["spec"] |= on_node(name)
+    web.create(node(name), web.binding("ClusterRoleBinding", "countersign-can-nodes"))
+    web.add(resident)
+    try:
+        apply_policy(web, rollbackOnFailure=True, autoApprove={"riskAtMost": "high"})
+        web.propose("fix", action=f"kubectl {command.format(name)}")
+        web.planned("fix")
+        explained = People(web).run("admin", "explain", "fix").out
+        assert ("cannot fully undo step 1" in " ".join(explained.split())) != is_automatic
+    finally:
+        web.delete("Node", name)
 
 
 def test_resuming_a_rollout_with_an_untried_template_needs_a_user(web):

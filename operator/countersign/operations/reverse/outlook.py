@@ -71,11 +71,12 @@ def steps_without_rollback(plan: Plan) -> list[int]:
 
     That includes resuming a rollout, because pausing it again leaves the new pods.
     """
-    lasting = undo_outlook(plan).lasting
+    outlook = undo_outlook(plan)
     return [
         index
         for index, step in enumerate(plan.steps)
-        if (index in lasting and step.operation.leaves_a_change)
+        if index in outlook.limits
+        or (index in outlook.lasting and step.operation.leaves_a_change)
         or (step.pods and step.starts_rollout and not step.changes_template)
     ]
 
