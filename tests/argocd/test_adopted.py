@@ -8,6 +8,7 @@ from dataclasses import dataclass
 import pytest
 import yaml
 
+from countersign.operations.objects.gitops import TRACKING_ID
 from tests.argocd.holding import self_heals
 from tests.argocd.syncing import settings
 from tests.support.cluster.caller import FORMS
@@ -113,6 +114,7 @@ def test_a_held_rollback_outlasts_a_new_chart_version_but_not_a_new_image(releas
     assert after[:3] == ("web-1.1.1", "example/web:1", "64Mi")
     after = release.deploy(version="1.1.1", tag=3, request="80Mi")
     assert after[:3] == ("web-1.1.1", "example/web:3", "80Mi")
+    assert TRACKING_ID in team.get("Deployment", "web")["metadata"]["annotations"]
     assert (outcome(team, "back"), lines(team.get("Deployment", "web"))) == ("Superseded", [])
 
 

@@ -29,6 +29,7 @@ from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.roles import ROLLOUTS
 from countersign.operations.objects.differences import LAST_APPLIED, differences
 from countersign.operations.objects.fields import is_time
+from countersign.operations.objects.gitops import TRACKING_ID
 from countersign.operations.objects.revisions import NUMBER, Revision, revisions, template_of
 from countersign.schema.models import is_our_key
 
@@ -36,6 +37,7 @@ _KEPT = frozenset(
     {
         NUMBER,
         LAST_APPLIED,
+        TRACKING_ID,  # Unlike kubectl. A revision can be older than the object's adoption.
         "deployment.kubernetes.io/revision-history",
         "deployment.kubernetes.io/desired-replicas",
         "deployment.kubernetes.io/max-replicas",

@@ -7,10 +7,12 @@ import os
 
 import pytest
 
+from countersign.operations.objects.gitops import TRACKING_ID
 from tests.support.cluster.caller import FORMS, Answer, place, request_object
 from tests.support.cluster.holds import (
     HELD,
     HOLD,
+    argo_cd_applies,
     held,
     in_git,
     lines,
@@ -188,3 +190,20 @@ def test_policies_limit_holds(team: Team) -> None:
         eventually(lambda: lines(team.get("Deployment", "web")), what="an automatic hold")
     finally:
         delete_policies(team)
+
+
+def test_a_rollback_to_a_revision_from_before_the_adoption_keeps_the_tracking_id(
+    team: Team,
+) -> None:
+    team.create(in_git())
+    team.settled()
+    team.propose("early", **steps(scale(2), hold="1h"))
+    assert "never synced it, sync it first" in team.ended("early")["message"]
+    git = in_git(image="example/web:2")
+    git["metadata"]["annotations"] = {TRACKING_ID: f"shop:apps/Deployment:{team.namespace}/web"}
+    argo_cd_applies(team, git)
+    team.settled()
+    held(team, "back", "kubectl rollout undo deployment/web")
+    live = team.get("Deployment", "web")
+    assert [path for path, *_ in lines(live)] == [IMAGE]
+    assert TRACKING_ID in live["metadata"]["annotations"]

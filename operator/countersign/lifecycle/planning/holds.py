@@ -39,6 +39,10 @@ _NO_POLICY = (
     "MutatingAdmissionPolicy countersign-hold. Change it in Git, or pause the sync yourself and "
     "propose it without a hold."
 )
+_NOT_SYNCED = (
+    "If Argo CD has adopted the object but never synced it, sync it first. Otherwise, propose it "
+    "without a hold."
+)
 _NOTHING = (
     "There is nothing to hold: the request replaces no value that Argo CD or Flux manages and "
     "that a hold can keep."
@@ -125,8 +129,8 @@ async def with_hold(
         raise RejectedError("Unsupported", _NO_POLICY)
     gaps = list(_gaps(objects))
     if not held:
-        sentences = (_NOTHING, *(gap.text for gap in gaps[:1]), "Propose it without a hold.")
-        raise RejectedError("Unsupported", " ".join(sentences))
+        why = f"{gaps[0].text} Propose it without a hold." if gaps else _NOT_SYNCED
+        raise RejectedError("Unsupported", f"{_NOTHING} {why}")
     for changed in held:
         for version, marks in changed.versions:
             marks.metadata(version)  # It checks the limits.
