@@ -21,7 +21,7 @@ def test_the_relay_is_bound_only_up_to_the_risk_of_each_namespace(tmp_path: Path
     assert {
         (each["metadata"].get("namespace"), each["roleRef"]["name"])
         for each in objects
-        if "roleRef" in each and each["subjects"][0]["name"] == "countersign-relay"
+        if any(subject["name"] == "countersign-relay" for subject in each.get("subjects", ()))
     } == {
         (None, "countersign-relay-reader"),
         ("bank", "countersign-relay-low"),

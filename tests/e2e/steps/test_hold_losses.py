@@ -276,3 +276,14 @@ def test_a_value_that_an_earlier_step_wrote_is_not_taken_for_the_one_in_git(team
     live = sync(team, config_map(**config_map()["data"], **{"app.size": "s"}))
     assert live["data"] == {"colour": "blue", "app.size": "s"}
     assert "an earlier step has set it" in plan["warnings"][0]
+
+
+def test_a_field_that_another_hold_removed_is_not_held_against_the_value_of_an_earlier_step(team):
+    sync(team, config_map())
+    in_git = config_map()["data"]["colour"]
+    held(team, "removal", """kubectl patch configmap/settings -p '{"data": {"colour": null}}'""")
+    set_size = """kubectl patch configmap/settings -p '{"data": {"size": "l"}}'"""
+    sync(team, config_map(colour=in_git, size="m"))
+    held(team, "fix", set_color(color="blue"), set_color(color=in_git), set_size)
+    live = sync(team, config_map(colour="blue", size="m"))
+    assert live["data"] == {"colour": "blue", "size": "l"}

@@ -48,7 +48,7 @@ def interim_fields(
     ``first`` is the object before the request. Holding such a field would hold back a commit with
     the value in between, which Git never had. The last key is in brackets, unlike in ``_REASONS``.
     """
-    held = {line.path for line in marks.fields}
+    held = {line.path for line in marks.fields if line.is_intact(live)}
     fields = (
         entry_path(reduce(field_path, change.keys[:-1], "").lstrip("."), change.keys[-1])
         for change in (() if first is live else field_changes(live, after))
