@@ -98,6 +98,8 @@ def missing(old: Any, new: Any, where: str = "") -> Iterator[str]:
                 yield f"{where}: {name} was {was}, is {value}"
     elif isinstance(old, list) and isinstance(new, list):
         yield from (f"{where} {each} is gone" for each in old if each not in new)
+    elif where.endswith(" type") and isinstance(new, list):  # A schema can allow several.
+        yield from missing([old], new, where)
     elif old != new:
         yield f"{where} was {old!r}, is {new!r}"
 

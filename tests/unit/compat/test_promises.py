@@ -27,6 +27,8 @@ OPTION = {"type": "int", "choices": [1, 2], "restrictions": {"maximum": 9, "requ
         (OPTION | {"restrictions": {}}, []),
         ({"type": "int", "choices": [1, 2]}, []),
         (OPTION | {"type": "str"}, ["--limit type was 'int', is 'str'"]),
+        (OPTION | {"type": ["int", "null"]}, []),
+        (OPTION | {"type": ["str", "null"]}, ["--limit type int is gone"]),
         (OPTION | {"choices": [1]}, ["--limit choices 2 is gone"]),
         (OPTION | {"restrictions": {"maximum": 8}}, ["--limit: maximum was 9, is 8"]),
         (OPTION | {"restrictions": {"minimum": 1}}, ["--limit: minimum was None, is 1"]),

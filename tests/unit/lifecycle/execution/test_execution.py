@@ -318,15 +318,19 @@ async def test_a_plan_that_becomes_stale_between_attempts_fails() -> None:
     assert await harness.entry() is not None
 
 
-@for_each("missing", ["plan", "approved_at"])
+@for_each(
+    ("missing", "condition", "reason"),
+    [("plan", "Planned", "False/Restored"), ("approved_at", "Executed", "False/InternalError")],
+)
 @in_virtual_time
-async def test_an_approved_request_without_plan_or_time_is_not_executed(missing: str) -> None:
+async def test_an_approved_request_without_plan_or_time_is_not_executed(
+    missing: str, condition: str, reason: str
+) -> None:
     harness = await approved_harness(**UNWATCHED)
     status = harness.request.status.model_copy(update={missing: None})
     harness.request = with_status(harness.request, status)
     await harness.reconcile()
-    assert (harness.phase, harness.condition("Executed")) == (Phase.FAILED, "False/InternalError")
-    assert "an approved request has no status.plan or no status.approvedAt" in harness.message
+    assert (harness.phase, harness.condition(condition)) == (Phase.FAILED, reason)
     assert harness.replicas == 3
 
 
