@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-import re
 from http import HTTPStatus
 
 from mcp.server.mcpserver import Context
 from pydantic import Field
 
-from countersign.api.approval_request_spec import LINK_NAME
 from countersign.client.api import Client
-from countersign.client.namespaces import read_index
 from countersign.client.policies import policies_in
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
@@ -22,7 +19,6 @@ from countersign.operations.model.operation import OPERATIONS
 from countersign.operations.model.roles import EXECUTOR
 from countersign.policy.approval_policy import ParsedPolicy
 from countersign.policy.requirements.justification import RequiredLink
-from countersign.schema.resources import INDEX_LINKS_KEY
 
 _NEXT = "A request that lacks a permission fails with what an administrator has to grant."
 _POLICIES_UNKNOWN = (
@@ -63,8 +59,9 @@ class PermissionTools(Tools):
             operations, message = await _operations(client, namespace or client.namespace)
             policies = await policies_in(client, namespace or client.namespace)
             if policies is None:
-                links = await _published_links(client)
-                return AllowedOperations(operations=operations, message=f"{message} {links}")
+                return AllowedOperations(
+                    operations=operations, message=f"{message} {_POLICIES_UNKNOWN}"
+                )
         required = [entry for entry in map(_required, policies) if entry.reason or entry.links]
         return AllowedOperations(operations=operations, required=required, message=message)
 
@@ -84,18 +81,6 @@ async def _operations(client: Client, namespace: str) -> tuple[list[str] | None,
     # Only known names, so that the annotation cannot carry text to the agent.
     names = [name for name in sorted(OPERATIONS) if listed is None or name in listed]
     return names, f"RBAC also limits the kinds that these can change. {_NEXT}"
-
-
-async def _published_links(client: Client) -> str:
-    """Describe the required links for an agent that may not read policies."""
-    if (published := (await read_index(client)).get(INDEX_LINKS_KEY)) is None:
-        return _POLICIES_UNKNOWN
-    if not (names := [name for name in published.split("\n") if re.fullmatch(LINK_NAME, name)]):
-        return "No policy requires links."
-    return (
-        f"Policies require links with these names for some or all proposals: {', '.join(names)}. "
-        "Pass them in links. If you have no such URL, ask the human."
-    )
 
 
 def _required(policy: ParsedPolicy) -> RequiredArguments:

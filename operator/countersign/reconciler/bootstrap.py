@@ -126,7 +126,6 @@ async def assemble(settings: Settings) -> Parts:
             connection,
             status_writer.write_policy_status,
             namespaces=settings.watch_namespaces,
-            observer=index.observe_policies,
         ),
         protection=protection,
         requests=requests,

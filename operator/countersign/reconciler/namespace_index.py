@@ -6,7 +6,7 @@ docs/concepts/decisions/0025-namespace-index.md explains who can read the names.
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any
 
@@ -17,12 +17,10 @@ from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import part
 from countersign.cluster.reflector import Reflector
 from countersign.errors import ApiError
-from countersign.policy.approval_policy import ParsedPolicy
 from countersign.schema.resources import (
     API_VERSION,
     INDEX_CLUSTER_KEY,
     INDEX_KEY,
-    INDEX_LINKS_KEY,
     INDEX_NAME,
     PLURAL,
 )
@@ -47,15 +45,6 @@ class NamespaceIndex:
         """Add the namespace of a request or an incident."""
         if (namespace := item["metadata"]["namespace"]) not in self._published:
             self._new.add(namespace)
-            self._has_new.set()
-
-    def observe_policies(self, policies: Iterable[ParsedPolicy]) -> None:
-        """Publish the names of the required links, for agents that may not read policies."""
-        names = "\n".join(
-            sorted({link.name for policy in policies for link in policy.require.links})
-        )
-        if names != self._facts.get(INDEX_LINKS_KEY):
-            self._facts[INDEX_LINKS_KEY] = names
             self._has_new.set()
 
     async def run(self) -> None:

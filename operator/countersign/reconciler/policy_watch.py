@@ -15,7 +15,7 @@ from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.reflector import Reflector
 from countersign.errors import ApiError
 from countersign.lifecycle.approval.policy_cache import PolicyCache
-from countersign.policy.approval_policy import POLICY_PLURAL, ParsedPolicy
+from countersign.policy.approval_policy import POLICY_PLURAL
 from countersign.policy.facts import history_selectors
 from countersign.reconciler.policy_status import PolicyStatuses, WriteStatus
 from countersign.schema.resources import API_VERSION, INSTALL_COMMAND, PLURAL
@@ -40,15 +40,13 @@ class PolicyWatch:
         write_status: WriteStatus,
         *,
         namespaces: Sequence[str] = (),
-        observer: Callable[[Iterable[ParsedPolicy]], None] = lambda _: None,
     ) -> None:
-        """After a change, ``requeue`` gets the affected requests, and ``observer`` all policies.
+        """After a change, ``requeue`` gets the affected requests.
 
         Requests are read in ``namespaces``, or in all namespaces if it is empty.
         """
         self._policy_cache = policy_cache
         self._requeue = requeue
-        self._observer = observer
         self._clock = clock
         self._connection = connection
         self._request_namespaces: Sequence[str | None] = namespaces or (None,)
@@ -98,7 +96,6 @@ class PolicyWatch:
 
     def _read_dependencies(self) -> None:
         """Watch namespaces while a policy selects some, and read earlier approvals."""
-        self._observer(self._policy_cache.snapshot().policies)
         if self._policy_cache.needs_history:
             self._start("history", self._read_history)
         if self._policy_cache.selects_namespaces:
