@@ -9,7 +9,7 @@ from datetime import datetime
 from http import HTTPStatus
 
 from countersign.client.api import Client, gather
-from countersign.client.errors import NotFoundError
+from countersign.client.errors import ClientError, NotFoundError
 from countersign.client.permitted import PermittedReader
 from countersign.client.transport.listing import METADATA_ONLY, pages
 from countersign.cluster.connection import Call
@@ -70,6 +70,8 @@ async def find_direct_changes(client: Client, namespace: str) -> DirectChanges:
         if each.namespaced and each.group not in _SKIPPED_GROUPS and key not in _SKIPPED_KINDS
     ]
     found = await gather(*(_of_kind(client, each, namespace) for each in kinds))
+    if all(items is None for items in found):
+        raise ClientError(f"You may list no objects in {namespace}. Ask for the role view there.")
     changes = sorted((change for each in found for change in each or ()), key=_newest_first)
     unread = (kind.plural for kind, each in zip(kinds, found, strict=True) if each is None)
     return DirectChanges(tuple(changes), tuple(sorted(unread)))

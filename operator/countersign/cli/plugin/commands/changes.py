@@ -78,7 +78,8 @@ async def changes(
     elif shown:
         screen.print_lines(_table(shown, now, None if output == "wide" else _FIELDS))
     else:
-        screen.info(f"No direct changes found in namespace {namespace}.")
+        limit = ", among the kinds that you can list" if found.unread else ""
+        screen.info(f"No direct changes found in namespace {namespace}{limit}.")
     if found.unread:
         screen.info(("! ", "bold red"), f"Could not list: {', '.join(found.unread)}.")
     if output != "json":
