@@ -11,7 +11,7 @@ from typer.testing import CliRunner
 
 from countersign.cli import app as operators
 from countersign.cli.pflag import DEPENDS_ON, PflagCommand
-from countersign.cli.plugin.app import create_app, invoke
+from countersign.cli.plugin.app import COMMANDS, create_app, invoke
 from countersign.cli.plugin.commands import completion
 from countersign.cli.plugin.exits import Exit
 from tests.support.fakes.api_over_http import GROUP, StoringApi
@@ -105,6 +105,14 @@ def test_both_programs_print_plain_help_with_whole_summaries() -> None:
         result = CliRunner().invoke(program, ["-h"], env={"COLUMNS": "80"})
         assert result.exit_code == 0
         assert result.output.startswith("Usage: ")
-        summaries = result.output.partition("\nCommands:\n")[2].splitlines()
+        summaries = re.findall(r"^  [a-z]+  +\S.*", result.output, re.MULTILINE)
         assert summaries
         assert [line for line in summaries if line.endswith("...")] == []
+
+
+def test_the_help_of_the_plugin_has_each_command_once_and_the_everyday_ones_first() -> None:
+    text = CliRunner().invoke(create_app(), ["-h"], env={"COLUMNS": "80"}).output
+    assert re.findall(r"^  ([a-z]+)  +\S", text, re.MULTILINE) == list(COMMANDS)
+    assert (
+        text.index("Everyday commands:") < text.index("  approve ") < text.index("For approvers:")
+    )

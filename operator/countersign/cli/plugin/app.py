@@ -12,6 +12,7 @@ import sys
 import textwrap
 from collections.abc import Iterable
 from importlib import import_module
+from typing import Any
 
 import typer
 from typer.completion import get_completion_inspect_parameters
@@ -36,42 +37,62 @@ _UNQUOTED = (
     '--replicas=3".'
 )
 
-COMMANDS = {
-    "propose": "propose:propose",
-    "list": "lists:list_",
-    "show": "show:show",
-    "explain": "show:explain",
-    "approve": "sign:approve",
-    "deny": "sign:deny",
-    "withdraw": "sign:withdraw",
-    "cancel": "sign:cancel",
-    "wait": "wait:wait",
-    "undo": "undo:undo",
-    "holds": "holds:holds",
-    "release": "holds:release",
-    "history": "history:history",
-    "status": "status:status",
-    "search": "search:search",
-    "policy": "policy:app",
-    "link": "link:link",
-    "unlink": "link:unlink",
-    "ui": "ui:ui",
-    "mcp": "mcp:mcp",
-    "setup": "access.setup:setup",
-    "grants": "access.grants:grants",
-    "revoke": "access.revoke:revoke",
-    "protect": "protect:protect",
-    "changes": "changes:changes",
-    "completion": "completion:completion",
+ROLES = {
+    "Everyday commands": {
+        "list": "lists:list_",
+        "show": "show:show",
+        "propose": "propose:propose",
+        "approve": "sign:approve",
+        "deny": "sign:deny",
+        "wait": "wait:wait",
+        "cancel": "sign:cancel",
+        "undo": "undo:undo",
+    },
+    "For approvers": {
+        "ui": "ui:ui",
+        "explain": "show:explain",
+        "withdraw": "sign:withdraw",
+        "link": "link:link",
+        "unlink": "link:unlink",
+    },
+    "For requesters and agents": {
+        "holds": "holds:holds",
+        "release": "holds:release",
+        "search": "search:search",
+        "mcp": "mcp:mcp",
+    },
+    "For auditors": {"history": "history:history", "changes": "changes:changes"},
+    "For administrators": {
+        "status": "status:status",
+        "setup": "access.setup:setup",
+        "grants": "access.grants:grants",
+        "revoke": "access.revoke:revoke",
+        "protect": "protect:protect",
+        "policy": "policy:app",
+        "completion": "completion:completion",
+    },
 }
-"""The module and function of each command, or the app of a group, in the order of the help."""
+"""The sections of the help, with the module and function of each command, or the app of a group."""
+COMMANDS = {name: place for commands in ROLES.values() for name, place in commands.items()}
+
+
+class _ByRole(PflagGroup):
+    """A program whose help groups the commands by role."""
+
+    def format_commands(self, ctx: Any, formatter: Any) -> None:  # noqa: ARG002
+        width = max(map(len, COMMANDS))
+        limit = formatter.width - width - 6
+        for title, names in ROLES.items():
+            with formatter.section(title):
+                rows = [(n.ljust(width), self.commands[n].get_short_help_str(limit)) for n in names]
+                formatter.write_dl(rows)
 
 
 def create_app(names: Iterable[str] = COMMANDS) -> typer.Typer:
     """Create the program with some of its commands."""
     app = typer.Typer(
         name=PROGRAM,
-        cls=PflagGroup,
+        cls=_ByRole,
         add_completion=False,
         epilog=f"\b\nExit status:\n{_STATUSES}\n\n"
         "For the equivalent plain kubectl commands, see docs/guides/plugin.md.",
