@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import json
 import re
 import time
@@ -236,9 +237,13 @@ def test_long_texts_are_parsed_quickly(text):
     """Four times the length takes 16 times as long in quadratic time, and 64 times in cubic time."""
 
     def seconds(filling):
-        began = time.thread_time()
-        parse(text.replace("{}", filling))
-        return time.thread_time() - began
+        gc.disable()  # A collection of the whole test process can take longer than the parser.
+        try:
+            began = time.thread_time()
+            parse(text.replace("{}", filling))
+            return time.thread_time() - began
+        finally:
+            gc.enable()
 
     for long in LONG:
         quarter, whole = seconds(long[:250]), seconds(long)
