@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from tests.support.cluster.team import Team, condition
+from tests.support.cluster.team import Team
 from tests.support.services.gitops import Application, Repository
 
 
@@ -31,6 +31,6 @@ def test_a_change_that_self_heal_reverts_is_predicted_and_fails(
     team.sign("r")
     status = team.ended("r")
     assert status["phase"] == "Failed"
-    assert condition(status, "Verified")["message"].startswith(
-        "Applied, but metadata.labels[tier] was changed back by argocd-controller."
+    assert status["result"]["note"]["cause"].startswith(
+        "metadata.labels[tier] was changed back by argocd-controller."
     )

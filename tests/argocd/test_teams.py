@@ -64,7 +64,7 @@ def test_three_teams_are_rolled_out_changed_and_removed_from_git(
     bare: Cluster, tmp_path: Path
 ) -> None:
     blocks = re.findall(r"```yaml\n(.*?)```", GUIDE, re.DOTALL)
-    values, manifest, policy, enforced, _ = map(yaml.safe_load, blocks)
+    values, manifest, policy, enforced, _ = map(yaml.safe_load, blocks[2:])
     values |= policy
     shop, payments, search = (Team(bare, name) for name in values["teams"])
     repository = Repository(tmp_path / "repository")

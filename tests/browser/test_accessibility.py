@@ -40,7 +40,7 @@ def busy(cluster: Cluster, operator: OperatorProcess) -> Team:
     reason = "The cache is too slow. Move it to SSDs."
     steps = [{"action": action} for action in REPAIR]
     repair = shop.executed("ssd", steps=steps, rollbackOnFailure=True, description=reason)
-    assert "has recovered" in repair["message"]
+    assert repair["progress"]["recovery"][0]["recovered"]
     shop.executed("restart-web", action=RESTART, description="It leaks memory.")
     shop.create(incident("inc-2041", "Checkout answers with errors"))
     proposals = {
@@ -92,12 +92,6 @@ def test_no_page_has_a_serious_problem(
 ) -> None:
     page = opened("alice", scheme=scheme, size=size)
     expect(page.get_by_role("listitem").first).to_be_visible()
-    welcome = page.get_by_role("region", name="About this page")
-    expect(welcome).to_contain_text("You can approve these risk levels")
-    check(page, f"welcome-{name}")
-    welcome.get_by_role("button", name="Understood").click()
-    page.reload()
-    expect(welcome).to_be_hidden()
     check(page, f"inbox-{name}")
     for entry in ("Requests", "Incidents", "Policies"):
         page.get_by_role("link", name=entry, exact=True).click()

@@ -140,12 +140,12 @@ def test_an_update_opens_nothing_that_was_not_open(web: Team, opened: Open) -> N
     here, elsewhere = opened("alice"), opened("alice")
     for page in (here, elsewhere):
         show(page, web, "restart-web")
-    here.get_by_text("Timeline").click()
+    here.get_by_text("Details").click()
     elsewhere.get_by_text("Withdraw my approval").click()
     elsewhere.get_by_role("button", name="Yes, withdraw it").click()
     expect(here.locator("#ask-approve")).to_be_visible()
     expect(here.get_by_role("button", name="Yes: ")).to_be_hidden()
-    expect(here.locator(".timeline")).to_have_attribute("open", "")
+    expect(here.locator("#details")).to_have_attribute("open", "")
 
 
 @pytest.mark.usefixtures("cluster_wide_roles")
@@ -172,7 +172,7 @@ def test_a_plan_that_changes_while_it_is_read_is_shown_and_asked_about_again(
     expect(changed).to_be_hidden()
     page.get_by_text("Previous plan").click()
     expect(page.locator("#before del")).to_have_text("3")
-    expect(page.locator("#changes > .rows-of-plan del")).to_have_text("4")
+    expect(page.locator("#details .rows-of-plan del")).to_have_text("4")
     # In one call: the page may be updated at any time, and would then have the new plan again.
     page.evaluate(
         """(digest) => {

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 
 import pytest
 from playwright.sync_api import Page, expect
@@ -33,7 +34,7 @@ EXPECTED = {
     "undo": ("Undo pool: ", "", "Replaces 3 pods"),
     "pool": ("Set POOL_SIZE of mailer", "", "Done; 3 of 3"),
     "no-help": ("Scale search from 3 to 4 replicas", "It did not help", ""),
-    "rolled-back": ("of web, and 3 more changes", "", "web has recovered."),
+    "rolled-back": ("of web, and 3 more changes", "", "pods ready now."),
     "typo": ("chekout", "", "Nothing was changed."),
 }
 """Parts of the title, of the red line, and of the line after it."""
@@ -126,7 +127,7 @@ def is_on_first_screen(page: Page, selector: str) -> bool:
     """Whether it ends above the buttons, which cover the bottom of a phone."""
     return page.evaluate(
         """(selector) => {
-            const bars = [...document.querySelectorAll(".decide, .first")].filter((bar) => bar.offsetHeight);
+            const bars = [...document.querySelectorAll(".decide")].filter((bar) => bar.offsetHeight);
             const end = Math.min(innerHeight, ...bars.map((bar) => bar.getBoundingClientRect().top));
             return document.querySelector(selector).getBoundingClientRect().bottom <= end;
         }""",
@@ -158,6 +159,7 @@ def test_the_first_screen_shows_the_title_and_the_net_change(
         is_pending = shop.request(name)["status"]["phase"] == "Pending"
         if is_pending:
             expect(page.locator(".first a, #ask-approve").first).to_be_in_viewport(ratio=1)
+            expect(page.locator("#ask-deny-first, #ask-deny").first).to_be_in_viewport(ratio=1)
         check(page, f"{name}-phone-{scheme}-{locale}")
         page.set_viewport_size(DESK)
         check(page, f"{name}-desk-{scheme}-{locale}", with_axe=name == "runbook")
@@ -171,3 +173,32 @@ def test_an_undo_links_to_its_original(shop: Team, opened: Open) -> None:
     show(page, shop, "undo")
     page.get_by_role("link", name="View the request that it undoes").click()
     expect(page.locator("h1")).to_have_text("Set POOL_SIZE of mailer")
+
+
+@pytest.mark.parametrize(
+    "action", ["rollout restart", "scale --replicas=5", "set image main=example/web:2"]
+)
+def test_a_simple_change_takes_fifty_words_on_a_phone_and_twelve_lines_in_a_terminal(
+    cluster: Cluster, operator: OperatorProcess, opened: Open, action: str
+) -> None:
+    team = Team.new(cluster, account="all")
+    team.deploy()
+    team.settled()
+    *verb, last = action.split()
+    words = (*verb, "deployment/web", last) if "=" in last else (*verb, last, "deployment/web")
+    team.propose("simple", action=f"kubectl {' '.join(words)}", description="CPU is at 90%.")
+    team.planned("simple")
+    page = opened("carol", size=PHONE)
+    show(page, team, "simple")
+    check(page, f"simple-{verb[0]}-phone")
+    unseen = page.locator(".skip, .unseen").filter(visible=True).all_inner_texts()
+    shown = page.locator("body").inner_text()
+    count = len(re.findall(r"\S*\w\S*", shown)) - len(" ".join(unseen).split())
+    said = People(team).at_terminal(
+        "approve", "simple", "-n", team.namespace, "--context=carol", keys="n\n", width=80
+    )
+    prompt = said.out.partition("[y/N]")[0].splitlines()
+    print(count, "words,", len(prompt), "lines")
+    assert count <= 50, shown
+    assert len(prompt) <= 12, said.out
+    team.delete("ApprovalRequest", "simple")

@@ -93,7 +93,7 @@ def test_the_page_speaks_the_language_of_the_browser(
     page.goto(serve("alice").login)
     show(page, web, "restart-web")
     expect(page.get_by_role("heading", level=1)).to_have_text("重新啟動 web")
-    page.get_by_text("時間軸").click()
+    page.get_by_text("詳細資料").click()
     created = datetime.fromisoformat(web.request("restart-web")["metadata"]["creationTimestamp"])
     taipei = created.astimezone(ZoneInfo("Asia/Taipei"))
     expect(page.locator(".timeline time").first).to_contain_text(f"{taipei:%M}")

@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 from devcluster import Cluster, OperatorProcess
 from tests.browser.test_accessibility import check
 from tests.browser.test_approving import Open, show
+from tests.support.cluster.holds import scale, sync
 from tests.support.cluster.steps import FAILING_ROLLOUT, steps
 from tests.support.cluster.team import Team
 
@@ -24,9 +25,8 @@ def test_the_page_follows_the_steps_and_their_rollback(
     page = opened("alice", size={"width": 390, "height": 844})
     show(page, web, "fix")
     listed = page.get_by_role("region", name="Steps").get_by_role("listitem")
-    rollback = page.get_by_role("region", name="Rollback")
     expect(listed).to_have_count(3)
-    expect(rollback).to_contain_text("Observes web for 2m")
+    expect(page.locator(".headline")).to_contain_text("Rolls back on failure.")
     check(page, "steps-phone")
     web.approve("fix")
     expect(page.get_by_role("status")).to_contain_text("Failed, rolled back")
@@ -51,4 +51,24 @@ def test_an_approver_stops_a_repair_and_rolls_it_back(cluster, operator, opened)
     check(page, "roll-back-phone")
     page.get_by_role("button", name="Yes, roll it back").click()
     expect(page.get_by_role("status")).to_contain_text("Failed, rolled back")
-    expect(page.get_by_role("status")).to_contain_text("/web has recovered.")
+    expect(page.get_by_role("status")).to_contain_text("pods ready now.")
+
+
+def test_an_approver_keeps_an_observed_change_and_its_hold(cluster, operator, opened):
+    web = Team.new(cluster, account="all")
+    sync(web)
+    web.settled()
+    web.propose("fix", **steps(scale(3), rollbackOnFailure=True, observeFor="1h", hold="2h"))
+    web.planned("fix")
+    web.approve("fix")
+    web.when("fix", lambda status: status.get("progress", {}).get("observedSince"))
+    page = opened("alice", size={"width": 390, "height": 664})
+    show(page, web, "fix")
+    expect(page.locator("#ask-cancel")).to_contain_text("Keep it now")
+    check(page, "observed-phone")
+    page.locator("#ask-cancel").click()
+    page.get_by_role("button", name="Yes, keep it").click()
+    expect(page.get_by_role("status")).to_contain_text("Kept, not verified")
+    assert web.when("fix", lambda status: "hold" in status)["hold"]["state"] == "Held"
+    assert sync(web)["spec"]["replicas"] == 3
+    check(page, "kept-phone")

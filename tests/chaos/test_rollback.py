@@ -91,7 +91,7 @@ def crashed(cluster):
 def test_nothing_runs_twice_and_no_copy_is_left_behind(crashed, point):
     proxy, team = crashed[0], crashed[1][point]
     message = team.ended("fix")["message"]
-    assert message.startswith(f"StatefulSet {team.namespace}/db has recovered."), message
+    assert " pods ready now." in message, message
     assert "Rolled back: step 1, step 2." in message
     assert team.get("ConfigMap", "settings")["data"] == {"pool": "5"}
     assert team.get("StatefulSet", "db")["metadata"]["generation"] == 4

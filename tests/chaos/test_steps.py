@@ -160,7 +160,7 @@ class Stage:
             assert (state, web["metadata"]["generation"]) == ((2, {"QUEUE": "orders"}, False), 3)
             assert status["result"]["output"].count("it ran") == 1
         else:
-            assert "has recovered. Step 3 of 3 failed. Rolled back: step 1, step 2. E" in message
+            assert "ready now. Step 3 of 3 failed. Rolled back: step 1, step 2. C" in message
             assert (status["phase"], changed) == ("Failed", [True, True, False])
             assert states(status, "rollback") == [(1, "Succeeded"), (0, "Succeeded")]
             assert (state, web["metadata"]["generation"]) == ((1, {}, True), 5)
@@ -212,7 +212,7 @@ def test_an_interrupted_command_ends_the_request_without_a_rollback(
     team = crashed[point]
     status = team.ended("fix")
     assert condition(status, "Executed")["reason"] == "OutcomeUnknown"
-    assert status["message"].startswith(
+    assert status["result"]["note"]["happened"] == (
         "Step 2 of 4 failed. Still applied: step 1. Unknown whether applied: step 2. "
         "Not run: step 3, step 4."
     )

@@ -15,24 +15,59 @@ from tests.support.eventually import eventually
 from tests.support.services.helm import CHART, NAMESPACE, Helm
 
 GUIDE = (CHART.parents[1] / "docs/guides/teams.md").read_text("utf-8")
+BLOCKS = re.findall(r"```yaml\n(.*?)```", GUIDE, re.DOTALL)
+[_COMMAND] = re.findall(r"^helm (upgrade .*)$", GUIDE.replace("\\\n", ""), re.MULTILINE)
+UPGRADE = _COMMAND.replace(" --values values.yaml", "").split()
+
+
+def test_in_the_recommended_team_one_approver_sees_the_workload_and_undoes_alone(
+    tmp_path: Path,
+) -> None:
+    values, policy = map(yaml.safe_load, BLOCKS[:2])
+    with start(Options(install=False)) as cluster:
+        helm, shop = Helm(tmp_path, cluster.env), Team(cluster, "shop")
+        helm.run(*UPGRADE, values=values)
+        cluster.wait_until_in_force(cluster.kubectl("get", "crds", "-o=name").stdout.split())
+        values["extraObjects"] += policy
+        helm.run(*UPGRADE, values=values)
+        shop.deploy()
+        shop.settled()
+
+        def run(user: str, *words: str) -> None:
+            groups = ("--as-group", "sre") if user == "nina" else ()
+            said = People(shop).run("admin", *words, "--as", user, *groups)
+            assert said.status == 0, said.err
+
+        nina = Caller(cluster).acting_as("nina", "sre")
+        eventually(lambda: nina.may("list", "pods", namespace="shop"), what="the role view")
+        cluster.start_operator()  # Pods are simulated here.
+        scale = "kubectl scale deployment/web --replicas=5"
+        run("system:serviceaccount:shop:claude", "propose", scale, "--name=fix")
+        assert shop.planned("fix")["plan"]["safeguards"]["rollbackRequired"]
+        run("nina", "approve", "fix", "-y")
+        shop.when("fix", lambda status: status.get("progress", {}).get("observedSince"))
+        run("nina", "cancel", "fix")
+        shop.ended("fix")
+        run("nina", "undo", "fix", "--name=back")
+        status = shop.when("back", lambda status: status.get("progress", {}).get("observedSince"))
+        assert status["approval"]["mode"] == "Automatic"
+        assert shop.get("Deployment", "web")["spec"]["replicas"] == 3
 
 
 def test_the_guide_works_with_helm_and_with_namespaces_that_exist(tmp_path: Path) -> None:
-    values, _, policy, *_ = map(yaml.safe_load, re.findall(r"```yaml\n(.*?)```", GUIDE, re.DOTALL))
-    [command] = re.findall(r"^helm (upgrade .*)$", GUIDE.replace("\\\n", ""), re.MULTILINE)
-    arguments = command.replace(" --values values.yaml", "").split()
+    values, _, policy, *_ = map(yaml.safe_load, BLOCKS[2:])
     with start(Options(install=False, controllers=False)) as cluster:
         helm, admin = Helm(tmp_path, cluster.env), Caller(cluster)
         cluster.kubectl("create", "namespace", "shop")
         cluster.kubectl("label", "namespace", "shop", "owner=shop")
-        helm.run(*arguments, values=values)
+        helm.run(*UPGRADE, values=values)
         cluster.wait_until_in_force(cluster.kubectl("get", "crds", "-o=name").stdout.split())
 
         later = Team(cluster, "later")
         cluster.kubectl("create", "namespace", later.namespace)
         assert People(later).run("admin", "setup", "--allow=scale").status == 0
         values["teams"][later.namespace] = {"allow": ["restart"]}
-        helm.run(*arguments, values=values | policy)
+        helm.run(*UPGRADE, values=values | policy)
 
         assert admin.get("Namespace", "", "shop")["metadata"]["labels"]["owner"] == "shop"
         assert admin.find("ApprovalPolicy", "", "production") is not None
@@ -46,15 +81,15 @@ def test_the_guide_works_with_helm_and_with_namespaces_that_exist(tmp_path: Path
         assert not auditor.may("list", "approvalrequests", namespace="shop")
         assert not auditor.may("patch", "approvalrequests", namespace="payments")
 
-        helm.run(*arguments, values=values)
+        helm.run(*UPGRADE, values=values)
         assert admin.find("ApprovalPolicy", "", "production") is None
 
-        helm.run(*arguments, values=values | policy)
+        helm.run(*UPGRADE, values=values | policy)
         cluster.kubectl("create", "-f", CHART.parents[1] / "manifests/samples/stop-everything.yaml")
         policies = ("get", "approvalpolicies", "-o=name")
         before = set(cluster.kubectl(*policies).stdout.split())
         helm.run("uninstall", "countersign", *NAMESPACE)
         deleted = before - set(cluster.kubectl(*policies).stdout.split())
         assert deleted == {"approvalpolicy.countersign.dev/production"} != before
-        helm.run(*arguments, values=values | policy)
+        helm.run(*UPGRADE, values=values | policy)
         assert set(cluster.kubectl(*policies).stdout.split()) == before

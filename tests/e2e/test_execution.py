@@ -49,7 +49,7 @@ def test_a_rollout_that_does_not_end_in_time_has_failed(team: Team) -> None:
     assert condition(status, "Executed")["status"] == "True"
     verified = condition(status, "Verified")
     assert (verified["status"], verified["reason"]) == ("False", "Timeout")
-    assert verified["message"].startswith("Applied, but ")
+    assert verified["message"] == status["message"]
     assert condition(status, "Recorded")["status"] == "True"
     assert status["result"]["changed"] is True
     team.assert_event("r", "Failed")

@@ -19,9 +19,7 @@ def test_a_release_that_crashes_after_it_is_ready_is_rolled_back(team: Team) -> 
 
     assert (status["phase"], status["plan"]["revision"]) == ("Failed", 1), status["message"]
     assert states(status) == states(status, "rollback") == [(0, "Succeeded")], status["message"]
-    assert status["message"].startswith(
-        f"Deployment {team.namespace}/web has recovered. Failed after the last step. Rolled back: step 1."
-    )
+    assert [state["recovered"] for state in status["progress"]["recovery"]] == [True]
     assert list(team.requests()) == ["release"]
     [pod] = [each for each in team.every("Pod") if "deletionTimestamp" not in each["metadata"]]
     assert pod["spec"]["containers"][0]["image"] == "localhost/web:1"
@@ -38,7 +36,7 @@ def test_a_mistyped_volume_is_rolled_back_long_before_the_timeout(team: Team) ->
     patch = f"kubectl patch deployment/web -p '{json.dumps({'spec': {'template': {'spec': pod}}})}'"
     status = team.executed("typo", **steps(patch, rollbackOnFailure=True))
     assert status["progress"]["failure"]["reason"] == "Degraded", status["message"]
-    assert "has recovered" in status["message"]
+    assert [state["recovered"] for state in status["progress"]["recovery"]] == [True]
     assert "FailedMount" in status["message"]
 
 

@@ -43,8 +43,8 @@ def test_a_crash_is_found_although_another_client_has_annotated_the_template(tea
     team.patch("Deployment", "web", annotated, manager="reloader")
 
     message = team.ended("release")["message"]
-    assert message.startswith(f"Deployment {team.namespace}/web has recovered."), message
-    assert "Failed after the last step. Rolled back: step 1." in message
+    assert " pods ready now." in message, message
+    assert "The change was rolled back." in message
     assert "pods ready (crashing" in message
 
 
@@ -67,7 +67,7 @@ def test_pods_serve_with_the_old_value_again_after_a_bad_one_has_crashed_them(te
 
     message = team.ended("port")["message"]
 
-    assert message.startswith(f"Deployment {team.namespace}/web has recovered."), message
+    assert " pods ready now." in message, message
     assert "Rolled back: step 1, step 2." in message
     [pod] = team.every("Pod")
     fetch = "wget -q -O /dev/null http://127.0.0.1:$PORT/busybox && echo $PORT"

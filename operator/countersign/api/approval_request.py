@@ -164,6 +164,12 @@ class ApprovalRequest(Model):
         return is_running and is_open and plan is not None and plan.has_rollback
 
     @property
+    def is_observed(self) -> bool:
+        """Whether all its steps have succeeded, and it is waiting to see whether that lasts."""
+        progress = self.progress if self.phase in MOVING else None
+        return bool(progress and progress.observed_since and progress.failure is None)
+
+    @property
     def is_rolling_back(self) -> bool:
         """Whether it has failed, and its rollback is about to start or is running."""
         progress = self.progress
@@ -331,7 +337,7 @@ class ApprovalRequest(Model):
             return "reverted"
         if self.phase is Phase.FAILED and (rollback := self.rollback_outcome):
             return rollback
-        if self.phase is Phase.FAILED and self.progress is not None and self.progress.kept:
+        if self.phase is Phase.FAILED and self.progress is not None and self.progress.is_kept:
             return "change kept"
         if self.status.hold is not None and self.successful:
             state = self.status.hold.state.lower()

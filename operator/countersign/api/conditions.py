@@ -92,6 +92,8 @@ def condition(conditions: Sequence[Condition], kind: ConditionType) -> Condition
 STALE = "Stale"
 OBSERVING = "Observing"
 """Reason of the condition ``Verified`` between the last step and the end of the request."""
+STOPPED = "Stopped"
+"""Reason of the condition if the request was canceled while it was executed."""
 SUSPENDED = "Suspended"
 """Reason of Approved, or of Executed for a request that has begun, while a policy suspends it."""
 FREEZE_WINDOW = "FreezeWindow"

@@ -7,6 +7,7 @@ from typing import Annotated, Literal
 from pydantic import Field
 
 from countersign.api.check_progress import CheckProgress
+from countersign.api.conditions import STOPPED
 from countersign.cluster.interface import OUTPUT_LIMIT
 from countersign.operations.model.change import Change
 from countersign.operations.model.checks import MAX_CHECKS
@@ -15,7 +16,7 @@ from countersign.operations.model.plan import MAX_NAMES, MAX_STEPS, VALUE_LIMIT
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.model.workloads import Names
 from countersign.schema.models import Model, Time
-from countersign.schema.notices import Diagnosis
+from countersign.schema.notices import Diagnosis, Notice
 
 RollbackOutcome = Literal["rolled back", "partly rolled back", "rollback failed"]
 _OF_VERIFICATION = ("Degraded", "Superseded", "Timeout")
@@ -130,6 +131,16 @@ class Failure(Model):
     wait: int | None = Field(
         default=None, description="If a wait after that step has failed: its index.", ge=0
     )
+
+    @property
+    def cause(self) -> str:
+        """The message without the advice that releases up to 0.5.0 appended to it."""
+        return self.diagnosis.cause if self.diagnosis else self.message
+
+    def advised(self, advice: tuple[Notice, ...]) -> Failure:
+        """Return the failure with what users can do about it."""
+        diagnosis = Diagnosis(cause=self.message, advice=advice) if advice else None
+        return self.model_copy(update={"diagnosis": diagnosis})
 
 
 class Improvement(Model):
@@ -269,6 +280,18 @@ class ExecutionProgress(Model):
     def kept(self) -> tuple[int, ...]:
         """The steps that the rollback spares, because they have helped."""
         return tuple(sorted({i for workload in self.improved or () for i in workload.kept_steps}))
+
+    @property
+    def was_kept_early(self) -> bool:
+        """Whether a user has ended the observation without a rollback, to keep the change."""
+        failure = self.failure
+        is_stopped = failure is not None and failure.reason == STOPPED and not failure.roll_back
+        return is_stopped and self.observed_since is not None and not self.overwritten
+
+    @property
+    def is_kept(self) -> bool:
+        """Whether changes stay on purpose, although the request has not succeeded."""
+        return bool(self.kept) or self.was_kept_early
 
     @property
     def created(self) -> dict[int, str]:

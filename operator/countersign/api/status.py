@@ -15,6 +15,7 @@ from countersign.cluster.interface import OUTPUT_LIMIT
 from countersign.operations.model.plan import MAX_STEPS, VALUE_LIMIT
 from countersign.schema.models import LeanModel, Model, Time
 from countersign.schema.notices import MAX_ADVICE, Notice
+from countersign.text.untrusted import clip, clip_before
 
 MAX_APPROVERS = 8
 """The most groups, and the most users, that the status names as approvers."""
@@ -209,6 +210,13 @@ class ResultNote(LeanModel):
     advice: tuple[Notice, ...] = Field(
         default=(), description="What to do, the most urgent first.", max_length=MAX_ADVICE
     )
+
+    @property
+    def written(self) -> str:
+        """The parts in one line. If that is too long, the cause is shortened before the advice."""
+        parts = (self.state, self.happened, self.cause and f"Cause: {self.cause}")
+        advice = clip(" ".join(notice.written for notice in self.advice), VALUE_LIMIT // 2)
+        return clip_before(" ".join(filter(None, parts)), advice and f" {advice}")
 
 
 class Result(Model):

@@ -10,18 +10,22 @@ from countersign.api.phase import MOVING, Phase
 from countersign.api.signature import Signature
 from countersign.client.api import Client, Person, Tier, gather, read_or_none
 from countersign.client.proposals import denied_like
+from countersign.cluster.access import is_allowed
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.kinds import built_in
 from countersign.errors import ApiError, StaleError
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.risk import Risk
+from countersign.schema.resources import GROUP, PLURAL
+from countersign.view.offers import UNDO, Permissions, offers
 
 TARGET_DELETED = "its target was deleted"
 _PLANNED_AGAIN = "After the last approval, it will be planned again and need new approvals."
 _PROPOSED = "you proposed it"
 APPROVER_ROLE = "countersign-approver-"
 """The beginning of the name of an approver's role; its risk follows."""
+PROPOSE = {"verb": "create", "group": GROUP, "resource": PLURAL}
 METADATA_ONLY = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1"
 
 
@@ -39,6 +43,9 @@ class OwnSignature:
     breaks_glass: bool = False
     may_cancel: bool = True
     notice: str | None = None
+
+    def permissions(self, *, may_propose: bool = False) -> Permissions:
+        return Permissions(self.user, self.objection is None, self.may_cancel, may_propose)
 
 
 @dataclass(frozen=True)
@@ -82,6 +89,16 @@ async def own_signature(
     in_group = not set(me.groups).isdisjoint(break_glass_groups)
     breaks_glass = in_group and await client.may_break_glass(tier)
     return OwnSignature(me.name, objection(request, me), breaks_glass, notice=known)
+
+
+async def permissions_on(client: Client, request: ApprovalRequest) -> Permissions:
+    """Ask only for the permissions that the offers of a request depend on. Raises ``ApiError``."""
+    possible = {*offers(request)}
+    create = {**PROPOSE, "namespace": request.metadata.namespace}
+    may_propose = UNDO in possible and await is_allowed(client.connection, create)
+    if possible <= {UNDO}:
+        return Permissions(propose=may_propose)
+    return (await own_signature(client, request)).permissions(may_propose=may_propose)
 
 
 async def missing_role(client: Client, tier: Tier) -> str:

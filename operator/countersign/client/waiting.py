@@ -10,7 +10,7 @@ from http import HTTPStatus
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import Condition, ConditionType
-from countersign.api.phase import MOVING, Phase
+from countersign.api.phase import Phase
 from countersign.api.tasks import pending
 from countersign.client.api import Client, command_name, read
 from countersign.client.errors import NotFoundError, WaitTimeoutError
@@ -18,6 +18,7 @@ from countersign.client.goal import Goal
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError, is_transient
 from countersign.schema.resources import DECIDING
+from countersign.view.offers import KEEP, ROLL_BACK, STOP, offers
 
 PATIENCE = timedelta(seconds=30)
 """How long an operator may take to look at a request or at a new signature."""
@@ -30,7 +31,7 @@ _NOT_COUNTED = (
     "countersign status."
 )
 _RECONNECT_SECONDS = 1.0
-_BEGIN_SECONDS = 5.0
+_TASK_SECONDS = 5.0
 
 
 async def wait(
@@ -68,30 +69,27 @@ async def wait(
 async def reaction(client: Client, signed: ApprovalRequest) -> ApprovalRequest:
     """Wait until the operator has counted a new signature, and return the request then.
 
-    If that was the last one, wait some seconds until the execution has begun: only then does the
-    operator find out that the target has changed. Returns after ``PATIENCE`` in any case.
+    If that was the last one, wait until the execution has begun: only then does the operator
+    find out that the target has changed. Returns after ``PATIENCE`` in any case.
     """
-    latest, is_counted = signed, False
+    latest = signed
     with suppress(TimeoutError, ApiError):
         async with (
-            asyncio.timeout(PATIENCE.total_seconds()) as limit,
+            asyncio.timeout(PATIENCE.total_seconds()),
             aclosing(versions(client, signed)) as all_versions,
         ):
             async for latest in all_versions:
-                is_planned = latest.phase is Phase.PENDING and latest.current_plan is not None
+                plan = latest.current_plan
+                is_planned = latest.phase is Phase.PENDING and plan is not None
                 has_advanced = latest.phase not in (Phase.PENDING, Phase.APPROVED)
-                if not counted(latest, signed):
-                    continue
-                if is_planned or has_advanced:
+                waits = latest.status.next_attempt_at or (plan and plan.steps[0].waits_before)
+                if counted(latest, signed) and (is_planned or has_advanced or waits):
                     break
-                if not is_counted:
-                    limit.reschedule(asyncio.get_running_loop().time() + _BEGIN_SECONDS)
-                is_counted = True
     return latest
 
 
 async def followed_up(
-    client: Client, request: ApprovalRequest, task: str, seconds: float = _BEGIN_SECONDS
+    client: Client, request: ApprovalRequest, task: str, seconds: float = _TASK_SECONDS
 ) -> None:
     """Wait some seconds for a follow-up task that is pending."""
     with suppress(TimeoutError, ApiError):
@@ -203,16 +201,11 @@ async def changes(
 
 
 def how_to_stop(request: ApprovalRequest) -> str:
-    """A sentence with the command that stops an execution; empty if there is none to suggest.
-
-    A plain cancellation would also stop the rollback, and so leave a harmful change in place.
-    """
-    if request.phase not in MOVING or request.spec.cancelled or request.is_rolling_back:
+    """A sentence with the safest command that stops an execution; empty if there is none."""
+    ways = [offer for offer in offers(request) if offer in (STOP, KEEP, ROLL_BACK)]
+    if not ways:
         return ""
-    command = f"kubectl countersign cancel {command_name(request)}"
-    if request.can_roll_back:
-        return f" To stop it and roll it back: {command} --roll-back."
-    return f" To stop it: {command}."
+    return f" {ways[-1].purpose.text}: {ways[-1].command_for(command_name(request))}."
 
 
 def _deleted(request: ApprovalRequest) -> NotFoundError:

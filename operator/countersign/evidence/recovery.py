@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 
 from countersign.api.progress import ExecutionProgress, Improvement, Recovery, StepProgress
-from countersign.api.workloads import Baseline
+from countersign.api.workloads import Baseline, WorkloadRecord
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.pods import Pod
 from countersign.evidence.baseline import Snapshot, usual_startup
@@ -73,9 +73,7 @@ def service_recovery(snapshot: ServiceSnapshot, baseline: Baseline | None) -> Pr
 
 
 def ready_pods(snapshot: Snapshot) -> str:
-    state = snapshot.state
-    fault = f" ({state.fault})" if state.fault else ""
-    return f"{state.ready} of {state.desired} pods ready{fault}"
+    return snapshot.state.counts
 
 
 def is_as_before(snapshot: Snapshot, baseline: Baseline | None) -> bool:
@@ -143,11 +141,17 @@ def outdated_pods(
 
 
 def recovery_sentences(
-    plan: Plan, progress: ExecutionProgress, workloads: Sequence[Recovery]
+    plan: Plan,
+    progress: ExecutionProgress,
+    workloads: Sequence[Recovery],
+    records: Sequence[WorkloadRecord],
 ) -> tuple[str, ...]:
     """The state of the workloads after a failure. The first sentence has the worst."""
     improved = progress.improved or ()
-    return (*_after_rollback(plan, progress, workloads), *map(_improvement, improved[:_NAMED]))
+    return (
+        *_after_rollback(plan, progress, workloads, records),
+        *map(_improvement, improved[:_NAMED]),
+    )
 
 
 def _improvement(state: Improvement) -> str:
@@ -169,7 +173,10 @@ def _improvement(state: Improvement) -> str:
 
 
 def _after_rollback(
-    plan: Plan, progress: ExecutionProgress, workloads: Sequence[Recovery]
+    plan: Plan,
+    progress: ExecutionProgress,
+    workloads: Sequence[Recovery],
+    records: Sequence[WorkloadRecord],
 ) -> tuple[str, ...]:
     if not workloads:
         return ()
@@ -179,10 +186,10 @@ def _after_rollback(
     first = (worst or workloads)[0]
     why = f": {first.message.rstrip('.')}." if first.message else "."
     if not worst:
-        count = len(workloads)
-        text = (
-            f"{count} workloads have recovered" if count > 1 else f"{first.workload} has recovered"
-        )
+        counts = {record.name: f"{record.ready} of {record.desired} pods" for record in records}
+        text = f"{first.workload} has {counts.get(first.workload, 'all its pods')} ready now"
+        if len(workloads) > 1:
+            text = f"All pods of {len(workloads)} workloads are ready now"
         left = {*progress.possibly_applied} - {*progress.rolled_back}
         is_whole = not any(plan.steps[index].operation.leaves_a_change for index in left)
         text += "." if is_whole else ", but not all changes were rolled back."

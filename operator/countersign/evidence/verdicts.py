@@ -14,7 +14,7 @@ from countersign.evidence.effect import Effect, State
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.objects.secrets import HIDDEN
-from countersign.schema.notices import Diagnosis, Notice
+from countersign.schema.notices import Notice
 from countersign.text.untrusted import clip
 
 CHANGED_LATER = "ChangedLater"
@@ -125,8 +125,7 @@ def with_advice(plan: Plan, failure: Progress) -> Progress:
     advice = "Check the target before you propose the change again"
     if plan.may_be_overwritten and plan.warnings:  # A hold replaces them.
         advice = "See the warnings of the plan before you propose the change again"
-    parts = Diagnosis(cause=clip(failure.message), advice=(Notice.of("CheckTarget", f"{advice}."),))
-    return replace(failure, message=f"{failure.message}. {advice}", diagnosis=parts)
+    return replace(failure, advice=(Notice.of("CheckTarget", f"{advice}."),))
 
 
 def finding_of_effect(step: PlanStep, effect: Effect) -> Finding:

@@ -10,7 +10,6 @@ from datetime import timedelta
 
 import structlog
 
-from countersign.api.metadata import Metadata
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.metadata import Workload
 from countersign.cluster.pods import Pod
@@ -20,7 +19,7 @@ from countersign.evidence.changed_workloads import is_released, selects_nodes, w
 from countersign.evidence.comparison import Period
 from countersign.evidence.completion import completion_of, interruption_of, updated_pods
 from countersign.evidence.diagnosis.causes import diagnose
-from countersign.evidence.diagnosis.next_step import NextStep, continuation, deleting_pods
+from countersign.evidence.diagnosis.next_step import continuation, deleting_pods
 from countersign.evidence.effect import effect_of
 from countersign.evidence.forced_rollback import deletion_of_blocking_pods
 from countersign.evidence.indirect_effects import IndirectEffects
@@ -34,8 +33,8 @@ from countersign.operations.model.outcome import Outcome, Progress, StepContext
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.objects.conventions import UNVERIFIED
 from countersign.operations.objects.rollout_status import has_only_updated_pods
-from countersign.schema.notices import Diagnosis, sentence
-from countersign.text.untrusted import clip, clip_before, clip_words
+from countersign.schema.notices import Notice, sentence
+from countersign.text.untrusted import clip, clip_words
 from countersign.timing.clock import Clock
 from countersign.timing.stopping import Stop, StoppedError, unless_stopped
 
@@ -48,8 +47,6 @@ _WATCH_SECONDS = 15.0
 _ROUTING_SECONDS = 5.0
 """How long a test waits after another step. Until kube-proxy has noticed a rollout, it sends
 connections to the old pods, where they hang or get the old answer."""
-_MESSAGE_LIMIT = 900
-"""Leaves room in the status for the words around it."""
 
 
 @dataclass
@@ -60,7 +57,6 @@ class Verifier:
     plan: Plan
     step: PlanStep
     context: StepContext
-    request: Metadata
     clock: Clock
     position: Position = field(default_factory=Position)
     seen: str = ""
@@ -81,8 +77,8 @@ class Verifier:
     async def verify(self, outcome: Outcome, seconds: float, stop: Stop) -> Progress:
         """Wait until the change succeeds or fails; it is still ``underway`` after a timeout.
 
-        If it did not succeed, the message gives the state of the target, the cause that pods and
-        Events report, and the next step, in this order.
+        If it did not succeed, the message gives the state of the target, and then the cause that
+        pods and Events report.
         """
         own = min(seconds, self.step.timeout_seconds or seconds)
         left = max(own - self.elapsed, min(own, _MAX_POLL_SECONDS))  # Look at least once.
@@ -90,24 +86,21 @@ class Verifier:
         try:
             progress = await unless_stopped(self._wait(outcome, seconds), stop)
         except StoppedError:
-            next_step = await self._waits_for_pods(outcome) or self._continues()
-            return await self.stop(stop.reason, next_step)
+            return await self.stop(stop.reason, await self._advice(outcome, continues=True))
         if progress.state in ("underway", "degraded") and not progress.overwritten:
             progress = await self._compared(progress)
         if progress.state in ("done", "unverified", "test-failed"):
             return progress
         if progress.state in ("reverted", "superseded"):
             return with_advice(self.plan, progress)
-        continues = (
-            self._continues() if progress.state == "underway" or progress.continues else None
-        )
-        return await self.explained(progress, outcome, continues)
+        continues = progress.state == "underway" or progress.continues
+        return await self.explained(progress, outcome, continues=continues)
 
     async def harmed(self, outcome: Outcome, workload: Workload, harm: str) -> Progress:
         """The failure if a workload was harmed before the verification had a result."""
         failure = Progress("degraded", harm.removesuffix("."))
         if workload == workload_of(self.step):
-            return await self.explained(failure, outcome, self._continues())
+            return await self.explained(failure, outcome, continues=True)
         return failure
 
     def _judged(self, outcome: Outcome, live: JsonObject) -> Progress:
@@ -167,50 +160,40 @@ class Verifier:
         return replace(failure, message=f"{failure.message.rstrip('.')}. {counts}")
 
     async def explained(
-        self, progress: Progress, outcome: Outcome, continues: NextStep | None = None
+        self, progress: Progress, outcome: Outcome, *, continues: bool = False
     ) -> Progress:
-        """Add the cause and the next step to the message, which has no final period.
+        """Add the advice, and the cause to the message, which has no final period.
 
-        ``continues`` is the next step, unless the rollout waits for pods to be deleted.
+        ``continues`` is whether Kubernetes goes on applying the change.
         """
-        state, cause = progress.message, ""
+        cause = ""
         # What is left on a drained node does not explain why replacements are not ready.
         is_drained = self._is_target_done and self.step.operation.empties_node
         if outcome.live is not None and not is_drained:
             cause = await diagnose(self.api, self.step, outcome.live, self.context.approved_at)
-        advice, notices = await self._waits_for_pods(outcome) or continues or NextStep()
-        advice = f". {advice[0].upper()}{advice[1:]}" if advice else ""
-        text = f"{state.rstrip('.')}. Cause: {cause.rstrip('.')}" if cause else state
-        message = clip_before(text, clip(advice, _MESSAGE_LIMIT // 2), _MESSAGE_LIMIT)
-        parts = Diagnosis(cause=clip_words(f"{sentence(state)} {sentence(cause)}"), advice=notices)
-        return replace(progress, message=message, diagnosis=parts)
+        message = clip_words(f"{progress.message.rstrip('.')}. {sentence(cause)}").removesuffix(".")
+        advice = await self._advice(outcome, continues=continues)
+        return replace(progress, message=message, advice=advice)
 
-    async def stop(self, reason: str, continues: NextStep | None = None) -> Progress:
+    async def stop(self, reason: str, advice: tuple[Notice, ...] = ()) -> Progress:
         """Stop work in progress. Returns the reason, what was done, and the progress so far.
 
-        ``continues`` is reported if nothing could be stopped.
+        The ``advice`` applies if nothing could be stopped.
         """
         try:
             ended = await self.step.operation.stop(self.api, self.step.planned, self.context)
         except (ApiError, RejectedError) as error:
             ended = f"the work in progress could not be stopped ({clip(str(error))})"
         seen = "" if self.step.is_test else self.seen  # Its pod is deleted next.
-        text, advice = NextStep(ended) if ended else continues or NextStep()
-        message, cause = (
-            "; ".join(filter(None, (f"it was {reason}", middle, seen))) for middle in (text, ended)
-        )
-        parts = Diagnosis(cause=clip_words(cause), advice=advice)
-        return Progress("stopped", message, diagnosis=parts)
+        message = "; ".join(filter(None, (f"it was {reason}", ended, seen)))
+        return Progress("stopped", message, advice=() if ended else advice)
 
-    async def _waits_for_pods(self, outcome: Outcome) -> NextStep | None:
-        """Advice if a rollout waits for pods that a user may have to delete."""
-        if outcome.watched is None:
-            return None
-        deletion = await deletion_of_blocking_pods(self.api, outcome.watched)
-        return None if deletion is None else deleting_pods(deletion)
-
-    def _continues(self) -> NextStep:
-        return continuation(self.request, self.plan, self.step)
+    async def _advice(self, outcome: Outcome, *, continues: bool) -> tuple[Notice, ...]:
+        """What users can do. A rollout can wait for pods that a user has to delete."""
+        deletion = outcome.watched and await deletion_of_blocking_pods(self.api, outcome.watched)
+        if deletion:
+            return (deleting_pods(deletion),)
+        return tuple(continuation(self.plan, self.step)) if continues else ()
 
     async def _wait(self, outcome: Outcome, seconds: float) -> Progress:
         """Wait for the target, and then for the other places in which the step takes effect."""

@@ -14,7 +14,6 @@ from countersign.api.playbook import Playbook, PlaybookState
 from countersign.api.step_states import StepState
 from countersign.client.proposals import Proposal
 from countersign.client.waiting import message_of
-from countersign.i18n.language import ENGLISH
 from countersign.mcp.denials import denial_message
 from countersign.operations.model.change import Change
 from countersign.operations.model.plan import Plan, PlanStep
@@ -22,13 +21,12 @@ from countersign.operations.model.risk import Risk
 from countersign.parsing.render import render
 from countersign.policy.explain import Explanation
 from countersign.schema.models import LeanModel, Time
-from countersign.schema.notices import UNDO
 from countersign.stores.records import KnowledgeEntry
 from countersign.text.untrusted import clip, visible
 from countersign.view.blocks import block_sentences
 from countersign.view.headline import failure_note
-from countersign.view.helped import offers_undo, undo_offer
 from countersign.view.model import RequestView, StepView
+from countersign.view.offers import advised_undo
 from countersign.view.origin import Origin
 from countersign.view.request import view_of
 
@@ -201,7 +199,7 @@ def details(request: ApprovalRequest, page: str | None, *, brief: bool = False) 
         risk=status.risk_level,
         trouble=request.trouble or "",
         helped=_helped(request),
-        plan=_plan(request, status.plan, view, brief=brief) if status.plan is not None else None,
+        plan=_plan(status.plan, view, brief=brief) if status.plan is not None else None,
         missing=view.missing,
         tell_the_human=_approval(request, page) if status.missing_signatures else "",
         reason=_quote(spec.requested_by or "unknown", spec.description),
@@ -233,15 +231,16 @@ def failure_message(request: ApprovalRequest) -> str:
     """Describe a failure or a denial in the terms of the tools. Empty if it has no parts."""
     if (note := failure_note(request)) is None:
         return denial_message(request)
-    undo = f"To undo it: undo_request with name {request.key}"
-    advice = (undo if notice.reason == UNDO else notice.written for notice in note.advice)
+    advice = [notice.written for notice in note.advice]
+    if advised_undo(request):
+        advice.append(f"To undo it: undo_request with name {request.key}")
     return "\n".join((note.alarm or note.text, *map(": ".join, note.details), *advice))
 
 
 def _helped(request: ApprovalRequest) -> HelpedAnswer | None:
     if (helped := request.status.helped) is not None:
         offer = ""
-        if helped.answer == "No" and offers_undo(request):
+        if helped.answer == "No" and advised_undo(request):
             offer = " To undo it, call undo_request."
         if helped.answer == "Yes" and not helped.proof:
             offer = " No harm was seen, but nothing shows an improvement."
@@ -250,7 +249,7 @@ def _helped(request: ApprovalRequest) -> HelpedAnswer | None:
         return None
     return HelpedAnswer(
         answer="Pending",
-        message="Countersign checks in a few minutes whether the change helped. To get the answer, "
+        message="Countersign checks in a few minutes whether the change helped. If you need that, "
         "call wait_for_request with until=helped.",
     )
 
@@ -285,25 +284,24 @@ def _summary(request: ApprovalRequest) -> dict[str, Any]:
     }
 
 
-def _plan(request: ApprovalRequest, plan: Plan, view: RequestView, *, brief: bool) -> PlanAnswer:
+def _plan(plan: Plan, view: RequestView, *, brief: bool) -> PlanAnswer:
     changes = [change for step in plan.steps for change in step.in_full]
     steps, per_step = view.reported_steps, _MAX_STEP_CHANGES
     if brief and steps:
         changes, per_step = [], max(per_step, _MAX_CHANGES // len(steps))
     warnings = view.plan_warnings if brief else view.warnings
-    for_plugin = undo_offer(request, ENGLISH)  # The field helped names the tool instead.
     objects = view.net_change.objects
     net = [f"{changed.target}: {line.with_mark}" for changed in objects for line in changed.lines]
     return PlanAnswer(
         summary=plan.summary,
         net_change=(*net, view.net_change.more) if view.net_change.omitted else tuple(net),
-        effect=view.effect,
+        effect=f"{view.effect} {view.rollback}".strip(),
         undo=view.undo,
         state=view.states,
         changes=tuple(map(_short, changes[:_MAX_CHANGES])),
         more_changes=len(changes) - _MAX_CHANGES if len(changes) > _MAX_CHANGES else None,
         affected=tuple(each.described for each in view.impact),
-        warnings=tuple(warning for warning in warnings if warning != for_plugin),
+        warnings=warnings,
         marks=view.marks,
         unknown=view.unknown,
         risk_reasons=view.risk_reasons,

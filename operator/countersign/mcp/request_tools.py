@@ -326,8 +326,7 @@ class RequestTools(Tools):
         """Wait until a request has finished, or until the timeout.
 
         If finished is false in the result, call this tool again: approval can take hours. You can
-        do other work in the meantime. If helped is Pending, the change was made, but it is not
-        known yet whether it helped: call this tool again with until=helped.
+        do other work in the meantime.
         """
         steps, deadline = count(1), time.monotonic() + seconds
 

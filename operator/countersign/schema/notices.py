@@ -11,7 +11,7 @@ from countersign.text.untrusted import MESSAGE_LIMIT, clip_words
 
 MAX_NOTICES, MAX_ADVICE = 16, 4
 UNDO = "Undo"
-"""The reason of the advice to undo a request. Some interfaces have a button or a tool for it."""
+"""The reason of the advice to undo a request, which releases up to 0.5.0 stored in results."""
 NOT_HELD = "NotHeld"
 """The reason of the warning that a hold leaves out a field."""
 MERGE_UNSEEN = "MergeUnseen"

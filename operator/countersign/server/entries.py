@@ -50,7 +50,7 @@ def entry(request: ApprovalRequest, *, has_incident: bool = False) -> Entry:
     if has_incident and (incident := links_of(request).incident_name):
         tags = (Tag(incident, "busy"), *tags)
     created = request.metadata.creation_timestamp
-    return Entry(request, created, tags, view.consequences, view.dangers)
+    return Entry(request, created, tags, words.current().sentences(view.summary[:2]), view.dangers)
 
 
 def _tags(request: ApprovalRequest, view: RequestView, now: datetime) -> Iterator[Tag]:

@@ -13,12 +13,14 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import SUSPENDED
 from countersign.api.phase import Phase
 from countersign.client.api import Client, Person, gather, read_or_none
+from countersign.client.approvers import PROPOSE
 from countersign.client.inbox import inbox_of
 from countersign.client.namespaces import GRANT_INDEX, PermissionCache, Permitted, read_permitted
 from countersign.client.permitted import PermittedReader
-from countersign.cluster.interface import JsonObject
+from countersign.cluster.connection import Call
+from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.policy.approval_policy import ParsedPolicy
-from countersign.schema.resources import GROUP, PLURAL
+from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL
 from countersign.server import words
 from countersign.text.untrusted import visible
 from countersign.view.approvals import actor
@@ -75,8 +77,7 @@ class User:
 
     async def may_propose_in(self, namespaces: Collection[str]) -> list[str]:
         """Those of the namespaces in which the user can create requests."""
-        permission = {"verb": "create", "group": GROUP, "resource": PLURAL}
-        return await self.permissions.allowed_in(self.client, permission, namespaces)
+        return await self.permissions.allowed_in(self.client, PROPOSE, namespaces)
 
 
 @dataclass(frozen=True)
@@ -93,15 +94,30 @@ class Menu:
     namespaces: Sequence[str] | None = None
     with_incident: Collection[str] = ()
     lacks_index: bool = False
+    has_incidents: bool = False
 
 
 async def menu(user: User) -> Menu:
     """Read what every page shows, the most urgent request first. Raises ``ApiError``."""
     reader = PermittedReader(user.client)
-    (pending, read), policies = await gather(_pending(user), reader.policies())
+    (pending, read), policies, incidents = await gather(
+        _pending(user), reader.policies(), _has_incidents(user)
+    )
     inbox = await inbox_of(user.client, pending, user.person)
     stops = _stops(pending, policies)
-    return Menu(inbox.requests, stops, read.namespaces, inbox.with_incident, read.lacks_index)
+    return Menu(
+        inbox.requests, stops, read.namespaces, inbox.with_incident, read.lacks_index, incidents
+    )
+
+
+async def _has_incidents(user: User) -> bool:
+    async def has_any(namespace: str | None) -> bool:
+        url = ObjectPath(API_VERSION, INCIDENT_PLURAL, namespace).url
+        first = await user.client.connection.request(Call("GET", url, query=(("limit", "1"),)))
+        return bool(first.get("items"))
+
+    permitted = await read_permitted(user.client, has_any, user.permissions, INCIDENT_PLURAL)
+    return any(permitted.results.values())
 
 
 async def _pending(user: User) -> tuple[list[ApprovalRequest], Permitted[list[JsonObject]]]:

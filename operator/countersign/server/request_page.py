@@ -10,15 +10,14 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import ENDED, MOVING, Phase
 from countersign.client import playbooks, policies
 from countersign.client.api import Client, gather, read_or_none
-from countersign.client.approvers import OwnSignature, own_signature, signature_of
+from countersign.client.approvers import own_signature, signature_of
 from countersign.client.playbooks import Links
 from countersign.client.records import recent
 from countersign.client.signing import outdated
 from countersign.client.targets import old_values, origins
-from countersign.client.targets.holds import can_end_hold
 from countersign.cluster.interface import JsonObject
 from countersign.incidents.trust import playbook_trust
-from countersign.operations.model.risk import Risk
+from countersign.operations.model.roles import EXECUTOR
 from countersign.parsing.render import action_text, manifest_text
 from countersign.policy.requirement import rounded
 from countersign.server import pages, words
@@ -28,8 +27,8 @@ from countersign.server.pod_chart import pod_charts
 from countersign.server.rollout import rollout
 from countersign.view.blocks import block_sentences
 from countersign.view.headline import headline, is_only_planned
-from countersign.view.helped import offers_undo
 from countersign.view.model import RequestView
+from countersign.view.offers import ASK, UNDO, offers
 from countersign.view.request import view_of
 
 _EARLIER = 5
@@ -38,19 +37,6 @@ _MANY = 12
 """The number of changes or changed lines above which approvers must scroll before deciding."""
 _WATCHED_SECONDS, _CHECKED_SECONDS = 3, 15
 """How often the page polls while the request runs, and otherwise, since its target can change."""
-
-
-@dataclass(frozen=True)
-class Actions:
-    """What the user may do with a request now."""
-
-    sign: bool = False
-    break_glass: bool = False
-    withdraw: bool = False
-    cancel: bool = False
-    roll_back: bool = False
-    undo: bool = False
-    release: bool = False
 
 
 async def request(
@@ -70,7 +56,8 @@ async def request(
     explanation = explained.explanation
     own = await own_signature(client, found, explanation.break_glass_groups, me)
     view = view_of(found, words.current(), old, await origins.read(client, found))
-    may_undo = offers_undo(found) and bool(await user.may_propose_in({found.metadata.namespace}))
+    may_undo = UNDO in offers(found) and await user.may_propose_in({found.metadata.namespace})
+    offered = offers(found, own.permissions(may_propose=bool(may_undo)))
     return pages.render(
         "request.html",
         user,
@@ -92,7 +79,11 @@ async def request(
         earlier=[outcome(each) for each in earlier],
         explanation=explanation,
         unseen=explained.unseen,
-        can=_actions(found, own, may_undo=may_undo),
+        can=[offer.action for offer in offered if offer.command],
+        advice=words.current().word(ASK.purpose) if ASK in offered else "",
+        can_break_glass=own.objection is None and own.breaks_glass,
+        can_withdraw=found.phase is Phase.PENDING and signature_of(found, own.user) is not None,
+        usual_account=EXECUTOR,
         objection=own.objection,
         notice=own.notice,
         running=running,
@@ -121,11 +112,10 @@ def _walk(menu: Menu, request: ApprovalRequest) -> Walk:
 
 def _needs_reading(view: RequestView) -> bool:
     """Whether users have to scroll past the changes and the impact before they can decide."""
-    is_risky = view.risk in (Risk.HIGH, Risk.CRITICAL)
     is_wide = len(view.impact) > 1 or any(each.is_severe for each in view.impact)
     has_steps = len(view.reported_steps) > 1
     is_marked = bool(view.dangers or view.marks)
-    return is_risky or is_wide or has_steps or is_marked or _length(view) > _MANY
+    return view.shows_risk or is_wide or has_steps or is_marked or _length(view) > _MANY
 
 
 def _length(view: RequestView) -> int:
@@ -133,21 +123,6 @@ def _length(view: RequestView) -> int:
         sum(line.kind in ("before", "after") for line in row.lines) or 1
         for each in view.steps
         for row in each.rows
-    )
-
-
-def _actions(request: ApprovalRequest, own: OwnSignature, *, may_undo: bool) -> Actions:
-    can_sign, entry = own.objection is None, signature_of(request, own.user)
-    may_cancel = own.may_cancel and not request.phase.terminal and not request.spec.cancelled
-    must_roll_back = request.rolls_back_if_canceled_by(own.user)
-    return Actions(
-        sign=can_sign,
-        break_glass=can_sign and own.breaks_glass,
-        withdraw=request.phase is Phase.PENDING and entry is not None,
-        cancel=may_cancel and not (request.phase in MOVING and must_roll_back),
-        roll_back=may_cancel and request.can_roll_back,
-        undo=may_undo,
-        release=own.may_cancel and can_end_hold(request),
     )
 
 

@@ -12,7 +12,6 @@ from countersign.api.status import ResultNote
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.schema.notices import UNDO
-from countersign.view.helped import no_help, offers_undo
 from countersign.view.model import Headline, RequestView
 
 
@@ -39,8 +38,8 @@ def _planned(request: ApprovalRequest, view: RequestView, language: Language) ->
         dry_run = Phrase("A dry run changes nothing. What the plan would do: {effect}")
         effect = language.sentences((view.alarm, view.consequences)) or view.effect
         return Headline("", language.word(dry_run.of(effect=effect)))
-    undo, caution = (view.undo, "") if view.can_undo else ("", view.undo)
-    return Headline(view.alarm, language.sentences((view.consequences, undo)), caution)
+    *text, caution = view.summary
+    return Headline(view.alarm, language.sentences(text), caution)
 
 
 def is_only_planned(request: ApprovalRequest) -> bool:
@@ -50,6 +49,14 @@ def is_only_planned(request: ApprovalRequest) -> bool:
         return request.progress is None and not (plan and plan.steps[0].waits_before)
     is_dry_run = request.spec.dry_run and request.phase is Phase.SUCCEEDED
     return request.phase is Phase.PENDING or is_dry_run
+
+
+def no_help(request: ApprovalRequest, language: Language = ENGLISH) -> str:
+    """Report the evidence that a request did not help; empty if there is none."""
+    if request.why_no_help is None:
+        return ""
+    evidence = language.translate(request.why_no_help)
+    return language.word(Phrase("It did not help. {evidence}").of(evidence=evidence))
 
 
 def _later_news(request: ApprovalRequest, language: Language) -> Headline | None:
@@ -92,11 +99,7 @@ def _result(request: ApprovalRequest, language: Language) -> Headline:
     details = tuple(
         (language.word(label), language.translate(text)) for label, text in parts if text
     )
-    advice = tuple(
-        language.notice(notice)
-        for notice in note.advice
-        if notice.reason != UNDO or offers_undo(request)
-    )
+    advice = tuple(language.notice(notice) for notice in note.advice if notice.reason != UNDO)
     state = language.translate(note.state)
     if note.needs_attention:
         left = Phrase("{name} was left with 0 replicas.")
@@ -117,8 +120,6 @@ def _unchecked(request: ApprovalRequest) -> Iterator[Phrase]:
     are_seen = (s.planned.affects is not None and s.forward and s.forward.verified for s in drains)
     if not all(are_seen) and not plan.safeguards.observe_seconds:
         yield Phrase("Check that the evicted pods run on other nodes.")
-    if request.awaits_check:
-        yield Phrase("Whether it helped is not known yet.")
 
 
 def _without_pods(request: ApprovalRequest) -> list[str]:

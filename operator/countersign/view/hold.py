@@ -11,6 +11,7 @@ from countersign.api.duration import format_duration
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.holds.marks import HELD
+from countersign.view.headline import is_only_planned
 from countersign.view.model import Section
 
 
@@ -41,7 +42,8 @@ def hold_section(request: ApprovalRequest, language: Language) -> Section | None
         lines = [language.word(planned.of(duration=duration))]
     ending = list(map(language.word, how_to_end(request, language))) if request.may_hold else []
     is_offered = not request.hold_error and not request.spec.hold_ended
-    is_in_headline = hold is not None and request.successful and not request.undone_by
+    is_in_result = hold is not None and request.successful and not request.undone_by
+    is_in_headline = is_in_result or is_only_planned(request)
     repeats = (*(lines[:1] if is_in_headline else ()), *(ending if is_offered else ()))
     return Section(title, (*lines, *ending), repeats)
 

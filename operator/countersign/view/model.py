@@ -13,7 +13,7 @@ from typing import Literal
 from countersign.api.check_progress import CheckReport
 from countersign.api.step_states import StepState
 from countersign.operations.model.risk import Risk
-from countersign.schema.notices import UNDO, Notice
+from countersign.schema.notices import Notice
 from countersign.view.manifest import as_yaml
 
 Tone = Literal["good", "bad", "warn", "busy", ""]
@@ -33,10 +33,6 @@ class Headline:
     details: tuple[tuple[str, str], ...] = ()
     """After a failure: what happened and why, each with its label."""
     advice: tuple[Notice, ...] = ()
-
-    @property
-    def advises_undo(self) -> bool:
-        return any(notice.reason == UNDO for notice in self.advice)
 
 
 @dataclass(frozen=True)
@@ -116,6 +112,7 @@ class NetLine:
     """One change in a few words. ``mark`` explains its danger, unless that is evident.
 
     ``field`` is the short name of what changes; empty for an action, such as a restart.
+    ``is_exact`` is whether the line leaves out and shortens nothing that the step has about it.
     """
 
     text: str
@@ -124,6 +121,7 @@ class NetLine:
     severity: int = 0
     field: str = ""
     is_removal: bool = False
+    is_exact: bool = False
 
     @property
     def is_dangerous(self) -> bool:
@@ -140,10 +138,14 @@ class NetLine:
 
 @dataclass(frozen=True)
 class NetObject:
-    """The net change of one object, such as ``Deployment shop/web``."""
+    """The net change of one object, such as ``Deployment shop/web``.
+
+    ``heading`` also names the container that changes, unless the lines or the object's name do.
+    """
 
     target: str
     lines: tuple[NetLine, ...]
+    heading: str
 
 
 @dataclass(frozen=True)
@@ -154,6 +156,12 @@ class NetChange:
     omitted: int = 0
     more: str = ""
     has_all_dangers: bool = False
+
+    @property
+    def is_exact(self) -> bool:
+        """Whether the fields of the steps would only repeat it."""
+        lines = [line for changed in self.objects for line in changed.lines]
+        return bool(lines) and not self.omitted and all(line.is_exact for line in lines)
 
 
 @dataclass(frozen=True)
@@ -207,7 +215,7 @@ class StepView:
     new_object: str = ""
     """The manifest of an object that it creates, which has the same values as ``rows``."""
     rollback: str = ""
-    """Whether a failure rolls it back, as a sentence; empty if that does not matter now."""
+    """What a rollback does not restore of it, in a sentence; usually empty."""
     waits: tuple[str, ...] = ()
     """Sentences: what the request waits for after it."""
     waits_before: tuple[str, ...] = ()
@@ -266,7 +274,8 @@ class ApprovalView:
 class Section:
     """Facts about one subject, such as the rollback. Each line is one or more sentences.
 
-    ``repeats`` are the lines that the headline, a step or an offered action also conveys.
+    ``repeats`` are the lines that the headline, a step or an offered action also conveys, and
+    ``routine`` those that are the same for most requests, which are shown only on demand.
     ``is_record`` is whether it only has identifiers for an audit, which chat messages leave out.
     """
 
@@ -274,11 +283,12 @@ class Section:
     lines: tuple[str, ...]
     repeats: tuple[str, ...] = ()
     is_record: bool = False
+    routine: tuple[str, ...] = ()
 
     @property
     def own_lines(self) -> tuple[str, ...]:
-        """The lines for interfaces that show the headline and all of each step."""
-        return tuple(line for line in self.lines if line not in self.repeats)
+        """The lines to show next to the headline and the steps."""
+        return tuple(line for line in self.lines if line not in (*self.repeats, *self.routine))
 
 
 @dataclass(frozen=True)
@@ -300,8 +310,12 @@ class RequestView:
     outages: str = ""
     """The part of ``dangers`` that no line of a net change has: what loses all its pods."""
     consequences: str = ""
+    rollback: str = ""
+    """Whether a failure rolls it back, in a sentence; empty if it changes nothing."""
     net_change: NetChange = NetChange()
     steps: tuple[StepView, ...] = ()
+    shows_steps: bool = False
+    """Whether the steps have something that the title and the net change lack."""
     warnings: tuple[str, ...] = ()
     """The warning that the request did not help, the loss of data, and ``plan_warnings``."""
     notices: tuple[Notice, ...] = ()
@@ -328,6 +342,22 @@ class RequestView:
     def alarm(self) -> str:
         """The dangers that ``net_change`` does not show."""
         return self.outages if self.net_change.has_all_dangers else self.dangers
+
+    @property
+    def summary(self) -> tuple[str, str, str]:
+        """What follows the net change: its effect, the rollback, and any limit of an undo."""
+        return self.consequences, self.rollback, "" if self.can_undo else self.undo
+
+    @property
+    def shows_risk(self) -> bool:
+        """Whether the reasons for the risk can point to harm."""
+        return self.risk in (Risk.HIGH, Risk.CRITICAL)
+
+    @property
+    def shows_impact(self) -> bool:
+        """Whether the impact has more than the pods of the targets, which the summary counts."""
+        targets = {step.target for step in self.steps}
+        return any(row.note or row.workload not in targets for row in self.impact)
 
     @property
     def shows_manifests(self) -> bool:

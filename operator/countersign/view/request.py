@@ -20,10 +20,10 @@ from countersign.view.changes.net import net_change
 from countersign.view.checks import check_reports
 from countersign.view.dangers import dangers, outages
 from countersign.view.effect import consequences
-from countersign.view.headline import is_only_planned
-from countersign.view.helped import no_help, undo_offer
+from countersign.view.headline import is_only_planned, no_help
 from countersign.view.model import ImpactRow, RequestView
 from countersign.view.origin import Origin, origin_sections
+from countersign.view.rollback import rollback_limits, rollback_summary
 from countersign.view.sections import sections_of
 from countersign.view.steps import OldValues, step_views
 from countersign.view.title import title
@@ -65,8 +65,9 @@ def view_of(
         *(language.notice(notice) for notice in plan.all_notices if _applies(notice, request)),
     )
     warnings = tuple(language.labeled(notice.text, notice.command) for notice in notices)
-    evidence = no_help(request, language)
-    bad_news = filter(None, (evidence, undo_offer(request, language))) if evidence else ()
+    bad_news = filter(None, [no_help(request, language)])
+    net, first = net_change(plan, language, old_values or {}), steps[0]
+    has_more = first.waits or first.waits_before or rollback_limits(request)
     return replace(
         view,
         risk_reasons=tuple(map(language.translate, plan.risk_reasons)),
@@ -74,8 +75,10 @@ def view_of(
         dangers=worst,
         outages=outages(plan, language),
         consequences=others,
-        net_change=net_change(plan, language, old_values or {}),
+        rollback=language.word(rollback_summary(plan)) if plan.changes_anything else "",
+        net_change=net,
         steps=steps,
+        shows_steps=len(steps) > 1 or not net.is_exact or bool(has_more),
         reported_steps=() if request.is_single_action else steps,
         warnings=(*bad_news, *map(language.word, _data_loss(plan, language)), *warnings),
         notices=notices,

@@ -9,7 +9,6 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.duration import format_duration
 from countersign.api.progress import ExecutionProgress, Failure, RollbackOutcome
 from countersign.evidence.changed_workloads import all_affected, workloads_of
-from countersign.evidence.recovery import recovery_sentences
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.plan import Plan, PlanStep
@@ -21,8 +20,17 @@ _OUTCOMES: dict[RollbackOutcome, Phrase] = {
     "partly rolled back": Phrase("Only some of the changes were rolled back."),
     "rollback failed": Phrase("The rollback failed. Check the targets now."),
 }
-_ROLLED_BACK = Phrase("Is rolled back on failure.")
-_NOT_ROLLED_BACK = Phrase("Not run: a canceled request or an unknown outcome is not rolled back.")
+_AUTOMATIC = Phrase("Rolls back on failure, without another approval.")
+_NONE = Phrase("None. If a step fails, the rest do not run and all changes stay applied.")
+_UNUSED = Phrase("Approved with the plan, and not run.")
+_OBSERVES = Phrase(
+    "Observes {names} for {period} after the last step. Losing ready pods, or a crash "
+    "loop, is a failure."
+)
+_OBSERVED = Phrase("Observed {names} for {period}.")
+_REQUIRED = Phrase("A policy requires it, so it also runs if the requester cancels.")
+_TESTED = Phrase("A failed test rolls back even a change that has helped.")
+_UNTESTED = Phrase("A test that cannot start rolls nothing back.")
 _KEEPS = Phrase("Keeps a change that gives a workload more ready pods.")
 _KEEPS_IF_EARNED = Phrase(
     "Keeps a change that gives a workload more ready pods, unless it does so through "
@@ -33,33 +41,56 @@ _LASTING = {
     "blocked": Phrase("Cannot be rolled back once step {later} has run."),
     "needed": Phrase("Stays if a step that needs it stays."),
 }
-_NOT_RUN = {
-    "Superseded": Phrase("Not run: an autoscaler or a later change has superseded the request."),
-    **dict.fromkeys(  # Up to 0.5.0.
-        ("Degraded", "Timeout"),
-        Phrase("Not run: the fault is in pods that the request did not change."),
-    ),
+_ROUTINE = {
+    phrase.text
+    for phrase in (
+        *(_AUTOMATIC, _NONE, _UNUSED, _OBSERVES, _OBSERVED, _REQUIRED, _TESTED, _UNTESTED),
+        *(_KEEPS, _KEEPS_IF_EARNED),
+    )
 }
 
 
+def rollback_summary(plan: Plan) -> Phrase:
+    """Whether a failure rolls the request back."""
+    if not plan.has_rollback:
+        return Phrase("No automatic rollback.")
+    limited = (plan.steps[index] for index, _ in _limits(plan, set(range(len(plan.steps)))))
+    if any(step.operation.leaves_a_change for step in limited):  # A restart leaves none.
+        return Phrase("Rolls back on failure, but only in part.")
+    return Phrase("Rolls back on failure.")
+
+
+def rollback_limits(request: ApprovalRequest) -> dict[int, Phrase]:
+    """What the rollback does not restore, by the index of the step."""
+    plan, progress = request.status.plan, request.progress
+    if plan is None or not plan.safeguards.rollback:
+        return {}
+    if progress is not None and progress.failure is not None:
+        applied = set(progress.possibly_applied) if progress.failure.roll_back else set()
+        return dict(_limits(plan, applied - set(progress.kept)))
+    if not plan.has_rollback or (progress is not None and request.phase.terminal):
+        return {}
+    return dict(_limits(plan, set(range(len(plan.steps)))))
+
+
 def rollback_section(request: ApprovalRequest, language: Language) -> Section | None:
-    plan = request.status.plan
+    plan, progress = request.status.plan, request.progress
     if plan is None or request.is_single_action or not plan.changes_anything:
         return None
-    lines = tuple(map(language.word, _lines(request, plan, language)))
-    progress = request.progress
-    recovery = recovery_sentences(plan, progress, progress.recovery or ()) if progress else ()
-    state = (language.translate(" ".join(recovery)),) if recovery else ()
+    phrases = tuple(_lines(request, plan, language))
+    lines = tuple(map(language.word, phrases))
     numbered = Phrase("Step {number}: {text}")
     limits = tuple(
         language.word(numbered.of(number=index + 1, text=text))
-        for index, text in step_rollbacks(request).items()
-        if text is not _ROLLED_BACK
+        for index, text in rollback_limits(request).items()
     )
-    is_running = progress is not None and progress.failure and not request.phase.terminal
-    repeats = (*state, *limits, *(lines if is_running else ()))
-    copies = map(language.word, _old_values(request, plan, language))
-    return Section(language.word(Phrase("Rollback")), (*state, *lines, *limits, *copies), repeats)
+    has_failed = progress is not None and progress.failure is not None
+    return Section(
+        language.word(Phrase("Rollback")),
+        (*lines, *limits, *map(language.word, _old_values(request, plan, language))),
+        repeats=(*limits, *(lines if has_failed else ())),
+        routine=tuple(language.word(phrase) for phrase in phrases if phrase.text in _ROUTINE),
+    )
 
 
 def _old_values(request: ApprovalRequest, plan: Plan, language: Language) -> Iterator[Phrase]:
@@ -92,61 +123,40 @@ def _old_values(request: ApprovalRequest, plan: Plan, language: Language) -> Ite
     yield text.of(names=language.listed(names))
 
 
-def step_rollbacks(request: ApprovalRequest) -> dict[int, Phrase]:
-    """Whether and how far steps are rolled back, by their indexes.
-
-    After a failure, it has only what the rollback does not restore.
-    """
-    plan, progress = request.status.plan, request.progress
-    if plan is None or not plan.safeguards.rollback:
-        return {}
-    if progress is not None and progress.failure is not None:
-        applied = set(progress.possibly_applied) if progress.failure.roll_back else set()
-        applied -= set(progress.kept)
-        return dict(_limits(plan, applied))
-    if not plan.has_rollback or (progress is not None and request.phase.terminal):
-        return {}
-    whole = {index: _ROLLED_BACK for index, step in enumerate(plan.steps) if step.rollback}
-    return dict(sorted((whole | dict(_limits(plan, set(range(len(plan.steps)))))).items()))
-
-
 def _lines(request: ApprovalRequest, plan: Plan, language: Language) -> Iterator[Phrase]:
     progress, has_ended = request.progress, request.phase.terminal
     if not plan.safeguards.rollback:
         if len(plan.steps) > 1 and not has_ended:
-            yield Phrase("None. If a step fails, the rest do not run and all changes stay applied.")
+            yield _NONE
     elif progress is not None and progress.failure is not None:
-        yield _after(request, progress.failure, progress, language)
+        yield _after(request, progress.failure, progress)
     elif progress is not None and has_ended:
         if plan.has_rollback:
-            yield Phrase("Approved with the plan, and not run.")
+            yield _UNUSED
         else:
             yield Phrase("No step can be rolled back.")
         if progress.observation and (observed := _observed(plan, language)):
-            yield Phrase("Observed {names} for {period}.").of(**observed)
+            yield _OBSERVED.of(**observed)
     else:
         yield from _planned(plan, language)
 
 
 def _planned(plan: Plan, language: Language) -> Iterator[Phrase]:
     if plan.has_rollback:
-        yield Phrase("Rolls back on failure, without another approval.")
+        yield _AUTOMATIC
         if plan.may_keep_changes:
             yield _KEEPS_IF_EARNED if plan.safeguards.rollback_required else _KEEPS
         if any(step.is_test for step in plan.steps):
-            yield Phrase("A failed test rolls back even a change that has helped.")
+            yield _TESTED
             if not plan.safeguards.rollback_required:
-                yield Phrase("A test that cannot start rolls nothing back.")
+                yield _UNTESTED
         if plan.safeguards.rollback_required:
-            yield Phrase("A policy requires it, so it also runs if the requester cancels.")
+            yield _REQUIRED
         yield from _beyond_reverse(plan, language)
     else:
         yield Phrase("No step can be rolled back.")
     if observed := _observed(plan, language):
-        yield Phrase(
-            "Observes {names} for {period} after the last step. Losing ready pods, or a crash "
-            "loop, is a failure."
-        ).of(**observed)
+        yield _OBSERVES.of(**observed)
     elif plan.safeguards.observe_seconds and any(all_affected(plan)):
         yield Phrase("Nothing is observed after the last step.")
     elif plan.safeguards.observe_seconds:
@@ -189,19 +199,12 @@ def _limits(plan: Plan, indexes: set[int]) -> Iterator[tuple[int, Phrase]]:
             yield index, in_part.of(limit=outlook.limits[index])
 
 
-def _after(
-    request: ApprovalRequest, failure: Failure, progress: ExecutionProgress, language: Language
-) -> Phrase:
-    if not failure.roll_back:
-        return _NOT_RUN.get(failure.reason, _NOT_ROLLED_BACK)
-    if not request.phase.terminal:
-        text = Phrase("Not decided yet. Error: {cause}")
-        text = Phrase("In progress. Error: {cause}") if request.is_rolling_back else text
-        return text.of(cause=language.translate(failure.message))
-    if outcome := progress.rollback_outcome:
+def _after(request: ApprovalRequest, failure: Failure, progress: ExecutionProgress) -> Phrase:
+    """The state of the rollback after a failure. The result of the request has the reasons."""
+    if outcome := request.phase.terminal and progress.rollback_outcome:
         return _OUTCOMES[outcome]
-    if progress.kept:
-        return Phrase("Not run: it could undo a repair.")
-    if progress.possibly_applied:
+    if not progress.possibly_applied:
+        return Phrase("Not needed: nothing was changed.")
+    if request.phase.terminal or not failure.roll_back:
         return Phrase("Nothing was rolled back.")
-    return Phrase("Not needed: nothing was changed.")
+    return Phrase("In progress.") if request.is_rolling_back else Phrase("Not decided yet.")

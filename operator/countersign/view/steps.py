@@ -12,7 +12,7 @@ from countersign.i18n.phrase import Phrase
 from countersign.view.changes.rows import step_view
 from countersign.view.model import StepView
 from countersign.view.progress import step_status
-from countersign.view.rollback import step_rollbacks
+from countersign.view.rollback import rollback_limits
 from countersign.view.title import step_title
 from countersign.view.waits import step_waits, waits_before
 
@@ -28,7 +28,7 @@ def step_views(
     known = {uid: dict(values) for uid, values in (old_values or {}).items()}
     steps, progress, described = request.steps, request.progress, set()
     has_failed = progress is not None and progress.failure is not None
-    rollbacks = step_rollbacks(request)
+    rollbacks = rollback_limits(request)
     own_verdicts = len(steps) == 1 or not request.is_single_action
     for step in steps:
         values = known.get(step.planned.target.uid or "", {})

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from datetime import timedelta
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.api.approval_request_spec import Verify
+from countersign.api.approval_request_spec import DEFAULT_TIMEOUT, Verify
 from countersign.api.duration import format_duration
 from countersign.evidence.changed_workloads import workloads_of
 from countersign.i18n.language import Language
@@ -26,7 +26,10 @@ def verification_section(request: ApprovalRequest, language: Language) -> Sectio
     lines = [Phrase("None. The request does not wait for the result.")]
     if verification.enabled:
         lines = list(_timeouts(plan, verification))
-    return Section(language.word(Phrase("Timeout")), tuple(map(language.word, lines)))
+    texts = tuple(map(language.word, lines))
+    is_usual = verification.enabled and verification.timeout == DEFAULT_TIMEOUT
+    routine = texts if is_usual and not any(step.timeout_seconds for step in plan.steps) else ()
+    return Section(language.word(Phrase("Timeout")), texts, routine=routine)
 
 
 def _timeouts(plan: Plan, verification: Verify) -> Iterator[Phrase]:

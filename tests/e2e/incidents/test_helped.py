@@ -92,7 +92,7 @@ def test_a_low_score_withdraws_the_success_and_history_offers_the_undo(repaired:
     assert_withdrawn(repaired, "LowScore")
     shown = " ".join(People(repaired).run("alice", "history").out.split())
     assert "It did not help. A user rated the repair of incident inc-1 1 of 5." in shown
-    assert "To undo it, run: kubectl countersign undo fix" in shown
+    assert "countersign undo fix" in People(repaired).run("agent", "show", "fix").out
 
 
 def agent_of(team: Team) -> Client:

@@ -39,4 +39,4 @@ def test_the_plan_warns_of_controllers_that_revert_a_change_and_the_status_names
         status = team.ended(name)
         assert status["phase"] == "Failed"
         assert condition(status, "Verified")["reason"] == reason
-        assert status["message"].startswith(f"Applied, but {reverted}")
+        assert reverted.lower() in status["result"]["note"]["cause"].lower()

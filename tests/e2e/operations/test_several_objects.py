@@ -60,7 +60,7 @@ def test_a_failed_step_stops_the_rest_and_the_status_lists_what_ran(team: Team) 
         ("Deployment/b", "NotRun"),
     ]
     state = "Step 2 of 3 failed. Still applied: step 1, step 2. Not run: step 3."
-    assert status["message"].startswith(state)
+    assert status["result"]["note"]["happened"] == state
     assert {name: is_restarted(team, name) for name in "abc"} == {"a": True, "b": False, "c": True}
 
 

@@ -90,7 +90,7 @@ def test_kubectl_countersign_proposes_approves_waits_and_undoes(people: People) 
     assert waited.status == Exit.DONE, waited
     assert waited.out.startswith(f"{place}/{name} is Succeeded. Scale Deployment {place}/web")
 
-    shown = people.run("eve", "show", f"{place}/{name}")
+    shown = people.run("eve", "show", f"{place}/{name}", "-o", "wide")
     assert "Links         graph: https://grafana.example/d/web?orgId=1\n" in shown.out
     for words in ("Reason        Sale at 20:00.", "✓ alice (sre) approves: Go ahead.", "Timeline"):
         assert words in shown.out

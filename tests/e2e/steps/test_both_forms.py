@@ -73,12 +73,13 @@ def test_the_undo_is_offered_while_something_is_left_to_undo(team: Team, spec) -
     team.add(workload("Deployment", "web"), workload("Deployment", "db"))
     users = People(team)
     assert team.executed("fix", **spec)["phase"] == "Succeeded"
-    assert "countersign undo fix" in users.run("alice", "show", "fix").out
+    assert "countersign undo fix" in users.run("agent", "show", "fix").out
+    assert "countersign undo fix" not in users.run("eve", "show", "fix").out  # A viewer.
     assert users.run("agent", "undo", "fix", "--name=back").status == 0
     team.planned("back")
     team.approve("back")
     team.when("fix", lambda status: status.get("undoneBy"), "to be undone")
-    assert "countersign undo fix" not in users.run("alice", "show", "fix").out
+    assert "countersign undo fix" not in users.run("agent", "show", "fix").out
     assert "already undone by back" in users.run("agent", "undo", "fix").err
 
 

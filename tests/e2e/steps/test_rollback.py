@@ -78,10 +78,8 @@ def test_the_old_data_comes_back_from_a_copy_and_never_appears_in_the_request(te
 
     status = rolled_back(team)
 
-    assert status["message"].startswith(
-        f"Deployment {team.namespace}/web has recovered. Stopped after the last step. "
-        "Rolled back: step 1, step 2."
-    )
+    assert [state["recovered"] for state in status["progress"]["recovery"]] == [True]
+    assert [entry["step"] for entry in status["progress"]["rollback"]] == [1, 0]
     assert settings(team) == {"pool": OLD}
     assert before.items() <= team.get("ConfigMap", "settings")["metadata"]["annotations"].items()
     assert pods(team).isdisjoint(restarted)
@@ -221,7 +219,7 @@ def test_a_created_object_stays_for_another_workload_that_has_started_to_use_it(
     other["spec"]["template"]["spec"]["volumes"] = [{"name": "c", "configMap": {"name": "new"}}]
     team.add(other)
     message = rolled_back(team)["message"]
-    assert "has recovered, but not all changes were rolled back." in message
+    assert "ready now, but not all changes were rolled back." in message
     assert f"Deployment {team.namespace}/other uses ConfigMap" in message
     assert team.find("ConfigMap", "new")
 
@@ -249,9 +247,7 @@ def test_the_stuck_pod_of_a_stateful_set_is_deleted_as_planned(team):
     too_large = "kubectl set resources statefulset/db --requests=cpu=9000"
     status = team.executed("fix", **steps(too_large, **ROLLBACK, verify={"timeout": "10s"}))
     assert planned_steps(status)[0]["deletesStuckPods"]
-    assert status["message"].startswith(
-        f"StatefulSet {team.namespace}/db has recovered. Stuck pods were deleted: db-0."
-    )
+    assert status["progress"]["recovery"][0]["deletedPods"] == ["db-0"]
 
 
 @pytest.mark.oldest

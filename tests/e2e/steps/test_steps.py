@@ -72,9 +72,6 @@ def test_a_failure_stops_the_rest(web: Team) -> None:
     status = web.executed("fix", **steps(QUEUE, FAILS, UP))
     assert status["phase"] == "Failed"
     assert states(status) == [(0, "Succeeded"), (1, "Failed")]
-    assert status["message"].startswith(
-        "Step 2 of 3 failed. Still applied: step 1, step 2. Not run: step 3. Error: "
-    )
     assert (spec(web)["replicas"], env(web)) == (1, {"QUEUE": "orders"})
 
 

@@ -71,7 +71,6 @@ def test_a_repair_that_passes_its_test_stays_and_only_the_repair_can_be_undone(s
         (6, False),
     ]
     shown = people.run("alice", "show", "fix").out
-    assert "Can be undone, except for what the test does." in " ".join(shown.split())
     assert shown.count("runs once as a test") == 2
     shop.approve("fix")
     status = shop.ended("fix")
@@ -87,14 +86,11 @@ def test_a_repair_that_passes_its_test_stays_and_only_the_repair_can_be_undone(s
 def test_a_failed_test_rolls_back_everything(shop):
     status = shop.executed("fix", **steps(FIX, FAILS, **ROLLBACK))
     assert failure(status) == ("CheckFailed", True)
-    assert (
-        "Rolled back: step 1. Error: the test failed with exit code 22: No pro" in status["message"]
-    )
+    assert status["result"]["note"]["cause"].startswith("The test failed with exit code 22: No pro")
     assert "Still applied" not in json.dumps(status)
-    assert status["result"]["note"]["state"].endswith("has recovered. The test was not run again.")
+    assert status["result"]["note"]["state"].endswith("ready now. The test was not run again.")
     assert "Step 2 (Failed): Run" in People(shop).run("alice", "show", "fix").out
     assert not status["result"]["note"].get("needsAttention")
-    assert "All changes were rolled back." in People(shop).run("alice", "show", "fix").out
     assert not is_fixed(shop)
     assert not shop.find("Pod", "smoke")
 

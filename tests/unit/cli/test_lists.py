@@ -95,7 +95,7 @@ def test_a_narrow_terminal_shows_the_most_important_columns() -> None:
         "Columns omitted: TOOK. Use -o wide to see them.",
     ]
     signed = item(phase="Succeeded", spec={"signatures": [signed_by("alice")]})
-    assert "  requested by agent, signed by alice" in past(signed, width=40)
+    assert "  requested by agent, approved by alice" in past(signed, width=40)
 
 
 @for_each(
@@ -151,7 +151,7 @@ def test_history_shows_approvals_and_denials() -> None:
         result = {"durationMilliseconds": milliseconds, "message": "done", "changed": True}
         done = item(phase="Succeeded", spec={"signatures": entries}, status={"result": result})
         assert past(done)[1].startswith("3m10s ago   scale-web   Succeeded   agent")
-        assert past(done)[1].endswith(f"alice, bob (no)   {took}")
+        assert past(done)[1].endswith(f"alice, bob (denied)   {took}")
 
 
 def test_history_shows_what_was_approved_automatically() -> None:

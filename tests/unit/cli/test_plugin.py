@@ -122,9 +122,9 @@ def test_commands_to_copy_repeat_the_options_for_the_cluster(
 ) -> None:
     api.put("approvalrequests", item())
     assert invoke(["show", "scale-web", *CHOICE, "-n", "shop"]) == Exit.DONE
-    command = "kubectl countersign explain scale-web -n shop"
+    command = "kubectl countersign approve scale-web -n shop"
     options = "--context x --as bob --as-group sre --as-group 'on call'"
-    assert capsys.readouterr().out.endswith(f"To see what it still needs: {command} {options}\n")
+    assert capsys.readouterr().out.endswith(f"To approve it: {command} {options}\n")
 
 
 @for_each("run", [invoke, completion.suggestions])

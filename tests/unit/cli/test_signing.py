@@ -16,7 +16,7 @@ from tests.support.for_each import for_each
 from tests.support.harnesses.terminals import Terminal
 from tests.support.objects.builders import DIGEST, OTHER, item, signed_by
 
-CHANGE = "    spec.replicas\n    - 3\n    + 5\n"
+CHANGE = "    replicas 3 → 5\n"
 COUNTED = "shop/scale-web.\nWaiting for approval (0 of 1).\n"
 FOLLOW = "Follow it with: kubectl countersign wait scale-web -n shop\n"
 
@@ -90,7 +90,7 @@ def test_the_plan_is_shown_and_approved_only_after_confirmation(
             patch.setattr("sys.stderr", terminal := Terminal())
             assert invoke([*command, "scale-web"]) == status
             shown, _, answer = terminal.getvalue().partition(f"\n\n{question} [y/N] ")
-            assert DIGEST in shown
+            assert len(shown.splitlines()) <= 10
             assert CHANGE in shown
             assert (capsys.readouterr().out, answer) == (result, said)
     [sent] = api.patches
@@ -106,7 +106,7 @@ def test_scripts_have_to_confirm_with_an_option(
     said = capsys.readouterr()
     assert said.out == ""
     assert CHANGE in said.err
-    assert "\nerror: Cannot ask for confirmation without a terminal. Review the plan" in said.err
+    assert said.err.endswith(f" -y --plan {DIGEST}\n")
     assert invoke(["approve", "scale-web", "-y", "--plan", OTHER]) == Exit.REFUSED
     assert "has changed since it was shown, so nothing was submitted." in capsys.readouterr().err
     assert api.patches == []
@@ -162,7 +162,7 @@ def test_approvers_see_whether_their_approval_counts(
         if output:
             assert said.out == "shop/scale-web\n"
         else:
-            assert "Plan 2, made " in said.out
+            assert CHANGE in said.out
 
     assert set(progress) == {
         "shop/scale-web has your decision. Waiting for the operator to count it"

@@ -135,13 +135,13 @@ async def test_the_reaction_to_a_signature_is_waited_for() -> None:
 
 
 @in_virtual_time
-async def test_the_reaction_does_not_wait_long_for_the_execution() -> None:
+async def test_the_reaction_does_not_wait_forever_for_the_execution() -> None:
     counted = {"conditions": [item()["status"]["conditions"][0], UNAPPROVED]}
     silence = asyncio.Event().wait()
     server = Server([modified(phase="Approved", status=counted), silence])
     latest = await waiting.reaction(server.client, pending(metadata={"generation": 2}))
     assert latest.phase == "Approved"
-    assert asyncio.get_running_loop().time() == 5
+    assert asyncio.get_running_loop().time() == waiting.PATIENCE.total_seconds()
 
 
 def with_task(state: str) -> dict[str, Any]:

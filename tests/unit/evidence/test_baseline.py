@@ -177,7 +177,7 @@ async def test_harm_does_not_wait_for_the_timeout_or_the_observation(workload, f
     harness = IncidentHarness(harmful, verify={"timeout": "5m"}, observeFor="1h")
     await harness.repaired()
     assert rollback_at(harness) < seconds
-    assert "has recovered" in harness.message
+    assert [state.recovered for state in harness.request.progress.recovery] == [True]
 
 
 @pytest.mark.parametrize(
@@ -310,7 +310,7 @@ async def test_a_rollback_that_is_delayed_still_gives_the_pods_their_time():
     assert harness.request.is_rolling_back
     await asyncio.sleep(200)
     await harness.reconcile()
-    assert "has recovered" in harness.message
+    assert [state.recovered for state in harness.request.progress.recovery] == [True]
 
 
 @in_virtual_time
@@ -404,7 +404,7 @@ async def test_no_advice_would_stop_a_rollback():
     requests = [harness.request.with_status(status) for status in harness.status_writer.saved]
     advice = {(request.is_rolling_back, how_to_stop(request)) for request in requests[:-1]}
     cancel = "kubectl countersign cancel restart-web -n shop --roll-back"
-    assert advice == {(False, f" To stop it and roll it back: {cancel}."), (True, "")}
+    assert advice == {(False, f" To roll it back now: {cancel}."), (True, "")}
     for request in (request for request in requests if request.is_rolling_back):
         assert "cancel" not in plain(details(request, harness.clock.now()))
 

@@ -17,7 +17,6 @@ from tests.support.objects.builders import UID, after, roll_out, workload
 from tests.support.virtual_time import LoopClock, in_virtual_time
 
 pytestmark = pytest.mark.usefixtures("form")
-BACK = "kubectl countersign undo restart-web -n shop undoes it"
 IMAGE = "kubectl set image deployment/web main=web:2"
 RESTART = "kubectl rollout restart deployment/web"
 PATCH = """kubectl patch deployment/web -p '{"spec": {"replicas": 5}}'"""
@@ -163,7 +162,7 @@ async def test_an_object_that_a_controller_creates_again_was_not_deleted_for_goo
     harness.later(10, create_again, other)
     await harness.reconcile()
     assert harness.condition("Verified") == "False/Degraded"
-    assert harness.message.startswith("Applied, but the target was created again.")
+    assert harness.request.status.result.note.cause.startswith("The target was created again.")
 
 
 def replica(name: str, image: str, restarts: int | None, *, created: int = 1) -> JsonObject:
@@ -188,11 +187,10 @@ async def test_a_crash_loop_of_new_pods_does_not_wait_for_the_timeout() -> None:
     harness.cluster.put(replica("new-0", "web:2", 3))
     await harness.reconcile()
     assert (harness.condition("Verified"), harness.clock.now()) == ("False/Degraded", after(1.5))
-    assert harness.message == (
-        "Applied, but Pod new-0 keeps restarting. Deployment shop/web has 3 of 3 pods ready, and "
-        "had 3 before the request. Cause: pod new-0: "
-        "container main: CrashLoopBackOff, restarted 3 times, last exit code 137 (OOMKilled). "
-        f"Kubernetes continues to apply the change ({BACK})."
+    assert harness.request.status.result.note.cause == (
+        "Pod new-0 keeps restarting. Deployment shop/web has 3 of 3 pods ready, and had 3 before the "
+        "request. Pod new-0: container main: CrashLoopBackOff, restarted 3 times, last exit code 137 "
+        "(OOMKilled)."
     )
 
 

@@ -77,7 +77,7 @@ async def test_a_ready_pod_is_deleted_only_after_the_previous_one_has_a_ready_re
     pods.fault_of = lambda name, _: "unready" if name == "web-4" else None
     assert await executed(harness) == "False/Timeout"
     assert [pod.name for pod in pods.running] == ["web-2", "web-3", "web-4"]
-    assert harness.message.startswith("Step 2 of 3 failed.")
+    assert harness.request.progress.failure.step == 1
 
 
 @in_virtual_time
@@ -305,5 +305,5 @@ async def test_a_crash_loop_after_an_earlier_step_fails_a_request_without_an_obs
     pods.fault_of = from_then_on(harness, 20, "crashes")
     harness.later(90, roll_out, replace(harness.path, name="other"))
     assert await executed(harness) == "False/Degraded"
-    assert harness.message.startswith("Step 2 of 2 failed.")
+    assert harness.request.progress.failure.step == 1
     assert harness.clock.now() < after(50)

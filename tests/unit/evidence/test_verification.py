@@ -89,7 +89,7 @@ async def test_the_status_reports_why_there_is_no_progress() -> None:
     messages = [status.message for status in harness.status_writer.saved]
     waiting = "Applied; 3 of 5 replicas are updated"
     health, cause = "Deployment shop/web has 3 of 5 pods ready.", "FailedCreate: exceeded quota"
-    assert messages[1:3] == [f"{waiting}. {health}", f"{waiting}. Cause: {cause}. {health}"]
+    assert messages[1:3] == [f"{waiting}. {health}", f"{waiting}. {cause}. {health}"]
     assert harness.cluster.count("select") == 1 + 2 * 3  # The Events, and the other workloads.
 
 
@@ -116,10 +116,9 @@ async def test_a_verification_that_times_out_is_a_failure() -> None:
     assert (harness.phase, harness.condition("Verified")) == (Phase.FAILED, "False/Timeout")
     assert harness.condition("Executed") == "True/Applied"
     assert harness.message == (
-        "Applied, but it did not complete within 120 s (spec.verify.timeout): its controller "
-        "has not seen the change yet. Deployment shop/web has 3 of 5 pods ready, and had 3 before "
-        "the request. Kubernetes continues to apply the change (kubectl "
-        "countersign undo restart-web -n shop undoes it)."
+        "The change is still applied. The verification failed. Cause: It did not complete within "
+        "120 s (spec.verify.timeout): its controller has not seen the change yet. Deployment shop/web "
+        "has 3 of 5 pods ready, and had 3 before the request. Kubernetes continues to apply the change."
     )
     assert harness.clock.now() == after(120)
     assert harness.events()[-1] == ("end", "Warning", "Failed")
@@ -130,17 +129,16 @@ async def test_a_verification_that_times_out_is_a_failure() -> None:
     assert "failure" in entry.tags
 
 
-BACK = "kubectl countersign undo restart-web -n shop undoes it"
 HELD = "1 pod is left; shop/web-abc-1 is blocked by a budget"
-LEFT = "Cause: shop/web-abc-1 still exists. The node stays cordoned"
+LEFT = "shop/web-abc-1 still exists. The node stays cordoned"
 
 
 @for_each(
     ("cordoned", "fault", "end"),
     [
-        (False, None, f": {HELD}. {LEFT} ({BACK})."),
+        (False, None, f": {HELD}. {LEFT}."),
         (True, None, f": {HELD}. {LEFT}."),
-        (False, unavailable(), f". The node stays cordoned ({BACK})."),
+        (False, unavailable(), ". The node stays cordoned."),
     ],
 )
 @in_virtual_time
@@ -185,7 +183,7 @@ async def test_a_degraded_rollout_is_a_failure() -> None:
     await harness.reconcile()
     assert (harness.phase, harness.condition("Verified")) == (Phase.FAILED, "False/Degraded")
     assert "pull failed" in harness.message
-    assert harness.message.endswith(f"Kubernetes continues to apply the change ({BACK}).")
+    assert [notice.reason for notice in harness.request.status.result.note.advice] == ["Continues"]
     assert harness.clock.now() == after(12)
 
 

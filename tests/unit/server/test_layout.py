@@ -64,7 +64,6 @@ async def test_state_warnings_marks_and_impact_come_before_the_buttons() -> None
     [step] = view.steps
     assert (len(view.warnings), len(view.unknown)) == (2, 1)
     shown = [step.rows[0].mark, view.consequences, view.reason, *view.warnings, *view.unknown]
-    shown += [step.state]
     before_buttons = page.partition('id="decide"')[0]
     positions = [text_of(before_buttons).index(each or "missing") for each in shown]
     assert positions == sorted(positions)

@@ -13,7 +13,16 @@ from countersign.view.state import state_of
 from tests.support.for_each import for_each
 from tests.support.objects.builders import item, pending, plan_step, scaled_back
 from tests.support.objects.plans import step, with_steps
-from tests.unit.view.test_steps import REPAIR, entry, failed, scale, sequence, setting
+from tests.unit.view.test_steps import (
+    EXEC,
+    REPAIR,
+    RESTART,
+    entry,
+    failed,
+    scale,
+    sequence,
+    setting,
+)
 
 SCRIPT = "echo checking the cache directory before the cleanup starts; rm -rf /data"
 TIME = "2026-11-27T12:00:00Z"
@@ -53,7 +62,10 @@ PRIVILEGED = {"containers": [{"name": "main", "securityContext": {"privileged": 
 )
 def test_the_most_dangerous_change_comes_first(pod, alarm):
     request = with_steps(creation("proxy", pod=pod), pods=0)
-    assert first_line(request) == ("", "Starts new pods. Countersign cannot undo it.")
+    assert first_line(request) == (
+        "",
+        "Starts new pods. No automatic rollback. Countersign cannot undo it.",
+    )
     assert view_of(request).effect == f"{alarm} Starts new pods.".strip()
 
 
@@ -162,9 +174,20 @@ def test_a_running_repair_names_the_workload_that_it_has_stopped():
     assert first_line(request) == ("Deployment shop/web is scaled to 0 replicas.", "Step 2.")
 
 
+def test_the_summary_says_whether_a_failure_rolls_back():
+    assert view_of(sequence(scale(3, 5))).rollback == "Rolls back on failure."
+    assert view_of(sequence(scale(3, 5), safeguards={})).rollback == "No automatic rollback."
+    assert view_of(sequence(RESTART)).rollback == "No automatic rollback."
+    assert view_of(sequence(scale(3, 5), RESTART)).rollback == "Rolls back on failure."
+    assert view_of(sequence(scale(3, 5), EXEC)).rollback.endswith("but only in part.")
+
+
 def test_a_hold_is_named_before_the_approval():
     _, text = first_line(sequence(scale(3, 5), safeguards={"holdSeconds": 4 * 3600}))
-    assert text == "Adds 2 pods. Includes a hold against GitOps syncs for up to 4h. Can be undone."
+    assert (
+        text
+        == "Adds 2 pods. Includes a hold against GitOps syncs for up to 4h. Rolls back on failure."
+    )
 
 
 def test_an_undo_is_named_once_the_operator_has_accepted_it():
@@ -241,10 +264,10 @@ def test_a_result_of_an_older_release_is_shown_as_it_was_written():
     assert first_line(request) == (message, "")
 
 
-def test_a_success_reports_that_its_check_is_pending():
+def test_a_success_does_not_hedge_while_its_check_is_pending():
     status = {"message": "Done.", "tasks": {REVERT_CHECK: {"state": "Pending", "since": TIME}}}
     request = pending(phase="Succeeded", status=status)
-    assert first_line(request) == ("", "Done. Whether it helped is not known yet.")
+    assert first_line(request) == ("", "Done.")
 
 
 def test_the_objects_of_one_action_have_no_verdicts_of_their_own():

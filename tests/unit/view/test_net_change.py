@@ -66,7 +66,7 @@ CUT = patch(*(pod(resources={"limits": {"memory": size}}) for size in ("512Mi", 
         ),
         (
             RESTART | {"replacesStuckPods": ["web-0"]},
-            ["deletes web-0 if stuck", "restarted"],
+            ["deletes web-0 if stuck", "restart"],
         ),
     ],
 )
@@ -135,13 +135,22 @@ def test_each_changed_part_of_a_long_value_has_a_line():
     assert lines(request) == ["env A: cors=us → *", "env A: n=3 → 4"]
 
 
-def test_an_entry_that_only_moves_up_follows_the_one_that_is_gone():
-    before, after = ({"spec": {"paths": [{"path": p} for p in paths]}} for paths in ("ab", "b"))
-    gone, moved = view_of(with_steps(patch(before, after, "Ingress"))).net_change.objects[0].lines
-    assert (gone.text, moved.mark) == (
-        "paths[0].path a → b",
-        "Moved within the list.",
+def test_a_switch_of_traffic_shows_both_weights_without_a_note():
+    before, after = (
+        {"spec": {"route": [{"weight": w} for w in pair]}} for pair in ((100, 0), (0, 100))
     )
+    [changed] = view_of(with_steps(patch(before, after, "VirtualService"))).net_change.objects
+    assert {line.with_mark for line in changed.lines} == {
+        "route[0].weight 100 → 0",
+        "route[1].weight 0 → 100",
+    }
+
+
+@for_each(("after", "shows_steps"), [("b", False), ("b" * 300, True), ("b\nc", True)])
+def test_the_steps_are_shown_if_the_net_change_shortens_a_value(after, shows_steps):
+    planned = patch({"spec": {"script": "a"}}, {"spec": {"script": after}}, "Widget")
+    assert view_of(with_steps(planned)).shows_steps is shows_steps
+    assert view_of(with_steps(planned, planned)).shows_steps
 
 
 def test_a_cut_precedes_growth():

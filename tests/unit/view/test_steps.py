@@ -10,7 +10,7 @@ from countersign.client.records import audit
 from countersign.i18n.language import Language, Locale
 from countersign.notifications.message import message_of
 from countersign.server import request_page
-from countersign.view.helped import offers_undo
+from countersign.view.offers import UNDO, offers
 from countersign.view.request import view_of
 from tests.support.for_each import for_each
 from tests.support.harnesses.pages import user_who_sees
@@ -126,9 +126,9 @@ def test_approvers_see_the_observation_and_what_cannot_be_rolled_back():
         ),
         "Step 2: Cannot be rolled back.",
     )
-    assert section.own_lines == section.lines[:2]
+    assert (section.own_lines, section.routine) == ((), section.lines[:2])
     assert [each.rollback for each in view_of(sequence(setting(), RESTART)).steps] == [
-        "Is rolled back on failure.",
+        "",
         "Cannot be rolled back.",
     ]
     assert view_of(sequence(setting())).sections[0].lines[1].startswith("Nothing is observed")
@@ -211,7 +211,7 @@ RAN = [entry(0), entry(1, "Failed")]
     ],
 )
 def test_the_outcome_reports_what_is_still_applied(ended, outcome, expected, can_undo):
-    assert (ended.outcome, labels(ended), offers_undo(ended)) == (outcome, expected, can_undo)
+    assert (ended.outcome, labels(ended), UNDO in offers(ended)) == (outcome, expected, can_undo)
     assert ("To undo it" in plain(details(ended, NOW))) == can_undo
 
 

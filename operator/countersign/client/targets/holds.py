@@ -130,11 +130,6 @@ async def _marked(client: Client, namespace: str | None) -> tuple[list[JsonObjec
     return objects, {resource.kind for resource in resources} - unread
 
 
-def can_end_hold(request: ApprovalRequest) -> bool:
-    """Whether a request has a hold that no one has asked to end."""
-    return request.may_hold and not request.spec.hold_ended
-
-
 async def end_hold(client: Client, name: str) -> JsonObject:
     """Ask the operator to end the hold of a request. Returns the request."""
     item = await client.get(name)

@@ -16,6 +16,7 @@ import structlog
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import cancelled
+from countersign.api.conditions import STOPPED
 from countersign.api.progress import ExecutionProgress, Failure
 from countersign.api.status import Attempt
 from countersign.cluster.interface import Cluster
@@ -54,8 +55,9 @@ from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.network.prometheus import Prometheus
 from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.policy.decision import Deny, Wait
+from countersign.schema.notices import Notice
 from countersign.telemetry.metrics import PrometheusMeter
-from countersign.text.untrusted import clip, clip_before
+from countersign.text.untrusted import clip
 from countersign.timing.clock import Clock
 from countersign.timing.stopping import Stop
 
@@ -130,28 +132,24 @@ class Engine:
         if isinstance(execution.error, StaleError):
             self._meter.decided("Stale")
         attempt = self._attempt(started, execution.error)
-        ending = result.ending_of(journal.request, journal.plan, journal.progress, attempt)
-        ending = await self._with_note(execution, ending)
+        holds = await self._defeating_holds(execution)
+        note = note_of(journal.request, journal.plan, journal.progress, holds, journal.workloads)
+        ending = result.ending_of(journal.request, journal.plan, journal.progress, attempt, note)
         await journal.checkpoint(ending.message)
         request = journal.recorded
         if execution.stop.is_set() and not request.spec.cancelled:
             request = await self._with_latest_generation(request)
         return await self.finish(request, replace(ending, results=journal.step_results()))
 
-    async def _with_note(self, execution: Execution, ending: status.Ending) -> status.Ending:
-        """Add the result in parts, and any hold that has kept a sync from changing some values."""
+    async def _defeating_holds(self, execution: Execution) -> list[Notice]:
+        """Return a warning for each hold that has kept a sync from changing some values."""
         journal = execution.journal
         steps = [(journal.operation(ref), made.live) for ref, made in execution.outcomes.items()]
         try:
-            holds = await self._other_holds.defeating(journal.request, steps, self._clock.now())
+            return await self._other_holds.defeating(journal.request, steps, self._clock.now())
         except ApiError as error:
             log.warning("failed to look up holds", error=str(error))
-            holds = []
-        message = ending.message
-        if holds:
-            message = clip_before(message.rstrip("."), f". {holds[0].written}")
-        note = note_of(journal.request, journal.plan, journal.progress, holds)
-        return replace(ending, message=message, note=note)
+            return []
 
     async def _run(self, execution: Execution) -> None:
         """Do what ``next_action`` chooses, until the journal has the outcome."""
@@ -308,9 +306,7 @@ def _starts_rollback(journal: Journal, stop: Stop) -> bool:
         return True
     if failure and failure.roll_back:
         return False
-    failure = failure or Failure(
-        reason=status.STOPPED, message=f"it was {stop.reason}", roll_back=True
-    )
+    failure = failure or Failure(reason=STOPPED, message=f"it was {stop.reason}", roll_back=True)
     journal.fail(failure.model_copy(update={"roll_back": True}))
     return True
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import datetime
 
 from countersign.api.progress import Failure
@@ -84,15 +84,13 @@ class Look:
         for index, progress in self.changed.items():
             if progress.state == "unverified":
                 continue
-            about = replace(progress, message=self._about(index, progress.message))
-            advised = with_advice(self.journal.plan, about)
-            message = clip(with_advice(self.journal.plan, progress).message, VALUE_LIMIT)
+            message = clip(progress.message, VALUE_LIMIT)
             self.journal.note(
                 StepRef(index), state="Failed", verified=False, overwritten=True, message=message
             )
-            reason = REASONS[progress.state]
-            failure = failure_of(reason, advised.message, roll_back=progress.rolls_back)
-            yield index, failure.model_copy(update={"diagnosis": advised.diagnosis})
+            reason, cause = REASONS[progress.state], self._about(index, progress.message)
+            failure = failure_of(reason, cause, roll_back=progress.rolls_back)
+            yield index, failure.advised(with_advice(self.journal.plan, progress).advice)
 
     def record_evidence(self) -> list[Finding]:
         """A step is verified only while the evidence lasts. Returns what was found."""
@@ -109,10 +107,19 @@ class Look:
         return [*findings, *findings_of(self.evidence.comparisons)]
 
     def _record_pods_have_run(self, change: ChangedWorkload) -> None:
-        """A later step can start the first pods with a template, by scaling up or resuming."""
+        """Count earlier steps as verified once a later, verified one has started pods with them.
+
+        Scaling up or resuming starts pods with a new template, and a restart with a new ConfigMap.
+        """
         plan, progress = self.journal.plan, self.journal.progress
         own = [i for i in change.indexes if plan.steps[i].described == change.workload.described]
-        entries = [entry for index in own if (entry := progress.of_step(index))]
+        changes = changed_workloads(plan, progress.in_effect)
+        own += (
+            index
+            for index in change.configuration
+            if all(index < max(c.templates, default=0) for c in changes if index in c.configuration)
+        )
+        entries = [entry for index in sorted(own) if (entry := progress.of_step(index))]
         if entries and entries[-1].verified:
             for entry in (entry for entry in entries if not entry.verified):
                 self.journal.note(StepRef(entry.step), verified=True, message=None)

@@ -1,41 +1,58 @@
-"""The result of an execution in parts: the state now, what happened, the cause, and what to do."""
+"""Words the result of an execution: the state now, what happened, the cause, and what to do.
+
+Every interface shows these parts, and ``status.message`` has them in one line.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.conditions import STOPPED
 from countersign.api.progress import ExecutionProgress, Failure, Recovery
 from countersign.api.status import ResultNote
+from countersign.api.workloads import WorkloadRecord
 from countersign.errors import OUTCOME_UNKNOWN
-from countersign.evidence.diagnosis.next_step import undo_advice
+from countersign.evidence.neighbors import outage_message
+from countersign.evidence.recovery import deleted_pods, recovery_sentences
 from countersign.lifecycle.execution import result
-from countersign.lifecycle.execution.rollback_order import recovering
-from countersign.lifecycle.execution.status import STOPPED
+from countersign.lifecycle.execution.result import REASONS, listed_steps, unverified_steps
+from countersign.lifecycle.execution.rollback_order import (
+    kept_steps,
+    recovering,
+    still_to_roll_back,
+)
 from countersign.operations.model.plan import Plan
 from countersign.schema.notices import MAX_ADVICE, Notice, sentence
 from countersign.text.untrusted import clip_words
 
+HOLD_ENDS = "The hold ends with the request, so syncs revert the fields that it held."
 _UNTESTED = "The test has no result, so it is unknown whether the change works."
 
 
 def note_of(
-    request: ApprovalRequest, plan: Plan, progress: ExecutionProgress, holds: Sequence[Notice]
+    request: ApprovalRequest,
+    plan: Plan,
+    progress: ExecutionProgress,
+    holds: Sequence[Notice],
+    records: Sequence[WorkloadRecord] = (),
 ) -> ResultNote:
-    """``holds`` are the warnings about holds of other requests, which follow the advice."""
+    """Return the result of a request that has ended.
+
+    ``holds`` are the warnings about holds of other requests, and ``records`` the latest pod counts.
+    """
     if (failure := progress.failure) is None:
-        state = sentence(result.success_message(request, plan, progress))
         return ResultNote(
-            state=clip_words(state),
+            state=clip_words(" ".join(filter(None, _success(request, plan, progress, records)))),
             needs_attention=bool(progress.outages),
             advice=tuple(holds[:MAX_ADVICE]),
         )
     changes, is_left = _state_of_changes(plan, progress, failure)
-    errors = tuple(result.rollback_errors(plan, progress))[:1]  # Each step has its own.
-    state, *workloads = result.workload_states(
-        plan, _briefly(progress) if errors else progress
-    ) or (changes,)
-    steps = tuple(result.step_states(plan, progress)) if len(plan.steps) > 1 else (changes,)
+    errors = tuple(_rollback_errors(plan, progress))[:1]  # Each step has its own.
+    unknown = (Recovery(workload=workload.described) for workload in recovering(plan, progress))
+    recovery = (_briefly(progress) if errors else progress.recovery) or tuple(unknown)
+    state, *workloads = recovery_sentences(plan, progress, recovery, records) or (changes,)
+    steps = tuple(_step_states(plan, progress)) if len(plan.steps) > 1 else (changes,)
     left = {*progress.possibly_applied} - {*progress.rolled_back}
     if progress.recovery and not any(plan.steps[index].operation.leaves_a_change for index in left):
         is_left = False  # Only restarts.
@@ -43,26 +60,96 @@ def note_of(
         steps = () if len(plan.steps) == 1 else steps  # The state reports what was kept.
         is_left = any(w.ready <= w.ready_before for w in progress.improved or ())
     events = (_event(plan, progress, failure), *steps, *workloads)
-    cause = failure.diagnosis.cause if failure.diagnosis else failure.message
-    advice = dict.fromkeys((*_advice(request, plan, progress, failure), *holds))
+    advice = dict.fromkeys((*_advice(plan, progress, failure), *holds))
     return ResultNote(
-        state=clip_words(state),
+        state=clip_words(f"{state} {HOLD_ENDS}" if _ends_hold(plan, progress) else state),
         needs_attention=is_left or not _has_recovered(plan, progress),
         happened=clip_words(" ".join(event for event in events if event != state)),
-        cause=clip_words(" ".join((sentence(cause), *errors))),
+        cause=clip_words(" ".join((sentence(failure.cause), *errors))),
         advice=tuple(advice)[:MAX_ADVICE],
     )
 
 
-def _briefly(progress: ExecutionProgress) -> ExecutionProgress:
+def _success(
+    request: ApprovalRequest,
+    plan: Plan,
+    progress: ExecutionProgress,
+    records: Sequence[WorkloadRecord],
+) -> Iterator[str]:
+    """Report what was done and seen."""
+    unverified = unverified_steps(plan, progress)
+    if len(plan.steps) == 1:
+        is_verified = request.verification.enabled
+        outcome = "Applied, not verified" if is_verified and unverified else "Done"
+        text = outcome if progress.steps[0].changed else "Nothing to change"
+        if retries := len(request.status.attempts):
+            text += f", succeeded after {retries} {'retry' if retries == 1 else 'retries'}"
+        text = "; ".join(filter(None, (text, progress.steps[0].message)))
+        yield f"{text}." if is_verified else f"{text}. Not verified."
+    elif any(entry.changed for entry in progress.steps):
+        yield f"All {len(plan.steps)} steps succeeded."
+        yield from listed_steps({"Applied, not verified": unverified})
+        entries = (progress.of_step(index) for index in unverified)
+        yield next((f"Step {e.step + 1}: {e.message}." for e in entries if e and e.message), "")
+    else:
+        yield "No step had anything to change."
+    yield outage_message(progress.outages) if progress.outages else ""
+    tests = [index for index in progress.in_effect if plan.steps[index].is_test]
+    yield from listed_steps({"Still applied": tests})
+    yield from deleted_pods(progress.steps)
+    yield progress.observation or next(filter(None, map(_shortage_before, records)), "")
+    yield "All metric checks passed." if progress.checks else ""
+
+
+def _shortage_before(record: WorkloadRecord) -> str:
+    """Report how many pods a workload had before the request, if it lacked some."""
+    if record.baseline is None or not record.lacked_pods:
+        return ""
+    counts = f"{record.baseline.ready} of {record.baseline.desired} pods ready"
+    return f"Before the request, {record.name} had {counts}."
+
+
+def _ends_hold(plan: Plan, progress: ExecutionProgress) -> bool:
+    """Whether a failure leaves changes applied that only the request's hold has protected."""
+    held = {step.target.uid for step in plan.steps if step.held}
+    applied = {*progress.in_effect} - {*progress.overwritten}
+    return not progress.is_kept and any(plan.steps[index].target.uid in held for index in applied)
+
+
+def _rollback_errors(plan: Plan, progress: ExecutionProgress) -> Iterator[str]:
+    for entry in progress.rollback_entries:
+        if entry.state == "Failed":
+            yield f"Rollback of step {entry.step + 1}: {(entry.message or '').rstrip('.')}."
+    if still_to_roll_back(plan, progress):
+        yield "The rollback was stopped."
+
+
+def _step_states(plan: Plan, progress: ExecutionProgress) -> Iterator[str]:
+    """Account for every step that changed something, may have, or did not run."""
+    entries = (*progress.steps, *progress.rollback)
+    unknown = {entry.step for entry in entries if entry.changed is None} - {*progress.rolled_back}
+    left = [index for index in progress.in_effect if index not in unknown]
+    kept = [index for index in kept_steps(plan, progress) if index not in progress.overwritten]
+    groups = {
+        "Rolled back": progress.rolled_back,
+        "Still applied": [index for index in left if index not in (*progress.overwritten, *kept)],
+        "Kept because it is still in use": [index for index in left if index in kept],
+        "Overwritten": [index for index in left if index in progress.overwritten],
+        "Unknown whether applied": sorted(unknown),
+    }
+    yield from list(listed_steps(groups)) or [result.unchanged(progress)]
+    ran = {entry.step for entry in progress.steps if not entry.has_done_nothing}
+    yield from listed_steps({"Not run": [at for at in range(len(plan.steps)) if at not in ran]})
+
+
+def _briefly(progress: ExecutionProgress) -> tuple[Recovery, ...]:
     """Leave out why a recovery is unknown, which the error of the rollback explains."""
-    recovery = tuple(
+    return tuple(
         Recovery(workload=state.workload, deleted_pods=state.deleted_pods)
         if state.recovered is None
         else state
         for state in progress.recovery or ()
     )
-    return progress.model_copy(update={"recovery": recovery})
 
 
 def _has_recovered(plan: Plan, progress: ExecutionProgress) -> bool:
@@ -85,21 +172,25 @@ def _state_of_changes(
     """Return a sentence about what is left of the changes, and whether that needs attention."""
     is_one_step = len(plan.steps) == 1
     if _is_unknown(plan, progress, failure):
-        return "It is unknown which changes are applied.", True
+        unknown = "whether the change is" if is_one_step else "which changes are"
+        return f"It is unknown {unknown} applied.", True
     if not progress.in_effect:
         restored = "The change was rolled back." if is_one_step else "The changes were rolled back."
         return restored if progress.rolled_back else result.unchanged(progress), False
     if {*progress.in_effect} <= {*progress.overwritten}:
         return "The change was overwritten, or its target was deleted.", True
-    if result.ends_hold(plan, progress):
-        return result.HOLD_ENDS, True
     if is_one_step and not plan.repeatable:
         return "The command has run.", True
     is_whole = progress.has_applied(len(plan.steps)) and not (
         progress.rollback or progress.overwritten
     )
     whole = "The change is still applied." if is_one_step else "All changes are still applied."
-    return whole if is_whole else "Some changes are still applied.", True
+    part = (
+        "The change is applied, at least in part."
+        if is_one_step
+        else "Some changes are still applied."
+    )
+    return whole if is_whole else part, not progress.was_kept_early
 
 
 def _event(plan: Plan, progress: ExecutionProgress, failure: Failure) -> str:
@@ -112,8 +203,22 @@ def _event(plan: Plan, progress: ExecutionProgress, failure: Failure) -> str:
         by_result = {result.CHECK_FAILED: "The test failed.", OUTCOME_UNKNOWN: _UNTESTED}
         if failure.reason in by_result:
             return by_result[failure.reason]
-    if len(plan.steps) > 1:
-        return result.where_it_ended(plan, failure)
+    if progress.was_kept_early:
+        return "The observation was ended early, so the result is not verified."
+    return _where(plan, failure) if len(plan.steps) > 1 else _what(progress, failure)
+
+
+def _where(plan: Plan, failure: Failure) -> str:
+    """Name the step at which a plan with several steps has ended."""
+    is_stopped = failure.reason == STOPPED
+    if failure.step is None:
+        return "Stopped after the last step." if is_stopped else "Failed after the last step."
+    position = f"{failure.step + 1} of {len(plan.steps)}"
+    return f"Stopped at step {position}." if is_stopped else f"Step {position} failed."
+
+
+def _what(progress: ExecutionProgress, failure: Failure) -> str:
+    """Name the stage at which the only step of a plan has ended."""
     by_reason = {
         STOPPED: "The request was stopped.",
         OUTCOME_UNKNOWN: "The outcome could not be determined.",
@@ -124,17 +229,16 @@ def _event(plan: Plan, progress: ExecutionProgress, failure: Failure) -> str:
     )
 
 
-def _advice(
-    request: ApprovalRequest, plan: Plan, progress: ExecutionProgress, failure: Failure
-) -> Iterator[Notice]:
-    """The advice of a failed step no longer applies once that step is rolled back."""
+def _advice(plan: Plan, progress: ExecutionProgress, failure: Failure) -> Iterator[Notice]:
+    """Yield what to do, except for an undo, which depends on the user: see ``view/offers.py``."""
     is_current = failure.step not in progress.rolled_back
     if own := failure.diagnosis.advice if failure.diagnosis and is_current else ():
         yield from own
     elif _is_unknown(plan, progress, failure) or progress.rollback_outcome == "rollback failed":
         yield Notice.of("CheckTarget", "Check the target before you propose the change again.")
-    yield from result.order_advice(plan, progress)
-    # The undo of a rollback would restore the broken revision.
-    is_rollback = all(step.operation.restores_revision for step in plan.steps)
-    if result.can_undo_the_rest(plan, progress) and not is_rollback:
-        yield undo_advice(request.metadata)
+    has_waited = failure.reason in (REASONS["underway"], REASONS["degraded"])
+    has_later_steps = any(step.stays_applied for step in plan.steps[len(progress.steps) :])
+    if failure.step is not None and has_waited and has_later_steps and not progress.overwritten:
+        number = failure.step + 1
+        text = f"If step {number} needs a later step, reorder the steps or split the request."
+        yield Notice.of("Reorder", text)

@@ -8,6 +8,7 @@ from datetime import timedelta
 from typing import Any
 
 from countersign.api.check_progress import CheckProgress
+from countersign.api.conditions import STOPPED
 from countersign.api.duration import format_duration
 from countersign.api.progress import Failure
 from countersign.errors import OUTCOME_UNKNOWN
@@ -20,7 +21,6 @@ from countersign.lifecycle.execution.health_watch import INTERVAL
 from countersign.lifecycle.execution.looking import Look, look
 from countersign.lifecycle.execution.metric_checks import PATIENCE, Measuring, failure_of
 from countersign.lifecycle.execution.result import REASONS
-from countersign.lifecycle.execution.status import STOPPED
 from countersign.lifecycle.execution.step import Execution
 from countersign.network.prometheus import Prometheus
 from countersign.operations.model.plan import VALUE_LIMIT

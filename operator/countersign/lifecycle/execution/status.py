@@ -20,8 +20,6 @@ from countersign.lifecycle.followups.tasks import with_tasks
 from countersign.operations.model.plan import VALUE_LIMIT, Plan
 from countersign.text.untrusted import clip, clip_before
 
-STOPPED = "Stopped"
-"""Reason of the condition if the request was canceled while it was executed."""
 _ATTEMPTS_KEPT = 16
 _MAX_RETRY_AFTER = timedelta(hours=1)
 

@@ -12,6 +12,7 @@ from typing import Any
 import structlog
 
 from countersign.api.approval_request_spec import DEFAULT_TIMEOUT, Retry
+from countersign.api.conditions import STOPPED
 from countersign.api.phase import Phase
 from countersign.api.progress import Failure, Reversal, StepProgress
 from countersign.cluster.interface import Api, Cluster, JsonObject
@@ -34,7 +35,7 @@ from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.journal import GoneError, Journal
 from countersign.lifecycle.execution.reporting import verify_and_report
 from countersign.lifecycle.execution.rollback_order import is_verified
-from countersign.lifecycle.execution.status import STOPPED, retry_delay, unknown_advice
+from countersign.lifecycle.execution.status import retry_delay, unknown_advice
 from countersign.lifecycle.execution.stuck_pods import replace_stuck_pods
 from countersign.lifecycle.execution.traces import Traces
 from countersign.lifecycle.planning.reversal import OverwrittenError, plan_restart, plan_rollback
@@ -45,8 +46,8 @@ from countersign.operations.model.outcome import Outcome, Progress
 from countersign.operations.model.plan import VALUE_LIMIT, PlanStep
 from countersign.operations.objects.output import labelled
 from countersign.operations.reverse.saved_values import SavedValues
-from countersign.schema.notices import Diagnosis, Notice
-from countersign.text.untrusted import clip, clip_before, clip_words
+from countersign.schema.notices import Notice
+from countersign.text.untrusted import clip, clip_words
 from countersign.timing.clock import Clock
 from countersign.timing.stopping import Stop, StoppedError, unless_stopped
 
@@ -318,7 +319,7 @@ class StepRunner:
             self._note(verified=False, overwritten=progress.overwritten or None)
             reason = result.REASONS[progress.state]
             self._record_failure(
-                reason, progress.message, progress.diagnosis, roll_back=progress.rolls_back
+                reason, progress.message, progress.advice, roll_back=progress.rolls_back
             )
 
     # --- Failures -----------------------------------------------------------------------------
@@ -385,13 +386,12 @@ class StepRunner:
     def _fail_unknown(self, why: str) -> None:
         """Fail a command that may have run, or may still be running."""
         advice = unknown_advice(has_printed=bool(self._journal.progress.output))
-        parts = Diagnosis(cause=clip(why), advice=(Notice.of("CheckTarget", advice),))
         self._execution.error = RejectedError(OUTCOME_UNKNOWN, why)
         self._note(changed=None)
-        self._record_failure(OUTCOME_UNKNOWN, clip_before(why, f". {advice}"), parts)
+        self._record_failure(OUTCOME_UNKNOWN, why, (Notice.of("CheckTarget", advice),))
 
     def _record_failure(
-        self, reason: str, message: str, parts: Diagnosis | None = None, *, roll_back: bool = True
+        self, reason: str, message: str, advice: tuple[Notice, ...] = (), *, roll_back: bool = True
     ) -> None:
         message = clip_words(message, VALUE_LIMIT)
         entry = self._entry
@@ -403,15 +403,9 @@ class StepRunner:
             if self._operation.is_test and reason == OUTCOME_UNKNOWN:
                 # Otherwise a test that cannot start would avoid a rollback that a policy requires.
                 roll_back = bool(self._journal.plan.safeguards.rollback_required)
-            self._journal.fail(
-                Failure(
-                    reason=reason,
-                    message=message,
-                    diagnosis=parts,
-                    step=self._ref.index,
-                    roll_back=roll_back,
-                )
-            )
+            step = self._ref.index
+            failure = Failure(reason=reason, message=message, step=step, roll_back=roll_back)
+            self._journal.fail(failure.advised(advice))
 
     # --- The step and its entry in the journal ------------------------------------------------
 
@@ -468,12 +462,4 @@ class StepRunner:
             position = position_of(
                 journal.plan, journal.progress, journal.workloads, self._ref.index
             )
-        return Verifier(
-            self._api,
-            journal.plan,
-            step,
-            context,
-            journal.request.metadata,
-            journal.clock,
-            position,
-        )
+        return Verifier(self._api, journal.plan, step, context, journal.clock, position)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from datetime import datetime, timedelta
 
+from countersign.api.conditions import STOPPED
 from countersign.api.duration import format_duration
 from countersign.api.progress import Failure
 from countersign.errors import OUTCOME_UNKNOWN, ApiError, RejectedError, is_transient
@@ -13,7 +14,6 @@ from countersign.lifecycle.execution import result
 from countersign.lifecycle.execution.actions import Check, Pause, StepRef
 from countersign.lifecycle.execution.health_watch import HarmError, unless_harmed
 from countersign.lifecycle.execution.metric_checks import PATIENCE
-from countersign.lifecycle.execution.status import STOPPED
 from countersign.lifecycle.execution.step import Execution
 from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.operations.model.wait import Wait

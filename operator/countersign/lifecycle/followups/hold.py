@@ -165,12 +165,12 @@ def _due(
 
 
 def _why_ended(request: ApprovalRequest) -> HoldCause | None:
-    """A change that the rollback has spared stays held, because a sync would roll it back."""
+    """Why the hold ends. A change that was kept stays held, because a sync would roll it back."""
     if request.spec.hold_ended:
         return HoldCause.RELEASED if request.spec.hold_ended_by else HoldCause.REQUEST_DELETED
     if request.status.undone_by:
         return HoldCause.UNDONE
-    is_kept = request.progress is not None and request.progress.kept
+    is_kept = request.progress is not None and request.progress.is_kept
     return None if request.phase is Phase.SUCCEEDED or is_kept else HoldCause.REQUEST_FAILED
 
 

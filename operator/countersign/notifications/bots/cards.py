@@ -28,6 +28,7 @@ from countersign.notifications.text.layout import (
 from countersign.parsing.request_secrets import public_action
 from countersign.text.untrusted import one_line
 from countersign.view.headline import headline, is_only_planned
+from countersign.view.offers import advised_undo
 
 _MAX_MENTIONS = 10
 
@@ -156,7 +157,10 @@ def replies(
                 chat, lines=tuple(line.text for line in content.expiry(message, language))
             )
         elif note := content.note_of(message, language):
-            chat = with_body(chat, content.note_lines(note, language), None, language, bot.form)
+            undo = map(content.ChatLine, filter(None, [advised_undo(request, language)]))
+            chat = with_body(
+                chat, (*content.note_lines(note, language), *undo), None, language, bot.form
+            )
         yield Reply(item.reply, Card(chat, mentions=mentions(routes, message)), item.due)
 
 

@@ -22,8 +22,8 @@ from countersign.text.untrusted import clip, one_line
 from countersign.view.approvals import actor, counted_approvals
 from countersign.view.blocks import block_sentences, message_repeats_blocks
 from countersign.view.headline import failure_note
-from countersign.view.helped import undo_offer
 from countersign.view.model import Headline, ImpactRow, RequestView
+from countersign.view.offers import advised_undo
 from countersign.view.steps import step_line
 
 _NAME_LIMIT, _ACTION_LIMIT, _REASON_LIMIT, _LIST_LIMIT = 120, 100, 200, 380
@@ -118,13 +118,13 @@ def omitted(count: int, language: Language) -> str:
 def effect(view: RequestView, language: Language) -> Iterator[ChatLine]:
     """Yield the net change, and what follows from it."""
     for changed in view.net_change.objects:
-        yield ChatLine(changed.target)
+        yield ChatLine(changed.heading)
         for line in changed.lines:
             if line.is_dangerous:
                 yield ChatLine(f"⚠️ {line.with_mark}", Priority.CAUTION)
             else:
                 yield ChatLine(f"• {line.with_mark}", Priority.STEP)
-    follows = language.sentences((view.alarm, view.consequences, view.undo))
+    follows = language.sentences((view.alarm, *view.summary))
     yield from map(ChatLine, filter(None, (view.net_change.more, follows)))
 
 
@@ -193,15 +193,14 @@ def result_lines(
     request, note = message.approval_request, note_of(message, language)
     yield from note_lines(note, language)
     if message.withdraws_success:
-        yield from map(ChatLine, filter(None, [undo_offer(request, language)]))
+        yield from map(ChatLine, filter(None, [advised_undo(request, language)]))
     elif request.phase in MOVING and request.progress is not None:
         yield from _steps(view, language)
     elif message.step is NotificationStep.EXECUTED and request.why_no_help is None:
         yield from _steps(view, language)
         shown = (outcome, *(line.text for line in note_lines(note, language)))
         yield from sections(view, language, shown=" ".join(shown))
-        if request.phase is Phase.FAILED and not (note and note.advises_undo):
-            yield from map(ChatLine, filter(None, [undo_offer(request, language)]))
+        yield from map(ChatLine, filter(None, [advised_undo(request, language)]))
         for warning in view.warnings if request.rollback_outcome != "rolled back" else ():
             text = language.word(Phrase("Warning in the plan: {text}").of(text=warning))
             yield ChatLine(f"⚠️ {text}", Priority.WARNING)
@@ -227,9 +226,12 @@ def _steps(view: RequestView, language: Language) -> Iterator[ChatLine]:
 
 
 def sections(view: RequestView, language: Language, shown: str = "") -> Iterator[ChatLine]:
-    """Yield the sections of the view, without lines that are part of the text ``shown``."""
+    """Yield the sections of the view, without routine lines and those in the text ``shown``."""
     for section in view.sections:
-        if not section.is_record and (lines := [t for t in section.lines if t not in shown]):
+        lines = [
+            text for text in section.lines if text not in section.routine and text not in shown
+        ]
+        if lines and not section.is_record:
             first, *others = lines
             yield ChatLine(language.labeled(section.title, first))
             yield from (ChatLine(text, Priority.WARNING) for text in others)

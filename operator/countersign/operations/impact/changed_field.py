@@ -31,7 +31,8 @@ class ChangedField:
 
     ``kind`` and ``is_new`` describe its object. ``repositories`` are those of the images that the
     object's containers had before; None if they are unknown. ``is_used_key`` is true if the field
-    is a key of a ConfigMap or Secret that is removed although pods use it.
+    is a key of a ConfigMap or Secret that is removed although pods use it. ``removes_probe`` is
+    true if it is the handler of a probe that gets no other one.
     """
 
     path: Path
@@ -41,6 +42,7 @@ class ChangedField:
     is_new: bool
     repositories: Collection[str] | None = None
     is_used_key: bool = False
+    removes_probe: bool = False
 
     @cached_property
     def names(self) -> list[str]:
@@ -94,9 +96,21 @@ class ChangedField:
         return repository_of(self.after) not in self.repositories
 
     @property
+    def probe(self) -> Path:
+        """The path of the probe whose port or command this is; empty for other fields."""
+        is_handler = self.path[-1] in ("port", "command") and "".join(self.path[-3:-2]).endswith(
+            "Probe"
+        )
+        return self.path[:-2] if is_handler else ()
+
+    @property
+    def is_limit(self) -> bool:
+        return self.path[-3:-1] == ("resources", "limits")
+
+    @property
     def cuts_limit(self) -> bool:
         """Whether a resource limit becomes less than half of what it was. Zero is no limit."""
-        if self.path[-3:-1] != ("resources", "limits"):
+        if not self.is_limit:
             return False
         before, after = amount(str(self.before)), amount(str(self.after))
         return before is not None and after is not None and 0 < 2 * after < before

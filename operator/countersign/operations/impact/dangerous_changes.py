@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from countersign.cluster.interface import JsonObject
 from countersign.operations.impact.changed_field import CONTAINERS, ChangedField
@@ -93,7 +93,10 @@ def severity(dangers: Iterable[DangerousChange]) -> int:
 
 
 def _matches(fields: Iterable[ChangedField]) -> list[DangerousChange]:
-    return _sorted(danger for field in fields for danger in _applying_rules(field))
+    fields = list(fields)
+    kept = {(), *(field.probe for field in fields if field.after is not ABSENT)}
+    marked = (f if f.probe in kept else replace(f, removes_probe=True) for f in fields)
+    return _sorted(danger for field in marked for danger in _applying_rules(field))
 
 
 def _sorted(dangers: Iterable[DangerousChange]) -> list[DangerousChange]:

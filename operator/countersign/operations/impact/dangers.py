@@ -12,6 +12,7 @@ from typing import Literal
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.changed_field import ChangedField
 from countersign.operations.model.risk import Risk
+from countersign.operations.objects.differences import ABSENT
 
 _PRIVILEGES = "{field} changes the privileges of pods"
 _SHARES_NAMESPACE = Phrase("This shares a namespace of the node.")
@@ -159,6 +160,24 @@ RULES = (
         "a {field} limit is cut by more than half",
         Phrase("The request cuts this limit by more than half."),
         Phrase("Cuts the {field} limit of {name} by more than half."),
+        at_least=Risk.HIGH,
+        spares_reverse=True,
+    ),
+    Rule(
+        "LimitRemoved",
+        lambda field: field.is_limit and field.after is ABSENT,
+        "a {field} limit is removed",
+        Phrase("The container can use all that its node has."),
+        Phrase("Removes the {field} limit of {name}."),
+        at_least=Risk.HIGH,
+        spares_reverse=True,
+    ),
+    Rule(
+        "ProbeRemoved",
+        lambda field: field.removes_probe,
+        "a probe is removed",
+        Phrase("Kubernetes no longer checks the container with this probe."),
+        Phrase("Removes a probe of {name}."),
         at_least=Risk.HIGH,
         spares_reverse=True,
     ),

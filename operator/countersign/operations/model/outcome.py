@@ -9,7 +9,7 @@ from enum import Enum, auto
 from typing import Literal
 
 from countersign.cluster.interface import JsonObject, ObjectPath, Printed
-from countersign.schema.notices import Diagnosis
+from countersign.schema.notices import Notice
 
 
 @dataclass(frozen=True)
@@ -108,5 +108,5 @@ class Progress:
     overwritten: bool = False
     rolls_back: bool = True
     inconclusive: bool = False
-    diagnosis: Diagnosis | None = field(default=None, compare=False)
-    """The message in parts, if it has more than the cause."""
+    advice: tuple[Notice, ...] = field(default=(), compare=False)
+    """What users can do about a failure."""

@@ -39,8 +39,15 @@ class WorkloadState(Model):
     @property
     def described(self) -> str:
         """The state in a sentence without a full stop."""
-        fault = f" ({self.fault})" if self.fault else ""
-        return f"{self.name} has {self.ready} of {self.desired} pods ready{fault}"
+        return f"{self.name} has {self.counts}"
+
+    @property
+    def counts(self) -> str:
+        """Its ready pods and its fault. During a rollout, the failing pods can be extra ones."""
+        counts = f"{self.ready} of {self.desired} pods ready"
+        if self.fault and 0 < self.desired <= self.ready:
+            return f"{counts}, but others are failing ({self.fault})"
+        return f"{counts} ({self.fault})" if self.fault else counts
 
 
 class Endpoints(LeanModel):

@@ -111,7 +111,7 @@ function nameOf(element) {
 // People sign what they have read: if the plan is another one now, the old one stays there as well.
 function showPlanBefore(latest) {
   const before = latest.querySelector("#before");
-  const plan = live.querySelector("#changes .rows-of-plan");
+  const plan = live.querySelector(":not(#before) > .rows-of-plan");
   if (!before || !plan) return;
   before.append(plan.cloneNode(true));
   before.hidden = false;
@@ -120,7 +120,7 @@ function showPlanBefore(latest) {
 
 function deleted() {
   unfollow();
-  for (const each of live.querySelectorAll(".decide, .first, .status, form")) each.remove();
+  for (const each of live.querySelectorAll(".decide, .status, form")) each.remove();
   live.classList.add("gone");
   live = null;
   clear("away", "ended", "refused", "changed");
@@ -221,16 +221,6 @@ function updateRegularly() {
     if (!document.hidden) update();
     updateRegularly();
   }, Math.max(live.dataset.every * 1000, 10 * took));
-}
-
-// A cookie, because each start of the page on one's own machine has another port, and so other storage.
-const welcome = document.getElementById("welcome");
-if (welcome && !document.cookie.includes("countersign-welcomed")) {
-  welcome.hidden = false;
-  welcome.querySelector("button").addEventListener("click", () => {
-    document.cookie = "countersign-welcomed=yes; max-age=31536000; path=/; samesite=strict";
-    welcome.hidden = true;
-  });
 }
 
 if (live) {

@@ -115,7 +115,14 @@ def field_lines(history: FieldHistory, name: str, language: Language) -> Iterato
         severity=worst.severity if worst else 0,
         field=name,
         is_removal=values[0] is not None and values[-1] is None,
+        is_exact=values == history.values and "…" not in name and _are_short(values),
     )
+
+
+def _are_short(values: Sequence[str | None]) -> bool:
+    """Whether a line shows these values in full."""
+    texts = [value for value in values if value is not None]
+    return bool(texts) and all(len(text) <= _WIDTH and "\n" not in text for text in texts)
 
 
 def _arguments(value: str | None) -> str:

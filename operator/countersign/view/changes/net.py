@@ -14,7 +14,7 @@ from math import ceil
 
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
-from countersign.operations.impact.dangerous_changes import dangers_of_step
+from countersign.operations.impact.dangerous_changes import dangers_of_step, severity
 from countersign.operations.impact.dangers import RULES
 from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.first_format import NEW_OBJECT
@@ -46,7 +46,6 @@ _PROBE = re.compile(rf"{CONTAINER.pattern}\.\w+Probe(?=\.)")
 _PARTS = ((CONTAINER, (".image",)), (_PROBE, (".port", ".command")))
 """Parts that are added or removed as a whole, with the fields of which they must have one."""
 _TEXT = re.compile(r"\.env\[|\.resources\.|metadata\.(?:labels|annotations)")
-_INDEX = re.compile(r"\[\d+\]")
 _BOOKKEEPING = (NEW_OBJECT, "metadata.generation", f"metadata.annotations[{LAST_APPLIED}]")
 
 
@@ -75,8 +74,9 @@ def net_change(
         shown.setdefault(target, []).append(replace(line, mark=mark))
     rest = [line for _, line in lines[sum(map(len, shown.values())) :]]
     more = Phrase("… and {count} more change in the plan", "… and {count} more changes in the plan")
+    headings = {steps[0].described: _heading(steps, language) for steps in by_target.values()}
     return NetChange(
-        objects=tuple(NetObject(target, tuple(kept)) for target, kept in shown.items()),
+        objects=tuple(NetObject(name, tuple(kept), headings[name]) for name, kept in shown.items()),
         omitted=len(rest),
         more=language.word(more.of(count=len(rest))) if rest else "",
         has_all_dangers=not any(line.is_dangerous for line in rest),
@@ -100,27 +100,28 @@ def object_lines(
             parts = _whole_parts(fields, pattern, required)
             lines += (_part_line(*part, language, several=several) for part in parts.items())
             covered = {history.path for members in parts.values() for history in members}
-            fields = [h for h in fields if h.is_dangerous or h.path not in covered]
-    moved, note = _moved(fields), language.word(Phrase("Moved within the list."))
+            fields = [h for h in fields if h.path not in covered or _needs_own_line(h)]
     for history in fields:
-        own = field_lines(history, field_name(history.path, with_container=several), language)
-        if history.path in moved:
-            own = (replace(line, rank=Rank.CHANGE, mark=note, is_removal=False) for line in own)
-        lines += own
+        lines += field_lines(history, field_name(history.path, with_container=several), language)
+    if any(step.operation.takes_ownership for step in steps):  # Only the step reports that.
+        lines = [replace(line, is_exact=False) for line in lines]
     return sorted(lines or [NetLine(_title(steps[0], language))], key=lambda line: line.order)
 
 
-def _moved(fields: Sequence[FieldHistory]) -> set[str]:
-    """A plan compares a list without names by position, so a new or removed entry shifts others."""
-    listed = [(_INDEX.sub("", h.path), h) for h in fields if h.values[0] != h.values[-1]]
-    before, after = ({(field, h.values[at]) for field, h in listed} for at in (0, -1))
-    return {
-        history.path
-        for field, history in listed
-        if not history.is_dangerous
-        if history.values[0] is None or (field, history.values[0]) in after
-        if history.values[-1] is None or (field, history.values[-1]) in before
-    }
+def _needs_own_line(history: FieldHistory) -> bool:
+    """Whether a field has a danger that the line about its whole container or probe would hide."""
+    reasons = {danger.rule.reason for danger in history.dangers.values()}
+    return history.is_command or bool(reasons - {"LimitRemoved", "ProbeRemoved"})
+
+
+def _heading(steps: Sequence[PlanStep], language: Language) -> str:
+    """Name the object, and its container if only one changes and has a name of its own."""
+    matches = (CONTAINER.match(change.field) for step in steps for change in _field_changes(step))
+    names, first = {match[2] for match in matches if match}, steps[0]
+    if len(names) != 1 or first.target.name in names or any(map(_creates, steps)):
+        return first.described
+    heading = Phrase("{name}, container {container}")
+    return language.word(heading.of(name=first.described, container=names.pop()))
 
 
 def _creates(step: PlanStep) -> bool:
@@ -156,7 +157,7 @@ def _actions(step: PlanStep, language: Language) -> Iterator[NetLine]:
         pods = clip(language.translate(in_words[0].before or ""), LONGEST_COMMAND)
         yield NetLine(word(Phrase("drained: {pods}").of(pods=pods)), Rank.DANGER)
     elif step.changes_template and not operation.leaves_a_change:
-        yield NetLine(word(Phrase("restarted")), Rank.ADDITION)
+        yield NetLine(word(Phrase("restart")), Rank.ADDITION, is_exact=len(step.in_full) == 1)
     elif in_words or not operation.writes_fields:
         rank = Rank.BEHAVIOR if operation.is_predictable else Rank.DANGER
         yield NetLine(_title(step, language), rank)
@@ -222,7 +223,9 @@ def _part_line(
         name = f"{container[1]} {container[2]}"
     if all(history.values[-1] is None for history in fields):
         text = language.word(REMOVED.of(field=name))
-        return NetLine(text, Rank.REMOVAL, field=name, is_removal=True)
+        dangers = [danger for history in fields for danger in history.dangers.values()]
+        rank = Rank.DANGER if dangers else Rank.REMOVAL
+        return NetLine(text, rank, "", severity(dangers), name, is_removal=True)
     inner = [
         replace(history, path=history.path.removeprefix(path))
         for history in fields

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from countersign.cli.plugin.commands import history
-from countersign.cli.plugin.output.details import details
+from countersign.cli.plugin.output.details import confirmation, details
 from countersign.cli.plugin.output.explanation import explanation
 from countersign.cli.plugin.output.tables import Table
 from countersign.client import waiting
@@ -26,16 +26,16 @@ from tests.support.objects.builders import (
 )
 
 SHOWN = """\
-shop/scale-web  Pending
+shop/scale-web  Pending  medium risk
 Scale web from 3 to 5 replicas
   Deployment shop/web
     replicas 3 → 5
-Adds 2 pods. Countersign cannot undo it.
+Adds 2 pods. No automatic rollback. Countersign cannot undo it.
 Waiting for approval (0 of 1).
 
-Action        kubectl scale deployment/web --replicas=5
 Reason        Sale at 20:00.
 Requested by  agent, 3m10s ago
+Action        kubectl scale deployment/web --replicas=5
 Runs as       service account countersign-executor
 Risk          medium
 
@@ -57,8 +57,7 @@ Conditions
   Approved  False   SignaturesMissing
 
 Needs 1 approval. Approvers include group sre.
-To approve it: kubectl countersign approve scale-web -n shop -m COMMENT
-To see what it still needs: kubectl countersign explain scale-web -n shop
+To approve it: kubectl countersign approve scale-web -n shop
 """
 
 
@@ -70,6 +69,34 @@ def test_a_request_is_shown_with_everything_that_an_approver_needs() -> None:
     lines = list(details(pending(spec={"signatures": entries}), NOW))
     assert plain(lines) == SHOWN
     assert {("- 3", "dim"), ("+ 5", "")} < {span for each in lines for span in each.spans}
+
+
+def test_without_wide_a_simple_change_is_stated_once() -> None:
+    shown = plain(details(pending(), NOW, wide=False))
+    assert shown.count("3 → 5") == 1
+    for routine in ("spec.replicas", "sha256", "Runs as", "Timeout", "kubectl scale", "Conditions"):
+        assert routine in plain(details(pending(), NOW))
+        assert routine not in shown
+
+
+@for_each(
+    ("spec", "unusual"),
+    [
+        ({"serviceAccountName": "admin"}, "service account admin"),
+        ({"verify": {"enabled": False}}, "does not wait for the result"),
+        ({"verify": {"timeout": "2h"}}, "advances for 2h"),
+        ({"notBefore": "2026-11-27T20:00:00Z"}, "20:00:00Z"),
+    ],
+)
+def test_what_is_unusual_precedes_the_prompt(spec, unusual) -> None:
+    assert unusual in plain(confirmation(pending(spec=spec), NOW, {}, None))
+
+
+def test_a_long_reason_does_not_push_the_change_away_from_the_prompt() -> None:
+    reason = "\n".join(f"Line {number} of the story." for number in range(40))
+    lines = plain(confirmation(pending(spec={"description": reason}), NOW, {}, None)).splitlines()
+    assert lines[-4].strip() == "replicas 3 → 5"
+    assert lines[39].strip() == "Line 39 of the story."
 
 
 def test_requesters_see_who_can_approve_their_request() -> None:
@@ -177,7 +204,7 @@ def test_on_a_terminal_long_texts_are_wrapped_below_their_beginning(
     plan = item()["status"]["plan"] | {"steps": [plan_step(), plan_step()]}
     done = item(phase="Failed", status={"timeline": [event], "result": result, "plan": plan})
     api.put("approvalrequests", done)
-    _, shown = at_terminal("show", "scale-web")
+    _, shown = at_terminal("show", "scale-web", "-o", "wide")
     assert (
         """
   Step 2 (Failed, changed nothing): Scale Deployment shop/web from 3 to 5
@@ -206,7 +233,7 @@ def test_no_text_can_pass_for_a_change_where_it_is_wrapped(
     plan = item()["status"]["plan"] | {"steps": [step], "flapping": long}
     entries = [signed_by("bob", comment=long)]
     api.put("approvalrequests", item(spec={"signatures": entries}, status={"plan": plan}))
-    shown = at_terminal("show", "scale-web")[1]
+    shown = at_terminal("show", "scale-web", "-o", "wide")[1]
     words = " ".join(["word"] * 14)
     assert (
         f"""
@@ -248,13 +275,13 @@ def test_expected_and_measured_impact_are_shown_separately() -> None:
     assert "Warning     Violates the PodDisruptionBudget shop/web." in shown
     assert "Unknown     Not measured: services." in shown
     assert (
-        "Requested by  agent, 3m10s ago, confidence 80%\n"
         "Links         dashboard: https://grafana.example/d/web\n"
         "              runbook: https://wiki.example/web\n"
     ) in shown
+    assert "Requested by  agent, 3m10s ago, confidence 80%\n" in shown
     assert "Not before    2026-11-27 20:00:00Z" in shown
     assert "Expires       2026-11-28 11:00:00Z" in shown
-    assert "Dry run       planned only" in shown
+    assert "A dry run changes nothing." in shown
 
 
 def test_a_stale_plan_is_marked_as_stale() -> None:

@@ -409,7 +409,7 @@ def test_show_names_what_cannot_be_read(
     said = shown("show", capsys)
     assert "Incident inc-42 (you may not read it)" in said
     assert "Playbook gone (there is none of that name)" in said
-    assert "Plan 1" in said
+    assert "replicas 3 → 5" in said
 
 
 def test_show_reads_only_what_it_needs(api: StoringApi, capsys: pytest.CaptureFixture[str]) -> None:

@@ -94,8 +94,8 @@ def test_propose_wait_shows_the_whole_plan(
     api.watches = [[{"type": "MODIFIED", "object": planned}]]
     assert invoke([*SCALE, "--wait"]) == Exit.DONE
     said = capsys.readouterr()
-    assert said.out.startswith(f"{PROPOSED} proposed.\n{PROPOSED}  Pending\n")
-    assert "    spec.replicas\n    - 3\n    + 5\n" in said.out
+    assert said.out.startswith(f"{PROPOSED} proposed.\n{PROPOSED}  Pending")
+    assert "    replicas 3 → 5\n" in said.out
     assert "group sre.\nApprovers can view it with: kubectl countersign show " in said.out
     assert said.err == ""
 

@@ -10,6 +10,7 @@ from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase
 from countersign.lifecycle.execution.engine import interruption
 from countersign.timing.stopping import Stop
+from countersign.view.offers import advised_undo
 from tests.support.fakes.api_server import unavailable
 from tests.support.for_each import for_each
 from tests.support.harnesses.reconciler import (
@@ -56,8 +57,9 @@ async def test_canceling_ends_the_verification_but_not_the_rollout(action: str, 
     await cancel(harness)
     assert (harness.phase, harness.condition("Verified")) == (Phase.FAILED, "False/Stopped")
     assert harness.condition("Executed") == "True/Applied"
-    continues = f"Kubernetes continues to apply the change ({back} undoes it)"
-    assert f"Applied, but it was {BY_ALICE}; {continues}" in harness.message
+    note = harness.request.status.result.note
+    assert (BY_ALICE in note.cause, note.advice[0].reason) == (True, "Continues")
+    assert back in " ".join((harness.message, advised_undo(harness.request)))
     assert harness.clock.now() == before
     assert harness.request.status.result is not None
     assert harness.request.status.result.changed
@@ -71,7 +73,7 @@ async def test_canceling_prevents_a_retry() -> None:
     assert harness.phase is Phase.EXECUTING
     await cancel(harness)
     assert (harness.phase, harness.condition("Executed")) == (Phase.FAILED, "False/Stopped")
-    assert harness.message == f"No further changes are made: it was {BY_ALICE}."
+    assert BY_ALICE in harness.message
     assert harness.replicas == 3
 
 
@@ -87,7 +89,7 @@ async def test_a_new_process_does_not_continue_a_canceled_execution() -> None:
     harness.start()
     await settle(100)
     assert (harness.phase, harness.condition("Executed")) == (Phase.FAILED, "False/Stopped")
-    assert "The change was applied anyway" in harness.message
+    assert harness.request.status.result.changed
 
 
 @in_virtual_time
@@ -98,7 +100,7 @@ async def test_the_outcome_of_a_canceled_command_is_unknown() -> None:
     asyncio.get_running_loop().call_later(10, stop.because, BY_ALICE)
     await harness.reconciler.execute(harness.request, stop)
     assert harness.condition("Executed") == "False/OutcomeUnknown"
-    assert f"it was {BY_ALICE}" in harness.message
+    assert BY_ALICE in harness.message
     assert harness.clock.now() == after(10)
 
 

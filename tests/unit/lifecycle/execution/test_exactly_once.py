@@ -152,5 +152,5 @@ def test_an_operation_is_executed_at_most_once_and_its_status_is_true(
     assert harness.condition("Recorded") == "True/Recorded"
     result = harness.request.status.result
     assert result is not None
-    if what not in REMOVALS and "unknown whether" not in harness.message.lower():
+    if what not in REMOVALS and not harness.message.startswith("It is unknown"):
         assert result.changed is (effects > 0), harness.message

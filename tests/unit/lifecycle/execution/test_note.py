@@ -11,6 +11,7 @@ from countersign.notifications.message import message_about
 from countersign.notifications.news import latest_news
 from countersign.server import request_page
 from countersign.view.headline import failure_note
+from tests.support.harnesses.incidents import IncidentHarness, incident
 from tests.support.harnesses.pages import user_who_sees
 from tests.support.harnesses.terminals import plain
 from tests.support.objects.builders import NOW, after
@@ -40,7 +41,10 @@ def in_chat(request):
 async def test_a_recovery_is_one_calm_line_and_the_rest_is_in_the_past():
     request = await failed(ENV, IMAGE)
     note = request.status.result.note
-    assert (note.state, note.needs_attention) == ("Deployment shop/web has recovered.", False)
+    assert (note.state, note.needs_attention) == (
+        "Deployment shop/web has 2 of 2 pods ready now.",
+        False,
+    )
     assert note.happened == "Step 2 of 2 failed. Rolled back: step 1, step 2."
     assert "keeps restarting" in note.cause
     assert note.advice == ()
@@ -66,7 +70,7 @@ async def test_each_interface_offers_the_undo_once_and_in_its_own_way():
     request = await failed(IMAGE, rollbackOnFailure=False)
     assert failure_note(request).alarm == "The change is still applied."
     command = f"kubectl countersign undo {request.metadata.name} -n shop"
-    assert request.status.result.note.advice[-1].command == command
+    assert command not in request.status.message  # Not every reader may run it.
     assert in_chat(request).count(command) == 1
     assert plain(details(request, NOW)).count(f"To undo it: {command}") == 1
     agent = answers.summary(request).message
@@ -84,3 +88,12 @@ async def test_all_parts_are_translated(seconds):
     for text in (note.text, *(text for _, text in note.details)):
         ours = text.partition("container main")[0]  # The rest quotes Kubernetes.
         assert not re.search(r"[a-z]+ [a-z]+ [a-z]+", ours), text
+
+
+@in_virtual_time
+async def test_a_success_without_an_observation_has_the_counts_before_and_after():
+    broken = incident(state="down", fault="image")
+    harness = await IncidentHarness(broken, rollbackOnFailure=False).repaired()
+    assert harness.request.status.result.note.state == (
+        "Done; 3 of 3 replicas are available. Before the request, Deployment shop/web had 0 of 3 pods ready."
+    )

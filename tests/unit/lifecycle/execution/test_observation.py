@@ -9,7 +9,7 @@ import pytest
 from countersign.api.phase import Phase
 from countersign.cluster.interface import CommandResult
 from countersign.timing.stopping import Stop
-from countersign.view.helped import offers_undo
+from countersign.view.offers import UNDO, offers
 from tests.support.fakes.api_server import forbidden, unavailable
 from tests.support.harnesses.operation import pod
 from tests.support.harnesses.reconciler import SCALE, ReconcilerHarness
@@ -67,9 +67,9 @@ async def test_an_autoscaler_that_restores_the_replicas_fails_the_request_withou
     harness.later(seconds, autoscaler)
     await harness.reconcile()
     assert (harness.phase, harness.condition("Verified")) == (Phase.FAILED, "False/Superseded")
-    assert harness.message.startswith("Applied, but spec.replicas was changed back by ")
+    assert "spec.replicas was changed back by " in harness.message
     assert harness.request.rollback_outcome is None
-    assert not offers_undo(harness.request)
+    assert UNDO not in offers(harness.request)
     assert harness.clock.now() < after(seconds + 3)
 
 
@@ -91,7 +91,7 @@ async def test_a_target_that_is_deleted_while_it_is_watched_fails_the_request(wr
     asyncio.get_running_loop().call_later(10, harness.cluster.vanish, harness.path)
     await harness.reconcile()
     assert (harness.phase, harness.condition("Verified")) == (Phase.FAILED, "False/Degraded")
-    assert "the target was deleted" in harness.message
+    assert "The target was deleted" in harness.message
 
 
 @every_form
@@ -120,11 +120,11 @@ async def test_an_overwritten_step_is_not_reported_as_still_applied(written):
     harness = await approved(written, BOTH)
     harness.later(10, scales(3, ARGO_CD))
     await harness.reconcile()
-    assert harness.message.startswith(
-        "Failed after the last step. Still applied: step 2. Overwritten: step 1. "
-        "Error: Deployment shop/web: spec.replicas was changed back by argocd-controller."
+    note = harness.request.status.result.note
+    assert (
+        note.happened == "Failed after the last step. Still applied: step 2. Overwritten: step 1."
     )
-    assert states(harness) == [("Failed", None), ("Succeeded", True)]
+    assert note.cause.startswith("Deployment shop/web: spec.replicas was changed back by argocd")
 
 
 @in_virtual_time

@@ -7,14 +7,14 @@ import re
 from countersign.api.progress import ExecutionProgress, Failure, StepProgress
 from countersign.api.status import Attempt
 from countersign.i18n.language import Language, Locale
-from countersign.lifecycle.execution.result import ending_of, outcome_message
+from countersign.lifecycle.execution.note import HOLD_ENDS, note_of
+from countersign.lifecycle.execution.result import ending_of
 from countersign.operations.model.plan import VALUE_LIMIT
 from tests.support.for_each import for_each
 from tests.support.objects.builders import START, operation, plan_of, request, step
 
 STEP = step(undo=operation(replicas=3)).model_copy(update={"format": 3, "rollback": True})
 PLAN = plan_of(STEP, STEP, STEP)
-UNDO = " To undo it: kubectl countersign undo restart-web -n shop"
 DONE = {"state": "Succeeded", "changed": True, "verified": True}
 UNCHANGED = {"state": "Succeeded", "changed": False}
 BROKEN = {"state": "Failed", "changed": True}
@@ -37,8 +37,9 @@ def progress(*steps, back=None, reason=None, roll_back=False, cause="it was dele
     )
 
 
-CAUSE = " Error: it was deleted."
+CAUSE = " Cause: It was deleted."
 ORDER = " If step 2 needs a later step, reorder the steps or split the request."
+CHECK = " Check the target before you propose the change again."
 UNOBSERVED = "It is unknown whether Deployment shop/web has recovered."
 OUTCOMES = [
     (progress(DONE, DONE, DONE), "All 3 steps succeeded."),
@@ -49,19 +50,19 @@ OUTCOMES = [
     ),
     (
         progress(REJECTED, reason="Stale"),
-        f"Step 1 of 3 failed. Nothing was changed. Not run: step 2, step 3.{CAUSE}",
+        f"Nothing was changed. Step 1 of 3 failed. Not run: step 2, step 3.{CAUSE}",
     ),
     (
         progress(DONE, BROKEN, reason="Timeout"),
-        f"Step 2 of 3 failed. Still applied: step 1, step 2. Not run: step 3.{CAUSE}{ORDER}{UNDO}",
+        f"Some changes are still applied. Step 2 of 3 failed. Still applied: step 1, step 2. Not run: step 3.{CAUSE}{ORDER}",
     ),
     (
         progress(UNCHANGED, UNCHANGED, UNKNOWN, reason="OutcomeUnknown"),
-        f"Step 3 of 3 failed. Unknown whether applied: step 3.{CAUSE}",
+        f"It is unknown which changes are applied. Step 3 of 3 failed. Unknown whether applied: step 3.{CAUSE}{CHECK}",
     ),
     (
         progress(DONE, DONE, DONE, reason="Stopped"),
-        f"Stopped after the last step. Still applied: step 1, step 2, step 3.{CAUSE}{UNDO}",
+        f"All changes are still applied. Stopped after the last step. Still applied: step 1, step 2, step 3.{CAUSE}",
     ),
     (
         progress(
@@ -74,8 +75,7 @@ OUTCOMES = [
         ),
         (
             f"{UNOBSERVED} Failed after the last step. Rolled back: step 3. Still applied: step 2. Unknown whether "
-            f"applied: step 1.{CAUSE} Rollback of step 2: it was deleted. Rollback of step 1: it was "
-            "deleted."
+            f"applied: step 1.{CAUSE} Rollback of step 2: it was deleted.{CHECK}"
         ),
     ),
     (
@@ -88,9 +88,14 @@ OUTCOMES = [
 ]
 
 
+def ending(found, plan=PLAN):
+    attempt = Attempt(started_at=START, finished_at=START)
+    return ending_of(request(), plan, found, attempt, note_of(request(), plan, found, ()))
+
+
 @for_each(("found", "expected"), OUTCOMES)
 def test_the_message_has_the_state_the_cause_and_the_next_step(found, expected) -> None:
-    assert outcome_message(request(), PLAN, found) == expected
+    assert (ending(found).success, ending(found).message) == (found.failure is None, expected)
     translated = Language(Locale.ZH_TW).translate(expected).partition("kubectl")[0]
     translated = translated.replace("Deployment shop/web", "")
     assert not re.search("[a-z]", translated), translated
@@ -98,13 +103,14 @@ def test_the_message_has_the_state_the_cause_and_the_next_step(found, expected) 
 
 def test_a_long_cause_leaves_room_for_the_state_and_the_next_step() -> None:
     found = progress(BROKEN, reason="Timeout", cause="x" * VALUE_LIMIT)
-    message = outcome_message(request(), PLAN, found)
+    message = ending(found).message
     assert len(message) <= VALUE_LIMIT
-    assert message.startswith("Step 1 of 3 failed. Still applied: step 1.")
-    assert message.endswith(UNDO)
+    assert "Still applied: step 1." in message
+    assert message.endswith("reorder the steps or split the request.")
 
 
-@for_each(("found", "expected"), OUTCOMES)
-def test_a_request_succeeds_only_without_a_failure(found, expected) -> None:
-    ending = ending_of(request(), PLAN, found, Attempt(started_at=START, finished_at=START))
-    assert (ending.success, ending.message) == (found.failure is None, expected)
+def test_a_hold_that_ends_is_reported_beside_the_state_of_a_workload() -> None:
+    held = plan_of(*[STEP.model_copy(update={"held": True})] * 2)
+    found = progress(DONE, BROKEN, back={1: DONE, 0: REJECTED}, reason="Timeout", roll_back=True)
+    assert HOLD_ENDS in ending(found, held).note.state
+    assert HOLD_ENDS in ending(found, held).message

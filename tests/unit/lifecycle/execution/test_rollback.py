@@ -50,7 +50,7 @@ async def test_a_rollback_does_not_wait_for_a_state_that_still_has_the_harmful_s
     harness, pods = proposed(IMAGE, ENV)
     pods.fault_of = crashes_with_the_new_image(harness)
     await executed(harness)
-    assert harness.message.startswith("Deployment shop/web has recovered. Failed after the last")
+    assert harness.request.progress.failure.step is None
     assert harness.request.rollback_outcome == "rolled back"
     assert harness.clock.now() < after(70)
 
@@ -63,7 +63,7 @@ async def test_the_old_version_starts_only_after_the_new_one_has_stopped():
     await executed(harness)
     scaled_down, _, scaled_up = harness.request.progress.rollback
     assert scaled_up.started_at - scaled_down.started_at >= timedelta(seconds=29)
-    assert harness.message.startswith("Deployment shop/web has recovered.")
+    assert harness.request.rollback_outcome == "rolled back"
 
 
 @pytest.mark.parametrize(
@@ -89,7 +89,7 @@ async def test_the_first_sentence_reports_that_a_workload_has_not_recovered(faul
     pods.fault_of = lambda _name, _container: fault if harness.clock.now() >= after(40) else None
     await executed(harness)
     assert harness.message.startswith("Deployment shop/web has not recovered: "), harness.message
-    assert "Rolled back: step 1." in harness.message
+    assert harness.request.progress.rolled_back == (0,)
     assert harness.request.rollback_outcome == "rollback failed"
     assert harness.clock.now() < after(seconds)
 
@@ -137,4 +137,20 @@ async def test_a_cancellation_runs_the_rollback_only_if_it_asks_for_it(seconds, 
     await asyncio.sleep(30)
     assert harness.phase == "Failed"
     assert pods.container["image"] == ("web:1" if roll_back else "web:2")
-    assert harness.message.startswith("Deployment shop/web has recovered.") == bool(roll_back)
+    assert (harness.request.rollback_outcome == "rolled back") == bool(roll_back)
+
+
+@pytest.mark.parametrize(("restarts", "verified"), [(True, "True/Done"), (False, None)])
+@in_virtual_time
+async def test_a_config_map_change_is_verified_by_a_later_restart(restarts, verified):
+    actions = [
+        """patch configmap/settings -p '{"data": {"new": "1"}}'""",
+        "rollout restart deploy/web",
+    ]
+    harness, pods = proposed(*(actions if restarts else reversed(actions)))
+    harness.cluster.put(config_map("settings"))
+    uses = [{"configMapRef": {"name": "settings"}}]
+    pods.write("kubectl", lambda live: container_of(live).update(envFrom=uses))
+    await asyncio.sleep(100)
+    await executed(harness)
+    assert (harness.phase, harness.condition("Verified")) == ("Succeeded", verified)

@@ -61,9 +61,7 @@ async def test_a_failed_step_stops_the_others() -> None:
     assert harness.executor.ran == ["a"]
     assert harness.phase is Phase.FAILED
     assert harness.outcomes == list(zip(NAMES, ("Succeeded", "Failed", "NotRun"), strict=True))
-    assert (
-        harness.message == "Step 2 of 3 failed. Still applied: step 1. Not run: step 3. Error: No."
-    )
+    assert harness.request.status.result.note.cause == "No."
     assert harness.request.status.result is not None
     assert harness.request.status.result.changed
     stored = [(step.target, step.outcome) for step in harness.request.status.result.steps]
@@ -78,7 +76,7 @@ async def test_a_step_that_fails_its_verification_stops_the_others() -> None:
     assert harness.executor.ran == ["a", "b"]
     assert harness.condition("Verified") == "False/Degraded"
     assert harness.outcomes == list(zip(NAMES, ("Succeeded", "Failed", "NotRun"), strict=True))
-    assert "it crashes" in harness.message
+    assert "It crashes." in harness.message
 
 
 @in_virtual_time
@@ -113,7 +111,7 @@ async def test_a_plan_that_becomes_stale_after_a_change_fails() -> None:
     await harness.reconcile()
     assert harness.phase is Phase.FAILED
     assert harness.condition("Executed") == "False/Stale"
-    assert harness.message.startswith("Step 2 of 3 failed. Still applied: step 1. Not run: step 3.")
+    assert harness.outcomes == list(zip(NAMES, ("Succeeded", "Failed", "NotRun"), strict=True))
 
 
 def meant(harness: Steps, *targets: Target, **parameters: Any) -> None:

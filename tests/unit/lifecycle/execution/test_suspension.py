@@ -8,7 +8,7 @@ import pytest
 
 from countersign.api.phase import Phase
 from countersign.i18n.language import Language, Locale
-from countersign.view.helped import offers_undo
+from countersign.view.offers import UNDO, offers
 from tests.support.fakes.api_server import LostResponse, forbidden, unavailable
 from tests.support.harnesses.reconciler import SCALE, OperatorHarness
 from tests.support.objects.builders import absolute, policy_body, roll_out, workload
@@ -100,9 +100,7 @@ async def test_a_request_that_is_canceled_while_it_waits_does_not_continue():
     await harness.cancel()
     await harness.set_policies()
     assert (harness.phase, harness.condition("Executed")) == (Phase.FAILED, "False/Stopped")
-    assert harness.message.startswith(
-        "Stopped at step 2 of 2. Still applied: step 1. Not run: step 2."
-    )
+    assert harness.request.progress.in_effect == (0,)
     assert harness.request.steps[1].state == "NotRun"
     assert harness.both == (5, 3)
 
@@ -116,7 +114,7 @@ async def test_a_step_that_a_user_has_reverted_during_the_stop_ends_the_request(
     await getattr(harness, end)()
     assert (harness.phase, harness.both) == (Phase.FAILED, (3, 3))
     assert "Overwritten: step 1. Not run: step 2." in harness.message
-    assert not offers_undo(harness.request)
+    assert UNDO not in offers(harness.request)
 
 
 @pytest.mark.usefixtures("form")

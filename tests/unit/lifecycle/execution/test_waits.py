@@ -246,9 +246,8 @@ async def test_a_wait_whose_time_ran_out_during_a_restart_looks_once_more():
 async def test_a_wait_that_times_out_is_a_failed_step():
     runbook = await started(LABEL, WAIT, SCALE)
     await runbook.pass_time(61)
-    assert runbook.message.startswith(
-        "Step 1 of 2 failed. Still applied: step 1. Not run: step 2. Error: the wait timed out "
-        "after 1m: Deployment shop/db does not have migrated=True."
+    assert runbook.request.status.result.note.cause == (
+        "The wait timed out after 1m: Deployment shop/db does not have migrated=True."
     )
     assert (runbook.phase, runbook.replicas) == (Phase.FAILED, 3)
     assert "timed out" not in Language(Locale.ZH_TW).translate(runbook.message)
@@ -279,8 +278,8 @@ async def test_objects_that_cannot_be_read_leave_the_outcome_unknown(monkeypatch
     ("lines", "message"),
     [
         ((LABEL, "sleep 600", SCALE), "Stopped at step 2 of 2. Still applied: step 1. Not run"),
-        ((WAIT, LABEL, SCALE), "Stopped at step 1 of 2. Nothing was changed."),
-        ((LABEL, WAIT), "Applied, but it was cancelled"),
+        ((WAIT, LABEL, SCALE), "Stopped at step 1 of 2. Not run"),
+        ((LABEL, WAIT), "The request was stopped."),
     ],
 )
 @in_virtual_time
@@ -290,7 +289,7 @@ async def test_canceling_ends_a_wait_immediately(lines, message):
     runbook.request = runbook.request.model_copy(update={"spec": spec})
     await settle(200)
     assert (runbook.phase, runbook.replicas) == (Phase.FAILED, 3)
-    assert runbook.message.startswith(message)
+    assert runbook.request.status.result.note.happened.startswith(message)
 
 
 @in_virtual_time
@@ -335,7 +334,7 @@ async def test_nothing_changes_until_the_first_wait_has_passed(is_met):
     await runbook.pass_time(61)
     expected = ("Succeeded", "a") if is_met else ("Failed", None)
     assert (runbook.request.outcome, runbook.label) == expected
-    assert runbook.message.startswith("Nothing was changed. Error: the wait timed out") != is_met
+    assert ("The wait timed out" in runbook.message) != is_met
     assert "timed out" not in Language(Locale.ZH_TW).translate(runbook.message)
 
 

@@ -9,7 +9,7 @@ import pytest
 
 from countersign.notifications.text.payload import headline
 from countersign.timing.stopping import Stop
-from countersign.view.helped import offers_undo
+from countersign.view.offers import UNDO, offers
 from tests.support.fakes.incident_cluster import IncidentCluster
 from tests.support.harnesses.incidents import IncidentHarness, incident
 from tests.support.objects.builders import policy, under, workload
@@ -58,8 +58,7 @@ async def test_a_repair_that_helps_in_part_fails_and_stays():
         "The change to Deployment shop/web was kept: it has 2 of 3 pods ready, and had 0 before "
         "the request."
     )
-    assert harness.message.endswith("To undo it: kubectl countersign undo restart-web -n shop")
-    assert offers_undo(harness.request)
+    assert UNDO in offers(harness.request)
     assert ("Warning", "RollbackSkipped") not in reasons(harness)
 
 
@@ -111,7 +110,7 @@ async def test_a_later_step_that_no_ready_pod_runs_is_rolled_back():
     progress = harness.request.progress
     assert (progress.kept, progress.rolled_back) == ((0,), (1,)), harness.message
     assert harness.workload.serving[-1] == 4
-    assert "has recovered, but not all changes were rolled back" in harness.message
+    assert "ready now, but not all changes were rolled back" in harness.message
 
 
 @in_virtual_time

@@ -164,8 +164,8 @@ async def test_a_crash_loop_withdraws_the_success_everywhere() -> None:
     assert entry is not None
     assert "failure" in entry.tags
     assert evidence in entry.content
-    offer = f"To undo it, run: kubectl countersign undo {repair.request.metadata.name} -n shop"
-    assert view_of(repair.request).warnings[:2] == (f"It did not help. {evidence}", offer)
+    offer = f"To undo it: kubectl countersign undo {repair.request.metadata.name} -n shop"
+    assert view_of(repair.request).warnings[0] == f"It did not help. {evidence}"
     [message] = [each for each in repair.notifier.messages if each.id.endswith("/did-not-help")]
     assert headline(message).startswith("❌ Did not help")
     assert message.error == evidence

@@ -54,7 +54,8 @@ async def test_an_approved_request_fails_if_its_account_was_deleted() -> None:
     await harness.reconcile()
     assert (harness.phase, harness.condition("Executed")) == (Phase.FAILED, "False/Forbidden")
     assert (
-        harness.message == f"{MISSING} Propose it again to see what an administrator has to grant."
+        harness.request.status.result.note.cause
+        == f"{MISSING} Propose it again to see what an administrator has to grant."
     )
     create_account(harness)
     await harness.reconcile()

@@ -54,6 +54,29 @@ def summary(harness):
     return view.risk, view.risk_reasons[0], view.dangers
 
 
+PROBE = {"httpGet": {"port": 8080}}
+
+
+@for_each(
+    ("container", "reason", "line"),
+    [
+        (
+            {"resources": {"limits": None}},
+            "a memory limit is removed",
+            "memory limit removed (was 512Mi)",
+        ),
+        ({"readinessProbe": None}, "a probe is removed", "readinessProbe removed"),
+        ({"readinessProbe": {"httpGet": None, "tcpSocket": {"port": 80}}}, None, None),
+    ],
+)
+async def test_removing_a_limit_or_a_probe_is_as_dangerous_as_cutting_it(container, reason, line):
+    live = workload(template={"spec": {"containers": [WEB | {"readinessProbe": PROBE}]}})
+    view = view_of((await planned(of_container(**container), objects=[live])).request)
+    dangerous = [own.text for own in view.net_change.objects[0].lines if own.is_dangerous]
+    assert (view.risk, dangerous) == ((Risk.HIGH, [line]) if reason else (Risk.MEDIUM, []))
+    assert reason is None or view.risk_reasons[0] == reason
+
+
 def as_stored(request, dangers):
     plan = request.status.plan
     steps = tuple(step.model_copy(update={"dangers": dangers}) for step in plan.steps)

@@ -47,7 +47,7 @@ _PEOPLE = ("REQUESTED-BY", "SIGNED-BY")
 _NAMED = 5
 """The most executions without a request that are named."""
 _AUTOMATIC = "(automatic)"
-_SIGNED = {"-": "", _AUTOMATIC: ", approved automatically"}
+_SIGNED = {_AUTOMATIC: ", approved automatically"}
 """The text of that line if no one has approved."""
 
 
@@ -297,8 +297,7 @@ def history_table(
 ) -> list[Line]:
     """Format past requests, each with what it was to change, and why it did not succeed."""
     from countersign.client.api import read
-    from countersign.i18n.language import ENGLISH
-    from countersign.view.helped import no_help, undo_offer
+    from countersign.view.headline import no_help
 
     requests = [read(each) for each in items]
     times = [_when(ended_at(each), now) for each in items]
@@ -314,14 +313,16 @@ def history_table(
     for cells, row, request in zip(lines, rows, requests, strict=True):
         table += [cells, summary(described(request))]
         if is_narrow:
-            signed = _SIGNED.get(str(row["SIGNED-BY"]), f", signed by {row['SIGNED-BY']}")
+            signed = _SIGNED.get(str(row["SIGNED-BY"])) or "".join(
+                f", {'approved' if entry.decision == 'Approve' else 'denied'} by {entry.signer}"
+                for entry in request.spec.signatures
+            )
             table.append(indented("  ", f"requested by {row['REQUESTED-BY']}{signed}"))
         if request.undone_by:
             undone = "undone" if request.status.undone_by else "partly undone"
             table.append(indented("  ", f"{undone} by {', '.join(request.undone_by)}"))
         if not request.status.undone_by and (evidence := no_help(request)):
-            texts = (evidence, undo_offer(request, ENGLISH))
-            table += (indented("  ", text) for text in texts if text)
+            table.append(indented("  ", evidence))
         if request.phase != "Succeeded" and request.status.message and not request.undone_by:
             table.append(indented("  ", request.status.message))
     return [*table, *note]
@@ -337,7 +338,7 @@ def _when(moment: datetime, now: datetime) -> str:
 def _row(request: ApprovalRequest) -> Row:
     approval, result = request.status.approval, request.status.result
     signers = [
-        each.signer if each.decision == "Approve" else f"{each.signer} (no)"
+        each.signer if each.decision == "Approve" else f"{each.signer} (denied)"
         for each in request.spec.signatures
     ]
     nobody = _AUTOMATIC if approval and approval.mode == "Automatic" else "-"

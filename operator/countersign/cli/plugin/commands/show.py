@@ -11,10 +11,10 @@ from countersign.cli.plugin.output.screen import Screen
 
 @command
 async def show(name: Name, where: ClusterOptions, output: OutputOptions) -> None:
-    """Show the details of a request.
+    """Show a request, and what you can do with it.
 
-    Shows its plan, risk, approvals and timeline. An approval applies to the plan: the lines marked
-    - and + are what would change.
+    Shows what it changes, why, its approvals and its result. With -o wide, it also shows the
+    action, all field paths, the digest, the service account, the timeouts and the timeline.
     """
     from countersign.api.phase import Phase
     from countersign.cli.plugin.output.details import details
@@ -34,8 +34,13 @@ async def show(name: Name, where: ClusterOptions, output: OutputOptions) -> None
         git = await origins.read(client, request)
         if request.phase is Phase.PENDING and request.status.missing_signatures:
             own = await approvers.own_signature(client, request)
-            objection, changed = own.objection, own.notice
-    Screen().print_lines(details(request, datetime.now(UTC), links, objection, changed, old, git))
+            objection, changed, may = own.objection, own.notice, own.permissions()
+        else:
+            may = await approvers.permissions_on(client, request)
+    now, wide = datetime.now(UTC), output.output == "wide"
+    Screen().print_lines(
+        details(request, now, links, objection, changed, old, git, may=may, wide=wide)
+    )
 
 
 @command

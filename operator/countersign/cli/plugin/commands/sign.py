@@ -197,9 +197,9 @@ async def _show_signed(
     if output.for_programs:
         await write_latest(client, item, screen, output)
     elif objection is not None:
-        from countersign.cli.plugin.output.details import summary
+        from countersign.cli.plugin.output.details import confirmation
 
-        screen.print_lines([line(), *summary(request, datetime.now(UTC)), line()])
+        screen.print_lines([line(), *confirmation(request, datetime.now(UTC), {}, None), line()])
     elif approved is None:
         look = f"kubectl countersign status{api.connection_options.get()}"
         screen.info("No operator has counted it. To see why: ", (look, "cyan"))
@@ -226,9 +226,10 @@ async def _confirm(
     # Use the same stream as the question, because standard output may be redirected.
     Screen(sys.stderr).print_lines(confirmation(request, datetime.now(UTC), old, changed))
     if not screen.is_terminal:
+        digest = request.status.plan.digest if request.status.plan else "DIGEST"
         raise ClientError(
-            "Cannot ask for confirmation without a terminal. Review the plan, then add -y, and "
-            "--plan DIGEST to accept only that plan."
+            "Cannot ask for confirmation without a terminal. To accept only the plan above, add: "
+            f"-y --plan {digest}"
         )
     screen.info()
     question = _QUESTIONS[decision]
@@ -263,11 +264,14 @@ async def cancel(
         bool, typer.Option("--roll-back", help="Also run the rollback that was approved.")
     ] = False,
 ) -> None:
-    """Cancel a request, or stop its execution.
+    """Cancel a request, stop it, or end its observation.
 
     The requester and anyone who can approve the request can cancel it. Cancellation is permanent.
     Changes that were already made remain, unless you add --roll-back, or you proposed the request
     and a policy requires its rollback. To revert them later, use kubectl countersign undo.
+
+    While a change is observed, cancel keeps it now, together with its hold, and cancel --roll-back
+    rolls it back now.
     """
     from countersign.api.phase import MOVING
     from countersign.client import api, proposals
@@ -282,7 +286,8 @@ async def cancel(
     if request.phase not in MOVING:
         screen.print((request.key, "bold"), " is cancelled.")
         return
-    also = " and rolled back" if request.cancel_rolls_back else ""
-    screen.print((request.key, "bold"), f" is being stopped{also}.")
+    what = "kept, and no longer observed" if request.is_observed else "being stopped"
+    what = "being stopped and rolled back" if request.cancel_rolls_back else what
+    screen.print((request.key, "bold"), f" is {what}.")
     follow = f"kubectl countersign wait {api.command_name(request)}"
     screen.info("To see what it has done: ", (follow, "cyan"))

@@ -141,20 +141,23 @@ async def wait_for(
             trouble, stop = request.trouble.removesuffix("."), waiting.how_to_stop(request)
             state = "being rolled back" if request.is_rolling_back else f"still {request.phase}"
             raise UnsuccessfulError(f"{request.key} is {state}: {trouble}.{stop}")
-        if sys.stderr.isatty() and _print_note(request):  # A log gets the message, in one line.
-            raise UnsuccessfulError(f"{request.key} is {request.outcome}.")
-        reason = request.status.message or "no reason was reported."
-        is_unplanned = request.phase == "Failed" and request.status.plan is None
-        state = "could not be planned" if is_unplanned else f"is {request.phase}"
-        raise UnsuccessfulError(f"{request.key} {state}: {reason}")
+        raise UnsuccessfulError(await _report_failure(client, request))
     return request
 
 
-def _print_note(request: ApprovalRequest) -> bool:
-    """Write the parts of a failure to standard error. Returns False if it has none."""
-    from countersign.cli.plugin.output.headline import headline_lines
+async def _report_failure(client: Client, request: ApprovalRequest) -> str:
+    """Return the error. A terminal first gets the result in parts; a log has it in one line."""
+    from countersign.cli.plugin.output.headline import headline_lines, offer_lines
+    from countersign.client.approvers import permissions_on
     from countersign.view.headline import failure_note
+    from countersign.view.state import state_of
 
-    if note := failure_note(request):
-        Screen(sys.stderr).print_lines(headline_lines(request, note))
-    return note is not None
+    may = await permissions_on(client, request)
+    state, offered = f"is {state_of(request)[0]}", list(offer_lines(request, may))
+    if sys.stderr.isatty() and (note := failure_note(request)):
+        Screen(sys.stderr).print_lines((*headline_lines(request, note), *offered))
+        return f"{request.key} {state}."
+    if request.phase == "Failed" and request.status.plan is None:
+        state = "could not be planned"
+    reason = request.status.message or "no reason was reported."
+    return " ".join((f"{request.key} {state}: {reason}", *(offer.plain for offer in offered)))

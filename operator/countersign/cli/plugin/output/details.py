@@ -1,20 +1,21 @@
-"""Formats a request in full."""
+"""Formats a request for ``show``, for the prompt of ``approve``, and after ``propose``."""
 
 from __future__ import annotations
 
 import shlex
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
+from itertools import dropwhile
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import BlastRadius
 from countersign.api.conditions import ConditionType
 from countersign.api.incident import Incident, IncidentPhase
-from countersign.api.phase import MOVING, Phase
+from countersign.api.phase import Phase
 from countersign.api.playbook import Playbook, PlaybookState
 from countersign.api.status import TimelineEvent
-from countersign.cli.plugin.output.headline import headline_lines
+from countersign.cli.plugin.output.headline import headline_lines, offer_lines
 from countersign.cli.plugin.output.lines import (
     Line,
     Span,
@@ -24,23 +25,26 @@ from countersign.cli.plugin.output.lines import (
     risk,
     sentences,
 )
-from countersign.cli.plugin.output.plans import net_lines, plan_body, plan_lines, warning_count
+from countersign.cli.plugin.output.plans import net_lines, plan_lines, warning_count
 from countersign.client.api import command_name, connection_options
 from countersign.client.playbooks import Links, links_of
-from countersign.client.targets.holds import can_end_hold
 from countersign.client.times import age, timestamp
 from countersign.client.waiting import is_unseen, message_of
 from countersign.i18n.language import ENGLISH
+from countersign.operations.model.roles import EXECUTOR
 from countersign.parsing.render import action_text, manifest_text
 from countersign.schema.resources import SIGNATURES_MISSING
+from countersign.text.untrusted import clip
 from countersign.view.approvals import approvals, missing
 from countersign.view.blocks import block_sentences, message_repeats_blocks
 from countersign.view.headline import headline, is_only_planned
-from countersign.view.helped import offers_undo
-from countersign.view.model import ApprovalView, NetChange, RequestView
+from countersign.view.model import ApprovalView, RequestView
+from countersign.view.offers import ANYONE, APPROVE, Permissions, offers
 from countersign.view.origin import Origin
 from countersign.view.request import OldValues, view_of
 
+_REASON_LIMIT = 260
+"""Four lines. A longer reason would push the change away from the prompt."""
 _SYMBOLS = {"success": ("✓", "green"), "warning": ("!", "yellow"), "error": ("✗", "red")}
 _CONDITIONS = {"True": "green", "False": "red", "Unknown": "yellow"}
 _PLAYBOOKS = {
@@ -55,7 +59,7 @@ _INCIDENTS = {
 }
 
 
-def details(
+def details(  # noqa: PLR0913 - what was read with the user's permissions
     request: ApprovalRequest,
     now: datetime,
     links: Links | None = None,
@@ -63,53 +67,80 @@ def details(
     known: str | None = None,
     old_values: OldValues | None = None,
     origins: Sequence[Origin] = (),
+    *,
+    may: Permissions = ANYONE,
+    wide: bool = True,
 ) -> Iterator[Line]:
-    """Everything about a request.
+    """A request with what the user can do about it. With ``wide``, also its whole record.
 
     ``links`` are its incident and playbook, if already read. ``objection`` is why the user cannot
     approve it, and ``known`` what approvers should know before they decide.
     """
-    yield from summary(request, now, links, old_values, origins)
+    view = view_of(request, old_values=old_values, origins=origins)
+    yield from _top(request, view)
+    yield from warning_count(view) if is_only_planned(request) and view.shows_steps else ()
+    yield line()
+    yield from _asked(request, view.reason, now)
+    yield from _facts(request, view, now, links, wide=wide)
     yield from notice(known)
     yield from signatures(request)
     yield from _output(request)
     if links is not None and links.draft is not None:
         yield draft_line(links.draft)
-    yield from timeline(request.status.timeline)
-    yield from _conditions(request)
-    yield from _next_commands(request, objection)
+    if wide:
+        yield from timeline(request.status.timeline)
+        yield from _conditions(request)
+    needs = _needs(request)
+    if needs and objection is not None:
+        needs.append(sentences(f"You cannot approve it: {objection}."))
+        may = replace(may, approve=False)
+    if request.phase is Phase.PENDING and APPROVE not in offers(request, may):
+        command = f"kubectl countersign explain {command_name(request)}"
+        needs.append(sentences("To see what it still needs: ", (command, "cyan")))
+    yield from _paragraph((*needs, *offer_lines(request, may)))
 
 
 def brief(request: ApprovalRequest) -> Iterator[Line]:
     """What requesters do not know yet: the plan, the result, and who has to approve."""
     view = view_of(request)
-    if sum(len(step.rows) for step in view.steps) == 1:  # The plan below is just as short.
-        view = replace(view, net_change=NetChange())
     yield from _top(request, view)
-    if view.risk is not None:
-        yield from _risk(request, view, "  Risk")
-    yield from plan_body(view, request.status.message or "")
+    yield from _risk(request, view, "  Risk") if view.shows_risk else ()
+    yield from plan_lines(request, view)
     yield from _output(request)
-    yield from _next_commands(request, objection=None, is_requester=True)
+    if needs := _needs(request):
+        command = f"kubectl countersign show {request.key}"  # Approvers have their own context.
+        yield from _paragraph(
+            (*needs, sentences("Approvers can view it with: ", (command, "cyan")))
+        )
+    elif request.phase is not Phase.PENDING:
+        yield from _paragraph(offer_lines(request, Permissions(request.spec.requested_by)))
 
 
 def confirmation(
     request: ApprovalRequest, now: datetime, old_values: OldValues, known: str | None
 ) -> Iterator[Line]:
-    """What precedes the question. The net change is last, so that no plan scrolls it away."""
+    """What precedes the question. The change and its reason are last, so that they stay in view."""
     view = view_of(request, old_values=old_values)
-    yield from _facts(request, view, now, None)
-    yield from signatures(request)
-    yield line()
+    reason = clip(view.reason, _REASON_LIMIT)
+    whole = field("Reason", view.reason) if len(view.reason) > _REASON_LIMIT else ()
+    if above := [*whole, *_facts(request, view, now, None, wide=False), *signatures(request)]:
+        yield from (*dropwhile(lambda blank: not blank.plain, above), line())
     yield from _top(request, view)
     yield from warning_count(view)
+    yield from _asked(request, reason, now)
     yield from notice(known)
+
+
+def _paragraph(lines: Iterable[Line]) -> list[Line]:
+    own = list(lines)
+    return own and [line(), *own]
 
 
 def _top(request: ApprovalRequest, view: RequestView) -> Iterator[Line]:
     """The title, the net change, the headline, and what keeps a request from starting."""
     first = headline(request, view)
-    yield line((request.key, "bold"), "  ", phase(request))
+    level, color = risk(request) if is_only_planned(request) else ("", "")
+    yield line((request.key, "bold"), "  ", phase(request), (level and f"  {level} risk", color))
     if view.steps:
         yield line((view.title, "bold"), hang=2)
     yield from (sentences((text, "yellow")) for text in block_sentences(request))
@@ -120,6 +151,8 @@ def _top(request: ApprovalRequest, view: RequestView) -> Iterator[Line]:
         if view.net_change.objects:
             yield line("Planned changes:")
         yield from net_lines(view.net_change)
+    elif request.status.plan and request.current_plan is None and not request.phase.terminal:
+        yield line(("This plan is stale: a new one is being made.", "red"))
     elif is_unseen(request) or not (
         message_repeats_blocks(request) or _only_lacks_approvals(request)
     ):
@@ -145,46 +178,33 @@ def _risk(request: ApprovalRequest, view: RequestView, label: str) -> Iterator[L
     yield from field(label, (f"{level}: {'; '.join(reasons)}" if reasons else level, colour))
 
 
-def summary(
-    request: ApprovalRequest,
-    now: datetime,
-    links: Links | None = None,
-    old_values: OldValues | None = None,
-    origins: Sequence[Origin] = (),
-) -> Iterator[Line]:
-    """What is requested and planned: what approvers read before they decide."""
-    view = view_of(request, old_values=old_values, origins=origins)
-    yield from _top(request, view)
-    if is_only_planned(request):
-        yield from warning_count(view)
-    yield line()
-    yield from _facts(request, view, now, links)
-
-
 def _facts(
-    request: ApprovalRequest, view: RequestView, now: datetime, links: Links | None
+    request: ApprovalRequest, view: RequestView, now: datetime, links: Links | None, *, wide: bool
 ) -> Iterator[Line]:
+    """What is unusual about a request and its plan. With ``wide``, also what is not."""
     spec, status = request.spec, request.status
-    yield from _action(request, view)
-    if view.reason:
-        yield from field("Reason", view.reason)
-    for state in view.states:
+    yield from _action(request, view) if wide or status.plan is None else ()
+    for state in view.states if wide else ():
         yield from field("When planned", state)
     for label, text in link_fields(links or links_of(request), now):
         yield from field(label, text)
-    yield from _requester(request, now)
-    yield from field("Runs as", f"service account {spec.service_account_name}")
-    if view.risk is not None:
+    if spec.links:
+        yield from field("Links", "\n".join(f"{link.name}: {link.url}" for link in spec.links))
+    if wide or spec.service_account_name != EXECUTOR:
+        yield from field("Runs as", f"service account {spec.service_account_name}")
+    if view.shows_risk or (wide and view.risk is not None):
         yield from _risk(request, view, "Risk")
     if spec.not_before is not None:
         yield from field("Not before", timestamp(spec.not_before))
-    if status.expires_at is not None:
+    if wide and status.expires_at is not None:
         yield from field("Expires", timestamp(status.expires_at))
-    if spec.dry_run:
-        yield from field("Dry run", "planned only; never executed")
     if spec.blast_radius is not None and (expected := _expected(spec.blast_radius)):
         yield from field("Claimed", expected)
-    yield from plan_lines(request, view, now)
+    if wide and (plan := status.plan) is not None:
+        yield line()
+        yield line((f"Plan {plan.revision}", "bold"), f", made {age(plan.planned_at, now)} ago")
+        yield line("  ", (plan.digest, "dim"))
+    yield from plan_lines(request, view, wide=wide)
 
 
 def _expected(claim: BlastRadius) -> str:
@@ -208,13 +228,12 @@ def notice(text: str | None) -> Iterator[Line]:
         yield sentences((text, "bold yellow"))
 
 
-def _requester(request: ApprovalRequest, now: datetime) -> Iterator[Line]:
-    """Who proposes it, the pages that they name, and who has cancelled it."""
+def _asked(request: ApprovalRequest, reason: str, now: datetime) -> Iterator[Line]:
+    """Why it is proposed and by whom, and who has canceled it."""
+    yield from field("Reason", reason or ("none given", "dim"))
     spec, ago = request.spec, age(request.metadata.creation_timestamp, now)
     sure = "" if spec.confidence is None else f", confidence {spec.confidence:.0%}"
     yield from field("Requested by", f"{spec.requested_by or 'unknown'}, {ago} ago{sure}")
-    if spec.links:
-        yield from field("Links", "\n".join(f"{each.name}: {each.url}" for each in spec.links))
     if spec.cancelled:
         yield line(spec.cancellation, hang=2)
 
@@ -345,40 +364,8 @@ def _conditions(request: ApprovalRequest) -> Iterator[Line]:
         )
 
 
-def _next_commands(
-    request: ApprovalRequest, objection: str | None, *, is_requester: bool = False
-) -> Iterator[Line]:
-    """What the request still needs, and what the user can do about it."""
-    if lines := list(_offers(request, objection, is_requester=is_requester)):
-        yield line()
-        yield from lines
-
-
-def _offers(
-    request: ApprovalRequest, objection: str | None, *, is_requester: bool
-) -> Iterator[Line]:
-    def offer(text: str, verb: str, options: str = "") -> Line:
-        command = f"kubectl countersign {verb} {command_name(request)}{options}"
-        return sentences(f"{text}: ", (command, "cyan"))
-
-    if request.phase in MOVING and not (request.spec.cancelled or request.is_rolling_back):
-        yield offer("To stop it", "cancel")
-        if request.can_roll_back:
-            yield sentences("To also roll it back, add ", ("--roll-back", "cyan"), ".")
-    if offers_undo(request) and not headline(request, view_of(request)).advises_undo:
-        yield offer("To undo it", "undo")
-    if can_end_hold(request):
-        yield offer("To end the hold now", "release")
-    if request.phase is not Phase.PENDING or request.spec.dry_run or not request.current_plan:
-        return
-    if needs := [ENGLISH.word(each) for each in missing(request, ENGLISH)]:
-        yield sentences(" ".join(needs))
-        if is_requester:
-            command = f"kubectl countersign show {request.key}"  # Approvers have their own context.
-            yield sentences("Approvers can view it with: ", (command, "cyan"))
-            return
-        if objection is None:  # Policies can require a comment.
-            yield offer("To approve it", "approve", " -m COMMENT")
-        else:
-            yield sentences(f"You cannot approve it: {objection}.")
-    yield offer("To see what it still needs", "explain")
+def _needs(request: ApprovalRequest) -> list[Line]:
+    """The approvals that are missing, in one line; empty if it waits for none."""
+    is_waiting = request.current_plan is not None and not request.spec.dry_run
+    text = " ".join(map(ENGLISH.word, missing(request, ENGLISH))) if is_waiting else ""
+    return [sentences(text)] if text else []

@@ -8,12 +8,12 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import Phase
 from countersign.cli.plugin.output.lines import Line, line, sentences
 from countersign.client.api import command_name
-from countersign.schema.notices import UNDO
 from countersign.view.model import Headline
+from countersign.view.offers import Permissions, offers
 
 
 def headline_lines(request: ApprovalRequest, headline: Headline) -> Iterator[Line]:
-    """Only the alarm is red. The command for an undo has the user's connection options."""
+    """Only the alarm is red."""
     if request.phase in (Phase.DENIED, Phase.CANCELLED) and not headline.details:
         yield line(headline.text, hang=2)  # A command in a user's comment is not our advice.
     elif headline.alarm or headline.text or headline.caution:
@@ -22,7 +22,11 @@ def headline_lines(request: ApprovalRequest, headline: Headline) -> Iterator[Lin
     for label, text in headline.details:
         yield line((f"{label}: ", "bold"), text, hang=2)
     for notice in headline.advice:
-        command = notice.command
-        if notice.reason == UNDO:
-            command = f"kubectl countersign undo {command_name(request)}"
-        yield sentences(notice.text, command and ": ", (command, "cyan"))
+        yield sentences(notice.text, notice.command and ": ", (notice.command, "cyan"))
+
+
+def offer_lines(request: ApprovalRequest, may: Permissions) -> Iterator[Line]:
+    """What the user can do now. The commands have their connection options."""
+    for offer in offers(request, may):
+        command = offer.command_for(command_name(request))
+        yield sentences(offer.purpose.text, command and ": ", (command, "cyan"))

@@ -3,11 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cli.plugin.output.lines import TONES, Line, field, indented, line
-from countersign.client.times import age
 from countersign.view.model import ImpactRow, NetChange, RequestView, StepView
 
 _COLOURS = {"before": "dim", "after": "", "gap": "dim", "same": ""}
@@ -16,7 +14,7 @@ _COLOURS = {"before": "dim", "after": "", "gap": "dim", "same": ""}
 def net_lines(net: NetChange) -> Iterator[Line]:
     """The net change. Dangerous lines begin with ``!``, for terminals without colors."""
     for changed in net.objects:
-        yield indented("  ", changed.target)
+        yield indented("  ", changed.heading)
         for change in changed.lines:
             start, style = ("  ! ", "bold red") if change.is_dangerous else ("    ", "")
             yield line((start, style), (change.with_mark, style), hang=6)
@@ -30,29 +28,19 @@ def warning_count(view: RequestView, indent: str = "") -> Iterator[Line]:
         yield line(indent, (f"The plan has {count} warning{'s' * (count > 1)}.", "yellow"))
 
 
-def plan_lines(request: ApprovalRequest, view: RequestView, now: datetime) -> Iterator[Line]:
-    """The plan. Warnings come last, so that they are still on the screen after a long diff."""
-    plan = request.status.plan
-    if plan is None:
-        return
-    yield line()
-    stale = request.current_plan is None and not request.phase.terminal
-    yield line(
-        (f"Plan {plan.revision}", "bold"),
-        f", made {age(plan.planned_at, now)} ago",
-        (" - stale: a new one is being made" if stale else "", "red"),
-    )
-    yield line("  ", (plan.digest, "dim"))
-    yield from plan_body(view, request.status.message or "")
+def plan_lines(
+    request: ApprovalRequest, view: RequestView, *, wide: bool = False
+) -> Iterator[Line]:
+    """What the title and the net change leave out. With ``wide``, also what they repeat.
 
-
-def plan_body(view: RequestView, message: str) -> Iterator[Line]:
-    """The steps and what they affect. ``message`` has been shown, and is not repeated."""
-    for step in view.steps:
-        yield from _step(step, message)
-    yield from _impact(view)
+    Warnings come last, so that they are still on the screen after a long diff.
+    """
+    for step in view.steps if wide or view.shows_steps else ():
+        has_fields = wide or not view.net_change.is_exact
+        yield from _step(step, request.status.message or "", has_fields=has_fields)
+    yield from _impact(view) if wide or view.shows_impact else ()
     for section in view.sections:
-        for number, text in enumerate(section.own_lines):
+        for number, text in enumerate((*(section.routine if wide else ()), *section.own_lines)):
             yield from field("" if number else f"  {section.title} ", text)
     for notice in view.notices:
         yield from field("  Warning", (notice.text + (notice.command and ":"), "yellow"))
@@ -62,7 +50,8 @@ def plan_body(view: RequestView, message: str) -> Iterator[Line]:
         yield from field("  Unknown", (unknown, "yellow"))
 
 
-def _step(step: StepView, message: str) -> Iterator[Line]:
+def _step(step: StepView, message: str, *, has_fields: bool) -> Iterator[Line]:
+    """``message`` has been shown, and is not repeated."""
     status, label = step.status, (step.label, "bold")
     state = (f" ({status.label})", TONES[status.tone]) if status and step.label else ""
     yield from (line("  ", text, hang=4) for text in step.waits_before)
@@ -70,6 +59,13 @@ def _step(step: StepView, message: str) -> Iterator[Line]:
     for error in status.errors if status else ():
         if error.removesuffix(".") not in message:
             yield indented("    ", (error, "red"))
+    yield from _fields(step) if has_fields else ()
+    if not step.rows:
+        yield line("    ", ("nothing to change", "dim"))
+    yield from (indented("    ", text) for text in (step.rollback, *step.waits) if text)
+
+
+def _fields(step: StepView) -> Iterator[Line]:
     for text in step.manifest.split("\n") if step.manifest else ():
         yield line("    ", f"+ {text}", hang=6)
     for row in step.rows:
@@ -81,9 +77,6 @@ def _step(step: StepView, message: str) -> Iterator[Line]:
         if row.mark:
             mark = f"{row.field}: {row.mark}" if step.manifest else row.mark
             yield indented("    ! ", (mark, "red"))
-    if not step.rows:
-        yield line("    ", ("nothing to change", "dim"))
-    yield from (indented("    ", text) for text in (step.rollback, *step.waits) if text)
 
 
 def _impact(view: RequestView) -> Iterator[Line]:

@@ -53,10 +53,12 @@ def chosen_phases(words: Iterable[str] | None, default: Iterable[str]) -> set[st
 
 def described(request: ApprovalRequest) -> str:
     """The plan in one sentence, or the action if there is no plan."""
-    from countersign.parsing.render import action_text
+    from countersign.parsing.render import action_text, on_one_line
 
     plan = request.status.plan
-    return _with_undo(plan.summary, request.spec.undoes) if plan else action_text(request)
+    return (
+        _with_undo(plan.summary, request.spec.undoes) if plan else on_one_line(action_text(request))
+    )
 
 
 def _with_undo(text: str, undone: str | None) -> str:

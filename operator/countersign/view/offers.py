@@ -1,0 +1,99 @@
+"""What a user can do with a request now. Interfaces lay it out as buttons, commands or tools."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.conditions import ConditionType
+from countersign.api.phase import MOVING, Phase
+from countersign.i18n.language import ENGLISH, Language
+from countersign.i18n.phrase import Phrase
+
+
+@dataclass(frozen=True)
+class Permissions:
+    """What a user may do with one request. The defaults are for readers who are not known."""
+
+    user: str | None = None
+    approve: bool = True
+    cancel: bool = True
+    propose: bool = True
+
+
+@dataclass(frozen=True, eq=False)
+class Offer:
+    """An action. ``command`` is that of the plugin; it is empty if another user has to act."""
+
+    action: str
+    purpose: Phrase
+    command: str = ""
+
+    def command_for(self, name: str) -> str:
+        """The whole command. ``name`` is the request with its namespace and connection options."""
+        return self.command and f"kubectl countersign {self.command.format(name)}"
+
+    def written(self, request: ApprovalRequest, language: Language = ENGLISH) -> str:
+        """The offer in a sentence, for readers who have their own connection options."""
+        name = f"{request.metadata.name} -n {request.metadata.namespace}"
+        return language.labeled(language.word(self.purpose), self.command_for(name))
+
+
+ANYONE = Permissions()
+APPROVE = Offer("approve", Phrase("To approve it"), "approve {}")
+CANCEL = Offer("cancel", Phrase("To cancel it"), "cancel {}")
+STOP = Offer("stop", Phrase("To stop it"), "cancel {}")
+KEEP = Offer("keep", Phrase("To keep it now"), "cancel {}")
+ROLL_BACK = Offer("roll-back", Phrase("To roll it back now"), "cancel {} --roll-back")
+UNDO = Offer("undo", Phrase("To undo it"), "undo {}")
+ASK = Offer("ask", Phrase("To undo it, ask a user who can propose changes in its namespace."))
+RELEASE = Offer("release", Phrase("To end the hold now"), "release {}")
+
+
+def offers(request: ApprovalRequest, may: Permissions = ANYONE) -> tuple[Offer, ...]:
+    """Return the actions that are possible now, and that the user has permission for."""
+    return tuple(_offers(request, may))
+
+
+def advised_undo(request: ApprovalRequest, language: Language = ENGLISH) -> str:
+    """The offer to undo a request that has failed or did not help; otherwise empty."""
+    is_advised = not request.successful and UNDO in offers(request)
+    return UNDO.written(request, language) if is_advised else ""
+
+
+def _offers(request: ApprovalRequest, may: Permissions) -> Iterator[Offer]:
+    is_open = not (request.phase.terminal or request.spec.cancelled)
+    if is_open and request.phase in MOVING:
+        yield from _ways_to_stop(request, may.user) if may.cancel else ()
+    elif is_open and may.approve and _awaits_approval(request):
+        yield APPROVE
+    elif is_open and may.cancel:
+        yield CANCEL
+    elif _is_worth_undoing(request) and (may.propose or not request.successful):
+        yield UNDO if may.propose else ASK
+    if may.cancel and request.may_hold and not request.spec.hold_ended:
+        yield RELEASE
+
+
+def _awaits_approval(request: ApprovalRequest) -> bool:
+    is_planned = request.current_plan is not None and not request.spec.dry_run
+    return is_planned and bool(request.status.missing_signatures)
+
+
+def _ways_to_stop(request: ApprovalRequest, user: str | None) -> Iterator[Offer]:
+    """All of them cancel the request. Stopping a rollback would leave a harmful change in place."""
+    must_roll_back = user is not None and request.rolls_back_if_canceled_by(user)
+    if not (request.is_rolling_back or must_roll_back):
+        yield KEEP if request.is_observed else STOP
+    if request.can_roll_back:
+        yield ROLL_BACK
+
+
+def _is_worth_undoing(request: ApprovalRequest) -> bool:
+    """Whether something is left to undo that no other writer is known to have changed since."""
+    applied = [step.planned for step in request.left_to_undo if step.applied]
+    if request.phase is Phase.FAILED and all(step.operation.restores_revision for step in applied):
+        return False  # The undo of ``rollout undo`` would restore the broken revision.
+    is_reverted = request.status.condition(ConditionType.REVERTED) is not None
+    return bool(applied) and not (is_reverted or request.has_expired_undo)
