@@ -37,7 +37,7 @@ kubectl countersign propose --context=agent --name=more-memory --wait \\
   -d 'Checkout is down. All 3 pods are OOMKilled since release 2.0.' '
   kubectl set resources deployment/checkout --limits=memory=512Mi
   kubectl rollout status deployment/checkout'""",
-    shows=(r"- 256Mi\s+\+ 512Mi", "Rolls back on failure"),
+    shows=("256Mi → 512Mi", "Rolls back on failure"),
 )
 WAIT_FOR_RIGHT_FIX: Final = Run(
     "kubectl countersign wait more-memory --context=agent", shows=("Succeeded",)

@@ -28,7 +28,7 @@ def test_in_the_recommended_team_one_approver_sees_the_workload_and_undoes_alone
         helm, shop = Helm(tmp_path, cluster.env), Team(cluster, "shop")
         helm.run(*UPGRADE, values=values)
         cluster.wait_until_in_force(cluster.kubectl("get", "crds", "-o=name").stdout.split())
-        values["extraObjects"] += policy
+        values["extraObjects"] += policy["extraObjects"]
         helm.run(*UPGRADE, values=values)
         shop.deploy()
         shop.settled()

@@ -111,11 +111,13 @@ def test_every_interface_shows_every_warning_and_mark(cluster, operator):
         marks = [row.mark for step in view.steps for row in step.rows if row.mark]
         net = [line.text for changed in view.net_change.objects for line in changed.lines]
         states = [step.state for step in view.steps if step.state]
-        facts = (view.title, view.alarm, view.consequences, view.undo, *view.plan_warnings)
-        facts += (*view.unknown, *view.missing)
+        facts = (view.title, view.alarm, view.consequences, view.summary[2], *view.plan_warnings)
+        facts += view.unknown
         for interface, text in interfaces(item).items():
             print(f"{name}, {interface}: {text}")  # To read them side by side, run pytest -s.
             own = view.warnings if interface == "webhook" else net
+            if interface != "web":  # The user of the page is the only approver that it needs.
+                own = (*own, *view.missing)
             lacking = [each for each in (*facts, *own, *marks, *states) if each not in text]
             assert not lacking, f"{interface} lacks this for {name}"
     assert {name for name, view in views.items() if view.warnings} >= WITH_WARNINGS
@@ -160,7 +162,7 @@ def test_every_interface_shows_the_steps_and_the_rollback(cluster, operator):
         limits = (
             line.partition(": ")[2] for line in rollback.repeats
         )  # Without the step's number.
-        facts = (view.title, view.alarm, view.consequences, view.undo, *view.plan_warnings)
+        facts = (view.title, view.alarm, view.consequences, view.summary[2], *view.plan_warnings)
         facts += (*view.unknown, *rollback.own_lines, *limits)
         assert not_shown(item, "signature-wanted-1", facts) == {}
     assert views["one-object"].title == "Change replicas and env LOG_LEVEL of web"
@@ -177,7 +179,9 @@ def test_every_interface_shows_the_steps_and_the_rollback(cluster, operator):
     item = team.request("fails")
     request = ApprovalRequest.model_validate(item)
     assert request.outcome == "Failed, rolled back"
-    assert not_shown(item, "executed", ["All changes were rolled back."]) == {}
+    note = request.status.result.note
+    assert request.status.message == note.written  # Webhooks have it beside the view.
+    assert list(not_shown(item, "executed", [note.state, note.happened])) == ["webhook"]
     shown = interfaces(item, "executed")
     assert "RolledBack" in shown.pop("webhook")
     shown["csv"] = " ".join(audit.row(request))

@@ -49,6 +49,10 @@ def _add_rules(json_schema: dict[str, Any]) -> None:
     json_schema.update(schema(validations=rules))
 
 
+KEPT = "Kept, not verified"
+"""The outcome if a user has ended the observation. The phase is Failed."""
+
+
 class ApprovalRequest(Model):
     """A proposed change to the cluster, which the operator executes once after it is approved."""
 
@@ -326,6 +330,8 @@ class ApprovalRequest(Model):
         approved = self.status.condition(ConditionType.APPROVED)
         if approved is not None and approved.reason == DRY_RUN:
             return "planned only"
+        if self._afterward == "change kept" and self.progress and self.progress.was_kept_early:
+            return KEPT
         return ", ".join(filter(None, (self.phase, self._afterward)))
 
     @property

@@ -12,6 +12,7 @@ from countersign.evidence.changed_workloads import all_affected, workloads_of
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.safeguards import OBSERVE_SECONDS
 from countersign.operations.reverse.outlook import undo_outlook
 from countersign.view.model import Section
 
@@ -84,12 +85,14 @@ def rollback_section(request: ApprovalRequest, language: Language) -> Section | 
         language.word(numbered.of(number=index + 1, text=text))
         for index, text in rollback_limits(request).items()
     )
+    is_usual = plan.safeguards.observe_seconds == OBSERVE_SECONDS
+    routine = _ROUTINE if is_usual else _ROUTINE - {_OBSERVES.text}
     has_failed = progress is not None and progress.failure is not None
     return Section(
         language.word(Phrase("Rollback")),
         (*lines, *limits, *map(language.word, _old_values(request, plan, language))),
         repeats=(*limits, *(lines if has_failed else ())),
-        routine=tuple(language.word(phrase) for phrase in phrases if phrase.text in _ROUTINE),
+        routine=tuple(language.word(phrase) for phrase in phrases if phrase.text in routine),
     )
 
 

@@ -32,6 +32,4 @@ def state_of(request: ApprovalRequest) -> tuple[str, Tone]:
         return label, "" if status.undone_by else "warn"
     if status.condition(ConditionType.REVERTED) or request.why_no_help or request.has_lost_hold:
         return label, "bad"
-    if request.progress is not None and request.progress.was_kept_early:
-        return "Kept, not verified", "warn"
     return label, _TONES.get(request.phase, "") if label.startswith(request.phase) else ""

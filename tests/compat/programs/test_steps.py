@@ -166,7 +166,7 @@ def test_a_request_that_0_4_0_planned_is_rolled_back_although_it_has_helped(upgr
     assert status["plan"]["digest"] == plan["digest"]
     assert any(change["ready"] == 2 for change in status["workloads"][0]["readyChanges"])
     assert "is still unhealthy, as before the request" in status["message"]
-    assert "Rolled back: step 1." in status["message"]
+    assert status["progress"]["rollback"][0]["state"] == "Succeeded"
 
 
 @pytest.mark.parametrize("release", released.BEFORE_FORMAT_4)

@@ -120,7 +120,7 @@ def test_a_placeholder_is_filled_in_and_each_object_earns_trust_of_its_own(
     tried = ("--playbook", "restart", "--incident", "inc-1", "--dry-run", "--wait")
     said = People(team).run("alice", "propose", *tried, "--name", "tried")
     assert said.status == 0, said.err
-    assert "Restart Deployment" in said.out
+    assert "Restart web" in said.out
     assert "nothing was done" in team.ended("tried")["message"]
 
 

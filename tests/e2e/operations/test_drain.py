@@ -109,7 +109,8 @@ def test_a_drain_that_a_budget_blocks_names_the_budget_and_can_be_canceled(busy:
     status, left = busy.ended(REQUEST), pods_there(busy, "web")
     assert status["phase"] == "Failed"
     assert condition(status, "Verified")["reason"] == "Stopped"
-    assert "it was cancelled by agent (Later); the node stays cordoned" in status["message"]
+    assert "cancelled by agent (Later)" in status["message"]
+    assert status["result"]["note"]["advice"][0]["text"] == "The node stays cordoned."
     assert status["message"].count("1 pod is left") == 1
     assert "initially" not in status["message"]
     assert status["undo"]["type"] == "UncordonNode"

@@ -70,7 +70,7 @@ def test_kubectl_countersign_proposes_approves_waits_and_undoes(people: People) 
     assert proposed.status == Exit.DONE, proposed
     name = name_of(proposed)
     assert name.startswith("scale-web-")
-    assert "    spec.replicas\n    - 1\n    + 5\n" in proposed.out
+    assert "    replicas 1 → 5\n" in proposed.out
 
     listed = people.kubectl("alice", "list", "--to-sign")
     assert listed.status == Exit.DONE
@@ -111,7 +111,7 @@ def test_kubectl_countersign_proposes_approves_waits_and_undoes(people: People) 
 def test_a_dry_run_shows_its_plan_and_asks_no_one_to_sign(people: People) -> None:
     said = people.kubectl("agent", "propose", SCALE, "--dry-run", "--wait")
     assert said.status == Exit.DONE, said
-    assert "    spec.replicas\n    - 1\n    + 5\n" in said.out
+    assert "    replicas 1 → 5\n" in said.out
     assert not re.search(r"signature|to sign", said.out + said.err, re.IGNORECASE), said
 
 
@@ -241,7 +241,7 @@ def test_a_plan_that_changed_since_it_was_shown_is_not_signed(people: People) ->
     assert outdated.status == Exit.REFUSED
     assert "error: The target has changed since the plan that you approved was made" in outdated.err
     assert f"To approve it: kubectl countersign approve r -n {team.namespace}" in outdated.err
-    assert "Plan 2, made " in outdated.out
+    assert "it is for another plan" in outdated.out
     said = people.run("alice", "approve", "r", "-y", "--plan", first)
     assert said.status == Exit.REFUSED
     assert "has changed since it was shown, so nothing was submitted." in said.err
@@ -645,6 +645,6 @@ def test_propose_wait_for_a_restart_fits_in_15_lines(web: Team) -> None:
         said = People(web).run("agent", "propose", "restart web", *options)
         assert said.status == 0, said.err
         assert sum(len(line) // 80 + 1 for line in (said.out + said.err).splitlines()) <= 15
-        assert said.out.count("Restart Deployment") == 1
+        assert said.out.count("Restart web") == 1
         web.delete("approval", goal)
     delete_policies(web)

@@ -126,7 +126,7 @@ def test_the_pods_that_use_a_config_map_are_observed(team):
     team.patch("Pod", name, crashing, sub="status")
     team.when("repair", lambda status: "to recover" in status["message"])
     team.delete("Pod", name)  # A simulated container does not restart.
-    assert "Rolled back: step 1." in team.ended("repair")["message"]
+    assert team.ended("repair")["progress"]["rollback"][0]["state"] == "Succeeded"
 
 
 @pytest.mark.usefixtures("cluster_wide_roles")

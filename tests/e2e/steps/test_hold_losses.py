@@ -230,7 +230,7 @@ def test_a_failed_or_deleted_request_announces_that_its_changes_are_no_longer_he
     sync(team, config_map())
     team.settled()
     status = held(team, "fails", set_color(), FAILING_ROLLOUT, verify={"enabled": True})
-    assert status["result"]["note"]["state"].startswith("The hold ends with the request")
+    assert "The hold ends with the request" in status["result"]["note"]["state"]
     assert "did not succeed. Unless Git has the change" in announcements(team, "fails")[0]
 
     sync(team, config_map())

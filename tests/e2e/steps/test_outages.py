@@ -38,6 +38,6 @@ def test_wait_can_return_at_the_first_sign_of_trouble(team):
     said = People(team).run("agent", "wait", "release", "--fail-fast")
     assert said.status == 1
     error = " ".join(said.err.split())
-    assert "is failing (Unschedulable). To stop it and roll it back:" in error
+    assert "is failing (Unschedulable). To roll it back now:" in error
     assert error.endswith("--roll-back.")
     assert team.request("release")["status"]["phase"] == "Executing"

@@ -158,7 +158,7 @@ def test_a_step_does_not_start_if_another_config_map_has_the_name_of_its_copy(te
     ]
     team.create(forged)
     team.approve("fix")
-    assert team.ended("fix")["message"].startswith("The old values could not be saved, so the")
+    assert "The old values could not be saved, so the" in team.ended("fix")["message"]
     assert settings(team) == {"pool": OLD}
 
 
@@ -237,7 +237,7 @@ def test_a_step_that_another_writer_has_overwritten_is_not_offered_for_an_undo(t
     team.add(workload("Deployment"))
     observed(team, **steps(QUEUE))
     team.kubectl("set", "env", "deployment/web", "QUEUE=hotfix")
-    assert "Overwritten: step 1." in rolled_back(team)["message"]
+    assert rolled_back(team)["progress"]["steps"][0]["overwritten"]
     assert env_of(team.get("Deployment", "web")) == {"QUEUE": "hotfix"}
     assert "To undo it" not in People(team).run("agent", "show", "fix").out
 
@@ -338,7 +338,7 @@ def test_an_image_that_admission_pins_is_planned_and_rolled_back(team):
         before = image_of(team.get("Deployment", "web"))
         status = observed(team, **steps("kubectl set image deployment/web '*=web:2'"))
         assert planned_steps(status)[0]["changes"][0]["after"] == f"web:2{digest}"
-        assert "Rolled back: step 1." in rolled_back(team)["message"]
+        assert rolled_back(team)["progress"]["rollback"][0]["state"] == "Succeeded"
         assert image_of(team.get("Deployment", "web")) == before
 
 

@@ -32,9 +32,9 @@ WRONG = {
     "a database returns during a useless release": (
         f"{VERIFIED}, helped", "Pods do not show why they have recovered."),
     "ready pods get a wrong upstream": (
-        f"{UNVERIFIED}, helped", "Ready pods can answer with errors. Yes has no proof here."),
+        f"{VERIFIED}, helped", "Ready pods can answer with errors. Yes has no proof here."),
     "a ready cache gets too little memory": (
-        f"{UNVERIFIED}, helped", "Ready pods can answer with errors. Yes has no proof here."),
+        f"{VERIFIED}, helped", "Ready pods can answer with errors. Yes has no proof here."),
     "a reloader starts pods that are never ready": (
         UNVERIFIED, "The old pods still serve, and no step waits for the reloader's rollout."),
     "an init container waits forever": (

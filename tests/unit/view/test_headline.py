@@ -176,7 +176,10 @@ def test_a_running_repair_names_the_workload_that_it_has_stopped():
 
 def test_the_summary_says_whether_a_failure_rolls_back():
     assert view_of(sequence(scale(3, 5))).rollback == "Rolls back on failure."
-    assert view_of(sequence(scale(3, 5), safeguards={})).rollback == "No automatic rollback."
+    assert (
+        view_of(sequence(scale(3, 5) | {"rollback": None}, safeguards={})).rollback
+        == "No automatic rollback."
+    )
     assert view_of(sequence(RESTART)).rollback == "No automatic rollback."
     assert view_of(sequence(scale(3, 5), RESTART)).rollback == "Rolls back on failure."
     assert view_of(sequence(scale(3, 5), EXEC)).rollback.endswith("but only in part.")

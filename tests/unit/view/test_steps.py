@@ -127,6 +127,8 @@ def test_approvers_see_the_observation_and_what_cannot_be_rolled_back():
         "Step 2: Cannot be rolled back.",
     )
     assert (section.own_lines, section.routine) == ((), section.lines[:2])
+    [brief, _] = view_of(sequence(*REPAIR, safeguards=ROLLBACK | {"observeSeconds": 1})).sections
+    assert brief.own_lines[0].startswith("Observes web for 1s")
     assert [each.rollback for each in view_of(sequence(setting(), RESTART)).steps] == [
         "",
         "Cannot be rolled back.",

@@ -9,6 +9,7 @@ from countersign.api.approval_request_spec import MAX_REQUEST_STEPS
 from countersign.api.phase import Phase
 from countersign.client.api import command_name
 from countersign.client.errors import ClientError
+from countersign.client.waiting import how_to_stop
 from countersign.operations.model.operation import MAX_TARGETS, Operation
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.reverse.outlook import undo_outlook
@@ -26,9 +27,10 @@ def undo_operations(request: ApprovalRequest) -> tuple[Operation, ...]:
     If all others are undone, they are undone again, because users may have repeated the change.
     """
     if not request.phase.terminal:
+        cancel = f" To cancel it: kubectl countersign cancel {command_name(request)}."
+        advice = cancel if request.phase is Phase.PENDING else how_to_stop(request)
         raise ClientError(
-            f"{request.key} is {request.phase}: there is nothing to undo yet. To cancel it: "
-            f"kubectl countersign cancel {command_name(request)}."
+            f"{request.key} is {request.phase}: there is nothing to undo yet.{advice}"
         )
     if not request.undoable_steps:
         if lasting := _without_undo(request):

@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from countersign.api.approval_request import KEPT
 from countersign.api.phase import Phase
 from countersign.api.progress import RollbackOutcome
 from countersign.i18n.language import ENGLISH, Language
@@ -72,7 +73,7 @@ def headline(message: Message, language: Language = ENGLISH) -> str:
 def _symbol(message: Notification) -> str:
     if message.phase is Phase.FAILED and message.approval_request.status.plan is None:
         return "•"  # Nothing was attempted.
-    if message.status is not None:
+    if message.status is not None and message.approval_request.outcome != KEPT:
         return "✅" if message.status is NotificationStatus.SUCCESS else "❌"
     match message.step:
         case NotificationStep.SIGNATURE_WANTED:
@@ -95,7 +96,8 @@ def _event(message: Notification) -> str:
             return _expiring(message)
         case NotificationStep.EXECUTED:
             has_failed = message.phase is Phase.FAILED  # Even if the status blames the dry run.
-            return f"Executed: {'FAILED' if has_failed else message.status or message.phase}"
+            result = f"Executed: {'FAILED' if has_failed else message.status or message.phase}"
+            return KEPT if message.approval_request.outcome == KEPT else result
         case NotificationStep.DECIDED:
             return _decided(message)
 

@@ -224,8 +224,11 @@ def _part_line(
     if all(history.values[-1] is None for history in fields):
         text = language.word(REMOVED.of(field=name))
         dangers = [danger for history in fields for danger in history.dangers.values()]
-        rank = Rank.DANGER if dangers else Rank.REMOVAL
-        return NetLine(text, rank, "", severity(dangers), name, is_removal=True)
+        rank, is_probe = Rank.DANGER if dangers else Rank.REMOVAL, bool(_PROBE.match(f"{path}."))
+        mark = language.word(dangers[0].rule.note) if dangers and is_probe else ""
+        return NetLine(
+            text, rank, mark, severity(dangers), name, is_removal=True, is_exact=is_probe
+        )
     inner = [
         replace(history, path=history.path.removeprefix(path))
         for history in fields

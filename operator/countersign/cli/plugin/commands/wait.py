@@ -152,12 +152,11 @@ async def _report_failure(client: Client, request: ApprovalRequest) -> str:
     from countersign.view.headline import failure_note
     from countersign.view.state import state_of
 
-    may = await permissions_on(client, request)
-    state, offered = f"is {state_of(request)[0]}", list(offer_lines(request, may))
-    if sys.stderr.isatty() and (note := failure_note(request)):
-        Screen(sys.stderr).print_lines((*headline_lines(request, note), *offered))
-        return f"{request.key} {state}."
+    state, may = f"is {state_of(request)[0]}", await permissions_on(client, request)
+    note = failure_note(request) if sys.stderr.isatty() else None
+    parts = headline_lines(request, note) if note else ()
+    Screen(sys.stderr).print_lines((*parts, *offer_lines(request, may)))
     if request.phase == "Failed" and request.status.plan is None:
         state = "could not be planned"
     reason = request.status.message or "no reason was reported."
-    return " ".join((f"{request.key} {state}: {reason}", *(offer.plain for offer in offered)))
+    return f"{request.key} {state}." if note else f"{request.key} {state}: {reason}"
