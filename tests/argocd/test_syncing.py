@@ -63,7 +63,7 @@ def test_a_sync_applies_the_approved_commit_and_ends_as_the_sync_does(manual: Ma
     manual.compared(manual.repository.commit(settings("not a label value")))
     status = team.executed("broken", action=f"argocd app sync {name}")
     assert status["phase"] == "Failed"
-    assert "the sync failed" in condition(status, "Verified")["message"]
+    assert "The sync failed" in condition(status, "Verified")["message"]
     assert (manual.color, manual.history()) == ("green", [green])
 
 

@@ -177,7 +177,7 @@ def test_an_error_that_stays_ends_after_the_last_retry(stage: Stage) -> None:
     assert fault.met == 3
     assert status["phase"] == "Failed"
     assert condition(status, "Executed")["reason"] == "RetriesExhausted"
-    assert status["message"] == "Gave up after 2 retries: the server is down"
+    assert status["result"]["note"]["cause"] == "Gave up after 2 retries: the server is down."
     assert [attempt["transient"] for attempt in status["attempts"]] == [True] * 3
     assert stage.crowd.revisions()["stays"] == 1
 

@@ -36,4 +36,4 @@ def test_what_is_proposed_as_soon_as_the_crds_are_served_is_planned() -> None:
         eventually(lambda: not team.kubectl(*listing, check=False).returncode, what="the CRDs")
         propose = ("propose", "restart deployment web", "--wait", "--timeout=1m")
         said = cluster.kubectl("countersign", *propose, "-n", team.namespace).stdout
-    assert f"Restart Deployment {team.namespace}/web" in said
+    assert "Restart web" in said

@@ -60,7 +60,8 @@ def note_of(
         steps = () if len(plan.steps) == 1 else steps  # The state reports what was kept.
         is_left = any(w.ready <= w.ready_before for w in progress.improved or ())
     if progress.was_kept_early and records:
-        state += f" {min(records, key=lambda record: record.ready - record.desired).compared}."
+        worst = min(records, key=lambda record: record.ready - record.desired)
+        state, is_left = f"{state} {worst.compared}.", worst.ready < worst.desired
         steps = () if len(plan.steps) == 1 else steps
     events = (_event(plan, progress, failure), *steps, *workloads)
     advice = dict.fromkeys((*_advice(plan, progress, failure), *holds))

@@ -150,9 +150,12 @@ async def _report_failure(client: Client, request: ApprovalRequest) -> str:
     from countersign.cli.plugin.output.headline import headline_lines, offer_lines
     from countersign.client.approvers import permissions_on
     from countersign.view.headline import failure_note
+    from countersign.view.offers import ANYONE
     from countersign.view.state import state_of
 
-    state, may = f"is {state_of(request)[0]}", await permissions_on(client, request)
+    state, may = f"is {state_of(request)[0]}", ANYONE
+    with suppress(ApiError):  # The exit status must report the request's failure.
+        may = await permissions_on(client, request)
     note = failure_note(request) if sys.stderr.isatty() else None
     parts = headline_lines(request, note) if note else ()
     Screen(sys.stderr).print_lines((*parts, *offer_lines(request, may)))
