@@ -648,3 +648,9 @@ def test_propose_wait_for_a_restart_fits_in_15_lines(web: Team) -> None:
         assert said.out.count("Restart web") == 1
         web.delete("approval", goal)
     delete_policies(web)
+
+
+def test_changes_fails_for_a_user_who_can_list_nothing(people: People) -> None:
+    said = people.run("eve", "changes")
+    assert (said.status, said.out) == (Exit.REFUSED, "")
+    assert "may list no objects" in said.err

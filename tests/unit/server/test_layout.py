@@ -188,3 +188,8 @@ async def test_a_warning_keeps_the_command_that_ends_another_hold() -> None:
     notice = {"reason": "HeldElsewhere", "text": "To end the hold", "command": command}
     page = await page_of(status={"plan": ALARMING["plan"] | {"notices": [notice]}})
     assert f'To end the hold: <code class="command">{command}</code>' in page
+
+
+async def test_without_incidents_there_is_no_tab_for_them() -> None:
+    page = await page_of()
+    assert ('href="/rules"' in page, 'href="/incidents"' in page) == (True, False)

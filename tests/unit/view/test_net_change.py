@@ -156,3 +156,11 @@ def test_the_steps_are_shown_if_the_net_change_shortens_a_value(after, shows_ste
 def test_a_cut_precedes_growth():
     growth = patch({"spec": {"replicas": 1}}, {"spec": {"replicas": 4}}, name="mail")
     assert lines(sequence(growth, scale(8, 4))) == ["replicas 8 → 4", "replicas 1 → 4"]
+
+
+@for_each(("container", "ending"), [("proxy", ", container proxy"), ("web", "/web")])
+def test_the_heading_names_a_container_that_has_a_name_of_its_own(container, ending):
+    change = {"field": f"spec.template.spec.containers[{container}].image", "after": '"a:2"'}
+    planned = step("Patch", with_={"patch": "{}"}, changes=[change | {"before": '"a:1"'}])
+    [changed] = view_of(with_steps(planned)).net_change.objects
+    assert changed.heading.endswith(ending)

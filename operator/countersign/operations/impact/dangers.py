@@ -167,7 +167,7 @@ RULES = (
         "LimitRemoved",
         lambda field: field.is_limit and field.after is ABSENT,
         "a {field} limit is removed",
-        Phrase("The container can use all that its node has."),
+        Phrase("The container no longer sets this limit."),
         Phrase("Removes the {field} limit of {name}."),
         at_least=Risk.HIGH,
         spares_reverse=True,

@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+from countersign.api.workloads import WorkloadRecord
 from countersign.cli.plugin.output.details import details
 from countersign.i18n.language import Language, Locale
 from countersign.mcp import answers
@@ -97,3 +98,9 @@ async def test_a_success_without_an_observation_has_the_counts_before_and_after(
     assert harness.request.status.result.note.state == (
         "Done; 3 of 3 replicas are available. Before the request, Deployment shop/web had 0 of 3 pods ready."
     )
+
+
+@pytest.mark.parametrize(("ready", "is_extra"), [(3, True), (2, False)])
+def test_a_fault_is_not_attributed_to_the_ready_pods(ready, is_extra):
+    record = WorkloadRecord(name="Deployment shop/web", ready=ready, desired=3, fault="crashing")
+    assert ("others are failing" in record.described) is is_extra
