@@ -20,7 +20,7 @@ suppress_warnings = ["misc.highlighting_failure"]  # Commands can have several l
 
 _ROW = re.compile(r"^\| ([^|]+) \| (.+\.md\).*) \|$", re.MULTILINE)
 _DIAGRAM = re.compile(r"^```mermaid\n(.*?)^```$", re.DOTALL | re.MULTILINE)
-_DECISIONS = "docs/concepts/decisions/README"
+_DECISIONS = "docs/contributing/decisions/README"
 
 
 def _toctree(pages: str, caption: str = "") -> str:

@@ -131,8 +131,8 @@ KEYS = (
         set_by="the API server",
         example='""',
         description="The prefix of an empty annotation, such as `hold-marker.1`. It shows whether "
-        "Argo CD has [read the latest change](../concepts/decisions/0021-holds.md#decision). It is "
-        "also listed in `last-applied-configuration`, so Argo CD's diff shows it.",
+        "Argo CD has [read the latest change](../contributing/decisions/0021-holds.md#decision). "
+        "It is also listed in `last-applied-configuration`, so Argo CD's diff shows it.",
     ),
     Key(
         Section.ANNOTATIONS,

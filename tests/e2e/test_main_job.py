@@ -103,7 +103,7 @@ def test_a_successful_request_costs_few_requests_to_the_api_server(
 def test_each_signature_below_the_quorum_costs_one_status_write(
     team: Team, audit: AuditTrail
 ) -> None:
-    """It keeps the column Signed (1/2) and the timeline current; see docs/concepts/decisions."""
+    """It keeps the column Signed (1/2) and the timeline current; see docs/contributing/decisions."""
     team.deploy("web", replicas=1)
     team.settled()
     action = "kubectl rollout restart deployment/web"

@@ -116,7 +116,7 @@ def test_the_diagram_of_phases_has_every_transition() -> None:
 
 
 def test_the_index_lists_every_decision_with_its_title() -> None:
-    folder = DOCS / "concepts/decisions"
+    folder = DOCS / "contributing/decisions"
     expected = []
     for page in sorted(folder.glob("0*.md")):
         head = re.match(r"# (.*)\n\nRecorded: .*\.\n", page.read_text("utf-8"))

@@ -1,5 +1,5 @@
 # Read the names of the namespaces that have requests or incidents. With them, the web UI and the plugin find the
-# namespaces of users who have no cluster-wide role (docs/concepts/decisions/0025-namespace-index.md).
+# namespaces of users who have no cluster-wide role (docs/contributing/decisions/0025-namespace-index.md).
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

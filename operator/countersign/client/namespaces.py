@@ -1,6 +1,6 @@
 """Reads from all namespaces, or else from those in which the user has permission.
 
-docs/concepts/decisions/0025-namespace-index.md explains how they are found.
+docs/contributing/decisions/0025-namespace-index.md explains how they are found.
 """
 
 from __future__ import annotations

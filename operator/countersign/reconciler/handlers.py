@@ -1,6 +1,6 @@
 """Kopf's handlers: they watch requests and incidents, and run approved actions.
 
-docs/concepts/decisions/0018-kopf.md explains why the action runs in a daemon.
+docs/contributing/decisions/0018-kopf.md explains why the action runs in a daemon.
 """
 
 from __future__ import annotations

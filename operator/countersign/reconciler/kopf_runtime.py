@@ -1,6 +1,6 @@
 """Configures and starts Kopf so that it writes nothing to the cluster.
 
-``handlers.py`` has the handlers. docs/concepts/decisions/0018-kopf.md explains the design.
+``handlers.py`` has the handlers. docs/contributing/decisions/0018-kopf.md explains the design.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Publishes which namespaces have requests or incidents, for users who cannot list namespaces.
 
-docs/concepts/decisions/0025-namespace-index.md explains who can read the names.
+docs/contributing/decisions/0025-namespace-index.md explains who can read the names.
 """
 
 from __future__ import annotations

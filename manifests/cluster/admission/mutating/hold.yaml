@@ -1,6 +1,6 @@
 # Generated from hold.yaml.j2 by `make generate`: read and change that file.
 #
-# Keeps approved values when Argo CD or Flux writes the previous ones again (docs/concepts/decisions/0021-holds.md).
+# Keeps approved values when Argo CD or Flux writes the previous ones again (docs/contributing/decisions/0021-holds.md).
 #
 # The annotation countersign.dev/hold has lines of two kinds, whose columns are separated by tabs:
 #   field:    path, value in Git, approved value, deadline, UID of the request

@@ -1,4 +1,4 @@
-# Who may start and end a hold (docs/concepts/decisions/0021-holds.md).
+# Who may start and end a hold (docs/contributing/decisions/0021-holds.md).
 #
 # Without the first policy, anyone who can edit an object could turn off self-heal for it.
 apiVersion: admissionregistration.k8s.io/v1

@@ -1,7 +1,7 @@
 """The program ``kubectl countersign``.
 
 Slow modules are imported in the functions that need them, so that help and completion respond
-quickly (docs/concepts/decisions/0011-plugin.md).
+quickly (docs/contributing/decisions/0011-plugin.md).
 """
 
 from __future__ import annotations

@@ -1,1 +1,1 @@
-"""What a hold keeps on an object (docs/concepts/decisions/0021-holds.md)."""
+"""What a hold keeps on an object (docs/contributing/decisions/0021-holds.md)."""
