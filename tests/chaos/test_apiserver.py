@@ -2,12 +2,18 @@
 
 from __future__ import annotations
 
+import asyncio
 import time
 from collections.abc import Callable
 
 import pytest
 
+from countersign.cluster.connection import Call
+from countersign.cluster.transport.credentials import load_context
+from countersign.cluster.transport.https import HttpsConnection
+from countersign.errors import ApiError, is_transient
 from devcluster import Cluster
+from devcluster.operator_process import NAMESPACE, SERVICE_ACCOUNT
 from tests.chaos.conftest import StartOperator
 from tests.chaos.crowd import Crowd, numbered
 from tests.chaos.history import APPROVALS, History, is_a_life
@@ -59,3 +65,28 @@ def test_nothing_is_lost_or_executed_twice_when_the_api_server_restarts(
     print(f"The API server was away for {away:.1f} s; the operator stayed: {stayed}.")
     assert stayed or not short
     assert operator.terminate() == 0
+
+
+async def test_each_error_of_a_starting_api_server_is_transient(cluster: Cluster) -> None:
+    """Until it has loaded its roles, it forbids everything, including /readyz."""
+    context = await load_context(
+        str(cluster.service_account_kubeconfig(NAMESPACE, SERVICE_ACCOUNT))
+    )
+    connection = HttpsConnection(context.configuration, timeout=30.0)
+    call, errors = Call("GET", APPROVALS.format(namespace=NAMESPACE)), []
+    cluster.kill_apiserver()
+    starting = asyncio.create_task(asyncio.to_thread(cluster.start_apiserver))
+
+    async def keep_asking() -> None:
+        while not starting.done():
+            try:
+                await connection.request(call)
+            except ApiError as error:
+                errors.append(error)
+
+    try:
+        await asyncio.gather(starting, *(keep_asking() for _ in range(TOGETHER)))
+    finally:
+        await connection.close()
+    assert errors
+    assert {str(error) for error in errors if not is_transient(error)} == set()

@@ -74,7 +74,7 @@ class Response:
 
 
 Headers = list[tuple[str, str]]
-_READY = Call("GET", "/readyz")
+_READY, _DISCOVERY = Call("GET", "/readyz"), Call("GET", "/api")
 _WATCH = (("watch", "true"), ("allowWatchBookmarks", "true"))
 
 
@@ -171,15 +171,31 @@ class Connection(ABC):
                 raise ApiError(message, code=code, reason="ServiceUnavailable") from error
             if error.code != HTTPStatus.FORBIDDEN:
                 raise
-            try:
-                await self._send_once(_READY)
-            except ApiError as unready:
-                if is_transient(unready):
-                    message = f"service unavailable: the API server is not ready yet ({error})"
-                    code = HTTPStatus.SERVICE_UNAVAILABLE
-                    raise ApiError(message, code=code, reason="ServiceUnavailable") from unready
-                # Hardened clusters restrict this endpoint.
+            if await self._is_starting():
+                message = f"service unavailable: the API server is not ready yet ({error})"
+                code = HTTPStatus.SERVICE_UNAVAILABLE
+                raise ApiError(message, code=code, reason="ServiceUnavailable") from error
             return await self._send_patiently(call)
+
+    async def _is_starting(self) -> bool:
+        """Whether the API server is not ready yet.
+
+        Until it has loaded its roles, it also forbids ``/readyz``. Hardened clusters always do,
+        but they allow discovery.
+        """
+        error = await self._error_of(_READY)
+        if error is not None and error.code == HTTPStatus.FORBIDDEN:
+            if await self._error_of(_DISCOVERY) is not None:
+                return True
+            error = await self._error_of(_READY)  # The first roles may have been loaded since.
+        return error is not None and is_transient(error)
+
+    async def _error_of(self, call: Call) -> ApiError | None:
+        try:
+            await self._send_once(call)
+        except ApiError as error:
+            return error
+        return None
 
     async def _send_patiently(self, call: Call) -> bytes:
         """Send a request; repeat it while the API server cannot take it yet."""
@@ -229,7 +245,7 @@ class Connection(ABC):
             ("Content-Type", call.content_type),
             ("User-Agent", self._name),
             # Without impersonation, which may be what is forbidden.
-            *(() if call is _READY else self._impersonated),
+            *(() if call is _READY or call is _DISCOVERY else self._impersonated),
         ]
         if self._token:
             headers.append(("Authorization", f"Bearer {self._token}"))

@@ -299,16 +299,28 @@ async def test_a_403_from_a_server_that_is_still_starting_is_transient(
     assert "web is forbidden" in str(error)
 
 
-@pytest.mark.parametrize("ready", [200, 403], ids=["ready", "it does not say"])
+async def test_a_403_from_a_server_that_forbids_even_discovery_is_transient(
+    kmock: RawHandler, connection: Connection
+) -> None:
+    kmock["get"] << 403 << {"message": "no roles yet", "reason": "Forbidden"}
+    assert (await rejection(connection)).code == 503
+
+
+@pytest.mark.parametrize(
+    ("ready", "probes"),
+    [(200, ["/readyz"]), (403, ["/readyz", "/api", "/readyz"])],
+    ids=["ready", "hardened"],
+)
 async def test_a_403_from_a_ready_server_is_retried_once(
-    kmock: RawHandler, connection: Connection, ready: int
+    kmock: RawHandler, connection: Connection, ready: int, probes: list[str]
 ) -> None:
     kmock[f"get {PATH}"] << 403 << {"message": "web is forbidden", "reason": "Forbidden"}
     kmock["get /readyz"] << ready << b"ok"
+    kmock["get /api"] << {"versions": ["v1"]}
     error = await rejection(connection.acting_as(user="alice"))
     assert (error.code, is_transient(error)) == (403, False)
     asked = [(each.url.path, each.headers.get("Impersonate-User")) for each in kmock]
-    assert asked == [(PATH, "alice"), ("/readyz", None), (PATH, "alice")]
+    assert asked == [(PATH, "alice"), *((probe, None) for probe in probes), (PATH, "alice")]
 
 
 @for_each(("patience", "code"), [(0, 503), (5, 401)])
