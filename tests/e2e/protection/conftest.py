@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 import pytest
 
-from countersign.schema.resources import PROTECTION_LABEL
+from countersign.schema.resources import PROTECTION_LABEL, WRITERS_ANNOTATION
 from devcluster import Cluster
 from devcluster.operator_process import OperatorProcess
 from tests.support.cluster.caller import Caller, JsonObject
@@ -48,20 +48,25 @@ def may_do_everything(team: Team, user: str, namespace: str = "") -> None:
 
 
 def protect(team: Team, mode: str = "refuse", writers: str = "") -> None:
-    """Label the namespace, and wait until the API server acts on it."""
-    metadata = {
-        "labels": {PROTECTION_LABEL: mode},
-        "annotations": {"countersign.dev/writers": writers},
-    }
+    """Label the namespace, and wait until the API server acts on it.
+
+    A probe shows only the mode. New writers are therefore written together with another mode.
+    """
+    present = team.get("Namespace", team.namespace)["metadata"]
+    has_new_writers = present.get("annotations", {}).get(WRITERS_ANNOTATION, "") != writers
+    if has_new_writers and present["labels"].get(PROTECTION_LABEL) == mode != "audit":
+        protect(team, "audit")
+    metadata = {"labels": {PROTECTION_LABEL: mode}, "annotations": {WRITERS_ANNOTATION: writers}}
     team.patch("Namespace", team.namespace, {"metadata": metadata})
     body = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"generateName": "probe-"}}
 
-    def acts() -> bool:
+    def mode_in_effect() -> str:
         answer = team.by("admin").create(body, team.namespace)
-        said = REJECTED in " ".join((answer.message, *answer.warnings))
-        return said if mode != "audit" else not said
+        if REJECTED in answer.message:
+            return "refuse"
+        return "warn" if REJECTED in " ".join(answer.warnings) else "audit"
 
-    eventually(acts, what=f"namespace {team.namespace} to be protected")
+    eventually(lambda: mode_in_effect() == mode, what=f"the mode {mode} in {team.namespace}")
 
 
 @contextmanager

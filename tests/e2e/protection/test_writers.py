@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-import uuid
-
 import pytest
 
 from tests.e2e.protection.conftest import REJECTED, Account, protect
 from tests.support.cluster.caller import Answer, Caller
 from tests.support.cluster.team import Team
-from tests.support.eventually import eventually
 from tests.support.for_each import for_each
 
 pytestmark = [pytest.mark.core, pytest.mark.oldest]
@@ -24,13 +21,6 @@ def write(caller: Caller, team: Team) -> Answer:
 def named(team: Team, user: str) -> Caller:
     """A user with this name and all permissions."""
     return team.by("admin").acting_as(user, "system:masters")
-
-
-def name_writers(team: Team, writers: str) -> None:
-    """Set the writers, and wait until the API server uses them."""
-    marker = f"marker-{uuid.uuid4()}"
-    protect(team, writers=f"{writers}, user:{marker}")
-    eventually(lambda: not write(named(team, marker), team).is_refusal, what="the new writers")
 
 
 @for_each(
@@ -66,7 +56,7 @@ def test_similar_names_do_not_pass(shop: Team, user: str) -> None:
 
 
 def test_an_account_is_a_writer_only_as_a_pod(shop: Team, outside: Account) -> None:
-    name_writers(shop, f"{outside.namespace}/{outside.name}")
+    protect(shop, writers=f"{outside.namespace}/{outside.name}")
     write(outside.as_pod, shop).accepted()
     write(outside.with_token, shop).refused(REJECTED)
     write(outside.impersonated, shop).refused(REJECTED)
@@ -74,7 +64,7 @@ def test_an_account_is_a_writer_only_as_a_pod(shop: Team, outside: Account) -> N
 
 def test_a_user_is_a_writer_with_any_credential(shop: Team, outside: Account) -> None:
     role = "arn:aws:sts::1:assumed-role/deploy/ci"
-    name_writers(shop, f"user:{outside.impersonated.name} ,user:{role}")
+    protect(shop, writers=f"user:{outside.impersonated.name} ,user:{role}")
     for caller in (outside.as_pod, outside.with_token, outside.impersonated, named(shop, role)):
         write(caller, shop).accepted()
     for other in (f"{role}2", role.replace("/", ":"), role.rpartition("/")[0]):
@@ -83,7 +73,7 @@ def test_a_user_is_a_writer_with_any_credential(shop: Team, outside: Account) ->
 
 def test_all_accounts_of_a_namespace_can_be_writers(shop: Team, outside: Account) -> None:
     where = outside.namespace
-    name_writers(shop, f"namespace:{where}")
+    protect(shop, writers=f"namespace:{where}")
     for caller in (outside.as_pod, outside.with_token, outside.impersonated):
         write(caller, shop).accepted()
     for other in (f"system:serviceaccount:{where}-2:a", f"a:b:{where}:c", where):
@@ -91,7 +81,7 @@ def test_all_accounts_of_a_namespace_can_be_writers(shop: Team, outside: Account
 
 
 def test_empty_entries_name_no_one(shop: Team, outside: Account) -> None:
-    name_writers(shop, "user:,namespace:,,/")
+    protect(shop, writers="user:,namespace:,,/")
     for caller in (shop.by("admin"), outside.as_pod):
         write(caller, shop).refused(REJECTED)
 
