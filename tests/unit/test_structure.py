@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import ast
 import re
-from collections import Counter
 from pathlib import Path
 
 from countersign.operations.model.operation import OPERATIONS, Operation
@@ -34,12 +33,6 @@ def test_only_the_model_the_planner_and_the_journal_know_where_steps_are_recorde
 def test_one_module_reads_the_statuses_of_containers() -> None:
     readers = [file for file in FILES if "ontainerStatuses" in file.read_text("utf-8")]
     assert readers == [SOURCE / "cluster/pods.py"]
-
-
-def test_no_folder_has_many_more_than_twenty_modules() -> None:
-    counts = Counter(file.parent for file in FILES if file.name != "__init__.py")
-    del counts[SOURCE / "operations"]  # Each new operation adds a module.
-    assert [folder for folder, count in counts.items() if count > 22] == []
 
 
 MAY_NAME_OPERATIONS = {

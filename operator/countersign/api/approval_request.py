@@ -24,6 +24,7 @@ from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.reverse.dependencies import is_created, restarts, reversible
 from countersign.schema.models import Model, rule, schema
+from countersign.schema.resources import permission_to_approve
 
 
 def _add_rules(json_schema: dict[str, Any]) -> None:
@@ -355,6 +356,11 @@ class ApprovalRequest(Model):
     def phase(self) -> Phase:
         """The phase; Pending if the operator has not processed the request yet."""
         return self.status.phase or Phase.PENDING
+
+    def permission(self, verb: str) -> dict[str, str]:
+        """Return the permission to ``approve`` or ``relay`` this request, for an access review."""
+        about, risk = self.metadata, self.status.risk_level or "critical"
+        return permission_to_approve(risk, about.namespace, verb) | {"name": about.name}
 
     def with_status(self, status: ApprovalRequestStatus) -> ApprovalRequest:
         """The request with another status."""

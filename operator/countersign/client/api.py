@@ -18,6 +18,7 @@ from countersign.client.errors import (
     ClientError,
     CredentialsError,
     NotFoundError,
+    UnreachableError,
     from_api_error,
     lacks_permission,
     not_installed,
@@ -42,6 +43,7 @@ if TYPE_CHECKING:
 
 # Re-exported, because version 0.1.0 had them here (docs/reference/compatibility.md).
 __all__ = ["Client", "Person", "Tier", "command_name", "connect", "gather", "read", "read_or_none"]
+__all__ += ["UnreachableError"]
 
 MANAGER = "kubectl-countersign"
 """The user agent, and the field manager of everything but signatures."""

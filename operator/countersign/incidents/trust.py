@@ -5,23 +5,72 @@ Policies use it in ``autoApprove.trustAtLeast``. docs/concepts/trust.md explains
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
 from math import sqrt
 
+import structlog
+
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.playbook import Playbook, PlaybookOutcome, PlaybookState
 from countersign.errors import RejectedError
+from countersign.incidents.backends import Backends
 from countersign.operations.flux import without_sources
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import SEVERAL_OPERATIONS, Plan
 from countersign.policy.requirement import TrustScore
 from countersign.stores.records import Execution, ExecutionFilter
 
+log = structlog.get_logger()
+TRUST_RETRY_AFTER = timedelta(minutes=1)
+_TRUST_TIMEOUT = 10.0
+"""Seconds. Manual approval works even if the store hangs."""
 HALF_LIFE = timedelta(days=30)
 """The age at which an execution counts half."""
 Z = 1.96
 """Standard deviations for a confidence level of 95 %."""
+
+
+class TrustProvider:
+    """Calculates the trust in a request from playbooks and earlier executions."""
+
+    def __init__(self, backends: Backends) -> None:
+        self._store = backends.store
+        self._incidents = backends.repository
+        self._clock = backends.clock
+
+    async def look_up(self, request: ApprovalRequest, plan: Plan) -> TrustScore:
+        """The trust in a plan. Never raises: if it cannot be read, it is unknown."""
+        by_playbook = request.spec.playbook is not None
+        try:
+            async with asyncio.timeout(_TRUST_TIMEOUT):
+                if by_playbook:
+                    return await self._by_playbook(request, plan)
+                return await self._by_record(request, plan)
+        except Exception as error:  # noqa: BLE001 - fall back to manual approval
+            log.warning("trust could not be looked up", error=str(error) or type(error).__name__)
+            what = "the playbook" if by_playbook else "the execution history"
+            retry_at = self._clock.now() + TRUST_RETRY_AFTER
+            return TrustScore(None, f"{what} cannot be read at the moment", retry_at)
+
+    async def _by_playbook(self, request: ApprovalRequest, plan: Plan) -> TrustScore:
+        name = request.spec.playbook or ""
+        playbook = await self._incidents.playbook(request.metadata.namespace, name)
+        return trust_by_playbook(request, plan, playbook, self._clock.now())
+
+    async def _by_record(self, request: ApprovalRequest, plan: Plan) -> TrustScore:
+        if not has_record(plan):
+            what = f"{plan.type} earns trust only through a playbook, and the request follows none"
+            return TrustScore(None, what)
+        for playbook in await self._incidents.list_playbooks(
+            request.metadata.namespace, PlaybookState.RETIRED
+        ):
+            if follows(request, plan, playbook):
+                what = f"playbook {playbook.metadata.name}, which does the same, is Retired"
+                return TrustScore(None, what)
+        found = [(each, await self._store.executions(each)) for each in record_of(plan)]
+        return trust_by_record(request, found, self._clock.now())
 
 
 def _evidence_time(request: ApprovalRequest, now: datetime) -> datetime:

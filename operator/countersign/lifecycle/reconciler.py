@@ -29,6 +29,7 @@ from countersign.lifecycle.execution import status as execution_status
 from countersign.lifecycle.execution.engine import Engine, interruption
 from countersign.lifecycle.execution.journal import awaits_first_record
 from countersign.lifecycle.followups.outbox import Outbox
+from countersign.lifecycle.followups.tasks import with_tasks
 from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.planning.planner import IsWriter, Planner
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
@@ -106,7 +107,7 @@ class Reconciler:
             has_prometheus=prometheus is not None,
             keep_old_values=keep_old_values,
         )
-        self._approval = ApprovalStage(cluster, planner, decider, outbox.messages, meter, clock)
+        self._approval = ApprovalStage(cluster, planner, decider, outbox, meter, clock)
         self._engine = Engine(
             cluster,
             clock,
@@ -252,7 +253,7 @@ class Reconciler:
         status = execution_status.finished(
             request, execution_status.outcome_unknown(summary, why, now), now
         )
-        return request.with_status(status)
+        return request.with_status(with_tasks(request.with_status(status), now))
 
 
 def _needs_mark(

@@ -8,10 +8,10 @@ from typing import Any
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.changes import original_mark, precondition, read_as, status_changes
+from countersign.api.events import EventDraft, Noted, event_object
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.errors import ApiError
-from countersign.notifications.events import EventDraft, Noted, event_object
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.policy.approval_policy import POLICY_PLURAL
 from countersign.schema.resources import API_VERSION, PLURAL

@@ -1,43 +1,16 @@
-"""Kubernetes Events about requests and protected namespaces."""
+"""The Events that warn of what went wrong after an execution, and of weakened protection."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
-from datetime import datetime
-from typing import Any, Literal, Protocol
+from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import ConditionType
+from countersign.api.events import EventDraft, event_regarding
 from countersign.api.hold import HoldCause, HoldStatus
-from countersign.api.metadata import Metadata
 from countersign.notifications.news import is_withdrawn
 from countersign.notifications.protection import ProtectionNotification, ProtectionState
-from countersign.schema.models import format_time
-from countersign.schema.resources import API_VERSION, KIND
-from countersign.text.untrusted import clip_bytes
-
-_NOTE_LIMIT = 1024
-"""Bytes. The API server rejects longer notes."""
-_NAME_LIMIT = 253
-
-
-@dataclass(frozen=True)
-class EventDraft:
-    """An Event to create."""
-
-    step: str
-    """Part of the Event's name, so that the same Event is not created twice."""
-    type: Literal["Normal", "Warning"]
-    reason: str
-    note: str
-
-
-class Noted(Protocol):
-    """A request, of which perhaps only the metadata could be read."""
-
-    @property
-    def metadata(self) -> Metadata: ...
 
 
 def warnings_since(before: ApprovalRequest, after: ApprovalRequest) -> tuple[EventDraft, ...]:
@@ -67,25 +40,6 @@ def _hold_warnings(hold: HoldStatus) -> Iterator[EventDraft]:
             yield EventDraft(step, "Warning", f"Hold{state}", hold.message)
 
 
-def event_name(request: Noted, event_draft: EventDraft) -> str:
-    """Return ``<request>-<first 8 characters of its UID>-<step>``."""
-    suffix = f"-{request.metadata.uid[:8]}-{event_draft.step}"
-    return request.metadata.name[: _NAME_LIMIT - len(suffix)].rstrip("-.") + suffix
-
-
-def event_object(
-    request: Noted, event_draft: EventDraft, *, now: datetime, instance: str
-) -> dict[str, Any]:
-    regarding = {
-        "apiVersion": API_VERSION,
-        "kind": KIND,
-        "namespace": request.metadata.namespace,
-        "name": request.metadata.name,
-        "uid": request.metadata.uid,
-    }
-    return _event(event_name(request, event_draft), regarding, event_draft, now, instance)
-
-
 def protection_event(
     namespace: ProtectionState, message: ProtectionNotification, *, instance: str
 ) -> dict[str, Any]:
@@ -105,22 +59,5 @@ def protection_event(
         "name": namespace.name,
         "uid": namespace.uid,
     }
-    return _event(f"{namespace.name}-{draft.step}", regarding, draft, message.time, instance)
-
-
-def _event(
-    name: str, regarding: dict[str, str], event_draft: EventDraft, now: datetime, instance: str
-) -> dict[str, Any]:
-    return {
-        "apiVersion": "events.k8s.io/v1",
-        "kind": "Event",
-        "metadata": {"name": name, "namespace": regarding["namespace"]},
-        "eventTime": format_time(now),
-        "type": event_draft.type,
-        "reason": event_draft.reason,
-        "action": event_draft.reason,
-        "note": clip_bytes(event_draft.note, _NOTE_LIMIT),
-        "regarding": regarding,
-        "reportingController": "countersign.dev/operator",
-        "reportingInstance": instance[:128],
-    }
+    name = f"{namespace.name}-{draft.step}"
+    return event_regarding(name, regarding, draft, message.time, instance)

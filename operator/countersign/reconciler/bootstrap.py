@@ -16,8 +16,9 @@ from countersign.i18n.language import Language
 from countersign.incidents.backends import Backends
 from countersign.incidents.repository import IncidentRepository
 from countersign.incidents.service import IncidentService
+from countersign.incidents.trust import TrustProvider
 from countersign.lifecycle.approval.approvers import ApproverFinder
-from countersign.lifecycle.approval.decider import Decider, TrustProvider
+from countersign.lifecycle.approval.decider import Decider
 from countersign.lifecycle.approval.policy_cache import PolicyCache
 from countersign.lifecycle.approval.relayed import RelayedEntries
 from countersign.lifecycle.approval.undone_requests import UndoneRequests

@@ -17,6 +17,7 @@ from pydantic import ValidationError
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import cancelled
 from countersign.api.conditions import ConditionType
+from countersign.api.events import EventDraft
 from countersign.api.metadata import Metadata
 from countersign.api.phase import MOVING, Phase
 from countersign.errors import ApiError, is_transient
@@ -25,7 +26,6 @@ from countersign.lifecycle.execution.engine import interruption
 from countersign.lifecycle.followups.outbox import Outbox
 from countersign.lifecycle.reconciler import Reconciler
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
-from countersign.notifications.events import EventDraft
 from countersign.reconciler.attempts import Attempts, FailedAttempt
 from countersign.reconciler.tracked import TrackedRequest
 from countersign.reconciler.workqueue import WorkQueue

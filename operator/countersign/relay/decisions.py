@@ -20,6 +20,7 @@ from countersign.client.errors import ClientError
 from countersign.client.person import Person
 from countersign.client.policies import assessment_of
 from countersign.client.signing import Decision, field_manager, signature_body
+from countersign.cluster.access import is_allowed
 from countersign.cluster.interface import PatchType
 from countersign.errors import ApiError, CountersignError
 from countersign.i18n.phrase import Phrase
@@ -30,7 +31,6 @@ from countersign.notifications.bots.confirmation import (
     NEEDS_COMMENT,
     TOO_LONG,
     ChatLimits,
-    may,
     whole_plan,
 )
 from countersign.notifications.bots.ticket import Ticket
@@ -220,9 +220,11 @@ class DecisionRelay:
             raise _RejectedError(Phrase("You proposed this request, so another user must decide."))
         groups = [*link.spec.groups, "system:authenticated"]
         # Before any answer that shows the request, because the user may be in another team's chat.
-        if not await may(connection, request, "approve", user=user, groups=groups):
+        if not await is_allowed(
+            connection, request.permission("approve"), user=user, groups=groups
+        ):
             raise _RejectedError(Phrase("You may not approve this risk in this namespace."))
-        if not await may(connection, request, "relay"):
+        if not await is_allowed(connection, request.permission("relay")):
             raise _RejectedError(CLOSED, message)
         if any(entry.signer == user and not entry.chat_link for entry in request.spec.signatures):
             raise _RejectedError(

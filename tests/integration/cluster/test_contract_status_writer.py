@@ -11,10 +11,10 @@ import pytest
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
+from countersign.api.events import EventDraft
 from countersign.api.phase import Phase
 from countersign.api.tasks import TaskState, TaskStatus
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
-from countersign.notifications.events import EventDraft
 from tests.support.cluster.caller import request_object
 from tests.support.fakes.api_server.clients import FakeStatusWriter
 from tests.support.harnesses.contract import OpenNamespace, RealNamespace, said

@@ -118,14 +118,14 @@ async def test_a_store_that_is_down_costs_no_outcome_and_is_written_to_later(
         clock = FakeClock()
         backends = Backends(FakeApiServer(), store, FakeIncidentRepository(), clock)
         outbox = Outbox(backends, FakeStatusWriter(), meter)
-        status = await outbox.run_knowledge_task(finished())
+        status = await outbox.after_execution(finished())
         assert (status.tasks["knowledge"].state, status.knowledge) == (TaskState.PENDING, None)
         assert meter.counted == [("failed effect", "knowledge")]
         folder.mkdir()
         clock.advance(seconds=30)
-        written = await outbox.run_knowledge_task(finished())
+        written = await outbox.after_execution(finished())
         assert written.knowledge is not None
-        assert written == await outbox.run_knowledge_task(finished())
+        assert written == await outbox.after_execution(finished())
         assert len(await store.latest(10)) == 1
 
 

@@ -14,18 +14,19 @@ import pytest
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.conditions import ConditionType
+from countersign.api.events import EventDraft
 from countersign.api.phase import Phase
 from countersign.cluster.interface import JsonObject, ObjectPath, ServiceAccount
 from countersign.i18n.language import ENGLISH, Language
 from countersign.incidents.backends import Backends
+from countersign.incidents.trust import TrustProvider
 from countersign.lifecycle.approval.approvers import ApproverFinder
-from countersign.lifecycle.approval.decider import Decider, TrustProvider
+from countersign.lifecycle.approval.decider import Decider
 from countersign.lifecycle.approval.policy_cache import PolicyCache
 from countersign.lifecycle.approval.undone_requests import UndoneRequests
 from countersign.lifecycle.followups.outbox import Outbox
 from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.reconciler import Reconciler
-from countersign.notifications.events import EventDraft
 from countersign.notifications.notifier import Notifier
 from countersign.operations.bases.stamp import reference
 from countersign.operations.exec import ExecParameters

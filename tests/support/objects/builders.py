@@ -16,6 +16,7 @@ from countersign.api.status import Approval, ApprovalMode, Attempt
 from countersign.lifecycle.approval import transitions
 from countersign.lifecycle.execution import status as execution_status
 from countersign.lifecycle.execution.status import Ending
+from countersign.lifecycle.followups.tasks import with_tasks
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import OPERATIONS, Draft, Operation
 from countersign.operations.model.plan import ObjectReference, Plan, PlanStep, plan_digest
@@ -184,7 +185,9 @@ def finished(
     ending = Ending("Restart: done.", attempt, "Done", verified=True, changed=True)
     if error:
         ending = Ending(error, attempt, "Forbidden", executed=False)
-    return with_status(of, execution_status.finished(of, ending, now))
+    return with_status(
+        of, with_tasks(with_status(of, execution_status.finished(of, ending, now)), now)
+    )
 
 
 def after(seconds: float) -> datetime:

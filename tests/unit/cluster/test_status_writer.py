@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 from kmock import RawHandler
 
+from countersign.api.events import EventDraft
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError
 from countersign.lifecycle.approval import transitions
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
-from countersign.notifications.events import EventDraft
 from countersign.policy.decision import Cancel
 from tests.support.objects.builders import (
     UID,

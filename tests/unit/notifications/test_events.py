@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from countersign.notifications.events import EventDraft, event_name, event_object
+from countersign.api.events import EventDraft, event_name, event_object
 from tests.support.for_each import for_each
 from tests.support.objects.builders import UID, request
 from tests.support.virtual_time import START

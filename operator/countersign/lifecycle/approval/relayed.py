@@ -7,10 +7,10 @@ from datetime import datetime
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.chat_link import LINK_PLURAL, ChatLink
 from countersign.api.signature import Signature
+from countersign.cluster.access import is_allowed
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import ObjectPath
 from countersign.errors import ApiError, is_transient
-from countersign.notifications.bots.confirmation import may
 from countersign.policy.requirements.chat import against_link
 from countersign.schema.resources import API_VERSION
 
@@ -53,4 +53,5 @@ class RelayedEntries:
             return None  # Also if the relay is not installed.
 
     async def _may(self, request: ApprovalRequest, verb: str, user: str, *groups: str) -> bool:
-        return await may(self._connection, request, verb, user=user, groups=[*groups, _EVERYONE])
+        subject = {"user": user, "groups": [*groups, _EVERYONE]}
+        return await is_allowed(self._connection, request.permission(verb), **subject)

@@ -14,7 +14,6 @@ from countersign.errors import ApiError, CountersignError, RejectedError, StaleE
 from countersign.lifecycle.approval import transitions
 from countersign.lifecycle.approval.decider import Decider
 from countersign.lifecycle.approval.transitions import Transition, event_draft
-from countersign.lifecycle.followups.tasks import with_entry
 from countersign.lifecycle.planning.actions import parse_operations
 from countersign.lifecycle.planning.missing_permissions import with_advice
 from countersign.lifecycle.planning.own_rules import (
@@ -23,7 +22,7 @@ from countersign.lifecycle.planning.own_rules import (
     remaining_steps,
 )
 from countersign.lifecycle.planning.planner import Planner, Wanted
-from countersign.notifications.outgoing import OutgoingMessages
+from countersign.lifecycle.ports import Followups
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.risk import Risk
@@ -73,14 +72,14 @@ class ApprovalStage:
         cluster: Cluster,
         planner: Planner,
         decider: Decider,
-        messages: OutgoingMessages,
+        followups: Followups,
         meter: PrometheusMeter,
         clock: Clock,
     ) -> None:
         self._cluster = cluster
         self._planner = planner
         self._decider = decider
-        self._messages = messages
+        self._followups = followups
         self._meter = meter
         self._clock = clock
 
@@ -96,7 +95,7 @@ class ApprovalStage:
             case Reject(reason=reason, message=message):
                 return self._reject(request, reason, message)
             case Wait():
-                self._messages.remind(request)
+                self._followups.remind(request)
                 return await self._wait(request, decision, now)
             case Approve():
                 return self._approve(request, decision, now)
@@ -201,7 +200,7 @@ class ApprovalStage:
         now = self._clock.now()
         status = transitions.rejected(request, reason, message, operation, now)
         if reason in _RECORDED_REASONS and not request.spec.dry_run:
-            status = with_entry(request.with_status(status), now)
+            status = self._followups.after_rejection(request.with_status(status))
         return self._end_unapproved(status, reason)
 
     def _end_unapproved(self, status: ApprovalRequestStatus, reason: str) -> Transition:

@@ -9,11 +9,11 @@ from typing import Any, Literal
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import MAX_DENIALS, ApprovalRequestStatus, PolicyDenial
 from countersign.api.conditions import DRY_RUN, NO_CHANGE, STALE, ConditionType
+from countersign.api.events import EventDraft
 from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode, Approvers
 from countersign.api.status_draft import StatusDraft
 from countersign.api.timeline import happened
-from countersign.notifications.events import EventDraft
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.risk import Risk

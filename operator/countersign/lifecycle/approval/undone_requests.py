@@ -10,7 +10,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.access import is_allowed
 from countersign.cluster.connection import Connection
 from countersign.errors import ApiError, RejectedError
-from countersign.incidents.repository import IncidentRepository
+from countersign.lifecycle.ports import RequestReader
 from countersign.operations.model.change import digest_of
 from countersign.operations.model.operation import Operation
 from countersign.policy.requirement import Undone
@@ -25,7 +25,7 @@ _ADVICE = "Remove spec.undoes to propose it anyway."
 class UndoneRequests:
     """Reads them, and asks who may still approve them."""
 
-    def __init__(self, repository: IncidentRepository, connection: Connection) -> None:
+    def __init__(self, repository: RequestReader, connection: Connection) -> None:
         self._repository = repository
         self._connection = connection
 

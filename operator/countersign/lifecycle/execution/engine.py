@@ -49,8 +49,8 @@ from countersign.lifecycle.execution.recovery import recover
 from countersign.lifecycle.execution.step import Execution, RetryError, StepRunner, SuspendedError
 from countersign.lifecycle.execution.waiting import run_check, run_wait
 from countersign.lifecycle.execution.weighing import weigh
-from countersign.lifecycle.followups.outbox import Outbox
 from countersign.lifecycle.planning.other_holds import OtherHolds
+from countersign.lifecycle.ports import Followups
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.network.prometheus import Prometheus
 from countersign.operations.model.plan import VALUE_LIMIT
@@ -75,7 +75,7 @@ class Engine:
         cluster: Cluster,
         clock: Clock,
         status_writer: KubernetesStatusWriter,
-        outbox: Outbox,
+        followups: Followups,
         meter: PrometheusMeter,
         approval: ApprovalStage,
         other_holds: OtherHolds,
@@ -92,7 +92,7 @@ class Engine:
         self._other_holds = other_holds
         self._cluster = cluster
         self._status_writer = status_writer
-        self._outbox = outbox
+        self._followups = followups
         self._clock = clock
         self._meter = meter
         self._slots = asyncio.Semaphore(parallel)
@@ -213,10 +213,7 @@ class Engine:
         events = [event_draft("end", reason, final, well=ending.success)]
         if request.skips_required_rollback:
             events.append(event_draft("kept", "RollbackSkipped", final))
-        final, _ = await asyncio.gather(
-            self._outbox.run_knowledge_task(request.with_status(final)),
-            self._outbox.post_events(request, *events),
-        )
+        final = await self._followups.after_execution(request.with_status(final), *events)
         plan, approved_at = request.status.plan, request.status.approved_at
         if plan is not None and approved_at is not None:
             seconds = (self._clock.now() - approved_at).total_seconds()

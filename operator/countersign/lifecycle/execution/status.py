@@ -16,7 +16,6 @@ from countersign.api.progress import ExecutionProgress
 from countersign.api.status import Attempt, OldValuesStatus, Result, ResultNote, StepResult
 from countersign.api.status_draft import StatusDraft
 from countersign.errors import OUTCOME_UNKNOWN, is_transient
-from countersign.lifecycle.followups.tasks import with_tasks
 from countersign.operations.model.plan import VALUE_LIMIT, Plan
 from countersign.text.untrusted import clip, clip_before
 
@@ -157,7 +156,7 @@ def _set_unfinished(draft: StatusDraft, reason: str, message: str) -> None:
 
 
 def finished(request: ApprovalRequest, ending: Ending, now: datetime) -> ApprovalRequestStatus:
-    """The final status of an execution. It also lists the follow-up tasks."""
+    """Return the final status of an execution, without its follow-up tasks."""
     draft = StatusDraft(request, now)
     if ending.executed:
         reason = "Applied" if ending.changed else NO_CHANGE
@@ -192,7 +191,7 @@ def finished(request: ApprovalRequest, ending: Ending, now: datetime) -> Approva
         ),
         "old_values": _old_values(request, now),
     }
-    return with_tasks(request.with_status(draft.done(ending.message)), now)
+    return draft.done(ending.message)
 
 
 def _old_values(request: ApprovalRequest, now: datetime) -> OldValuesStatus | None:

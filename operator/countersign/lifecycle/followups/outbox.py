@@ -14,6 +14,7 @@ import structlog
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
+from countersign.api.events import EventDraft, Noted
 from countersign.api.tasks import KNOWLEDGE, REVERT_CHECK, TaskResult, TaskState, pending
 from countersign.api.timeline import translated
 from countersign.errors import ApiError, CountersignError
@@ -25,8 +26,8 @@ from countersign.incidents.repair import ExecutedRequest, retry_conflicts
 from countersign.lifecycle.followups.helped import preview_helped, task_result
 from countersign.lifecycle.followups.hold import LOOK_EVERY, as_deleted, follow_hold, next_look
 from countersign.lifecycle.followups.task_status import with_message, with_results
-from countersign.lifecycle.followups.tasks import TASKS, Task, with_check
-from countersign.notifications.events import EventDraft, Noted, warnings_since
+from countersign.lifecycle.followups.tasks import TASKS, Task, with_check, with_tasks
+from countersign.notifications.events import warnings_since
 from countersign.notifications.notifier import Notifier
 from countersign.notifications.outgoing import OutgoingMessages
 from countersign.policy.approval_policy import earliest
@@ -92,14 +93,28 @@ class Outbox:
         status = await self._run(await self._preview(request), _TASK_TIMEOUT)
         return with_results(request.with_status(status), {}, self._clock.now())
 
-    async def run_knowledge_task(self, request: ApprovalRequest) -> ApprovalRequestStatus:
-        """Write only the knowledge entry of a request that has just ended. Returns the new status.
+    async def after_execution(
+        self, request: ApprovalRequest, *events: EventDraft
+    ) -> ApprovalRequestStatus:
+        """List the tasks of a request that has just ended, write its entry and post its Events.
 
-        The delayed check is scheduled first, so that the record adds no trust yet.
+        Returns the new status. The other tasks start when it is written. The delayed check is
+        scheduled before the knowledge entry, so that the entry adds no trust yet.
         """
+        request = request.with_status(with_tasks(request, self._clock.now()))
         if self._check_helped:
             request = request.with_status(with_check(request, self._clock.now()))
-        return await self._run(request, _BLOCKING_TIMEOUT, only=KNOWLEDGE)
+        entry = self._run(request, _BLOCKING_TIMEOUT, only=KNOWLEDGE)
+        status, _ = await asyncio.gather(entry, self.post_events(request, *events))
+        return status
+
+    def after_rejection(self, request: ApprovalRequest) -> ApprovalRequestStatus:
+        """Return the status of a request that could not be planned, with a task to record it."""
+        return with_results(request, {KNOWLEDGE: TaskResult(TaskState.PENDING)}, self._clock.now())
+
+    def remind(self, request: ApprovalRequest) -> None:
+        """Remind the approvers of a pending request, if a reminder is due."""
+        self.messages.remind(request)
 
     def released(self, request: ApprovalRequest) -> None:
         """End the hold of a request that is still running, so that its task has not started yet.

@@ -60,11 +60,6 @@ def with_tasks(request: ApprovalRequest, now: datetime) -> ApprovalRequestStatus
     return with_results(request, {name: each for name, each in tasks.items() if each}, now)
 
 
-def with_entry(request: ApprovalRequest, now: datetime) -> ApprovalRequestStatus:
-    """The status of a request that could not be planned, with the task of writing its entry."""
-    return with_results(request, {KNOWLEDGE: _PENDING}, now)
-
-
 def with_check(request: ApprovalRequest, now: datetime) -> ApprovalRequestStatus:
     """Add the delayed check, if the request has changed a workload or repaired an incident."""
     plan = request.status.plan

@@ -11,7 +11,6 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.interface import Cluster, JsonObject
 from countersign.cluster.objects import listed, part
 from countersign.errors import ApiError, RejectedError
-from countersign.incidents.repository import IncidentRepository
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.lifecycle.planning.holds import (
     ChangedObject,
@@ -19,6 +18,7 @@ from countersign.lifecycle.planning.holds import (
     field_of,
     is_sure_of_git,
 )
+from countersign.lifecycle.ports import RequestReader
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.holds.marks import HeldField, holds_on
 from countersign.operations.holds.values import keys_of
@@ -36,7 +36,7 @@ class OtherHolds:
     """It knows the requests in the namespaces of a plan and of the objects that it changes."""
 
     cluster: Cluster
-    repository: IncidentRepository
+    repository: RequestReader
 
     async def warnings(
         self,

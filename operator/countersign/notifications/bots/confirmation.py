@@ -6,8 +6,6 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
 from countersign.api.approval_request import ApprovalRequest
-from countersign.cluster.access import is_allowed
-from countersign.cluster.connection import Connection
 from countersign.i18n.phrase import Phrase
 from countersign.notifications.bots.bot import Bot
 from countersign.notifications.message import Notification
@@ -16,7 +14,6 @@ from countersign.notifications.text import content
 from countersign.notifications.text.layout import ChatMessage, heading, room_in
 from countersign.operations.model.first_format import is_shortened
 from countersign.policy.assessment import Assessment
-from countersign.schema.resources import permission_to_approve
 from countersign.text.untrusted import escape, one_line
 from countersign.view.model import NetChange, RequestView
 
@@ -49,15 +46,6 @@ class ChatLimits:
         if self.needs_comment and not bot.takes_comments:
             return NEEDS_COMMENT
         return TOO_LONG if whole_plan(message, bot) is None else None
-
-
-async def may(
-    connection: Connection, request: ApprovalRequest, verb: str, **subject: object
-) -> bool:
-    """Whether a subject has a verb for the risk of a request. Raises ``ApiError``."""
-    about, risk = request.metadata, request.status.risk_level or "critical"
-    permission = permission_to_approve(risk, about.namespace, verb) | {"name": about.name}
-    return await is_allowed(connection, permission, **subject)
 
 
 def whole_plan(message: Notification, bot: Bot, notes: Iterable[str] = ()) -> ChatMessage | None:

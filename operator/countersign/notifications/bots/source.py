@@ -6,11 +6,12 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.cluster.access import is_allowed
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.errors import ApiError
 from countersign.notifications.bots.cards import present
-from countersign.notifications.bots.confirmation import ChatLimits, may
+from countersign.notifications.bots.confirmation import ChatLimits
 from countersign.notifications.config import NotificationConfig
 from countersign.notifications.message import Notification
 from countersign.policy.assessment import PolicyContext, assess
@@ -62,6 +63,6 @@ class RequestSource:
         if (plan := request.current_plan) is None:
             return None
         relay = {"user": self.config.relay_user, "groups": ["system:authenticated"]}
-        is_open = await may(self.connection, request, "relay", **relay)
+        is_open = await is_allowed(self.connection, request.permission("relay"), **relay)
         assessment = assess(request, plan, await self.policies(request), self.clock.now())
         return ChatLimits.of(assessment, is_open=is_open)

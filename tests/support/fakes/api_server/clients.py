@@ -7,12 +7,12 @@ from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
+from countersign.api.events import EventDraft
 from countersign.api.incident import Incident
 from countersign.api.playbook import Playbook
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.incidents.repository import IncidentRepository
 from countersign.lifecycle.status_writer import KubernetesStatusWriter, request_path
-from countersign.notifications.events import EventDraft
 from countersign.schema.resources import API_VERSION, INCIDENT_KIND, KIND, PLAYBOOK_KIND, PLURAL
 from tests.support.fakes.api_server.server import FakeApiServer
 from tests.support.virtual_time import FakeClock

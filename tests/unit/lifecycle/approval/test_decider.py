@@ -12,7 +12,7 @@ from countersign.api.playbook import Playbook, PlaybookState
 from countersign.api.status import ApprovalMode
 from countersign.errors import ApiError, StoreError
 from countersign.incidents.backends import Backends
-from countersign.lifecycle.approval.decider import TRUST_RETRY_AFTER, TrustProvider
+from countersign.incidents.trust import TRUST_RETRY_AFTER, TrustProvider
 from countersign.policy.approval_policy import ParsedPolicy
 from countersign.stores.records import Execution, ExecutionFilter
 from tests.support.fakes.memory_store import MemoryStore

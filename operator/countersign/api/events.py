@@ -1,0 +1,72 @@
+"""Builds the Kubernetes Events that the operator posts."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any, Literal, Protocol
+
+from countersign.api.metadata import Metadata
+from countersign.schema.models import format_time
+from countersign.schema.resources import API_VERSION, KIND
+from countersign.text.untrusted import clip_bytes
+
+_NOTE_LIMIT = 1024
+"""Bytes. The API server rejects longer notes."""
+_NAME_LIMIT = 253
+
+
+@dataclass(frozen=True)
+class EventDraft:
+    """An Event to create."""
+
+    step: str
+    """Part of the Event's name, so that the same Event is not created twice."""
+    type: Literal["Normal", "Warning"]
+    reason: str
+    note: str
+
+
+class Noted(Protocol):
+    """A request, of which perhaps only the metadata could be read."""
+
+    @property
+    def metadata(self) -> Metadata: ...
+
+
+def event_name(request: Noted, event_draft: EventDraft) -> str:
+    """Return ``<request>-<first 8 characters of its UID>-<step>``."""
+    suffix = f"-{request.metadata.uid[:8]}-{event_draft.step}"
+    return request.metadata.name[: _NAME_LIMIT - len(suffix)].rstrip("-.") + suffix
+
+
+def event_object(
+    request: Noted, event_draft: EventDraft, *, now: datetime, instance: str
+) -> dict[str, Any]:
+    regarding = {
+        "apiVersion": API_VERSION,
+        "kind": KIND,
+        "namespace": request.metadata.namespace,
+        "name": request.metadata.name,
+        "uid": request.metadata.uid,
+    }
+    return event_regarding(event_name(request, event_draft), regarding, event_draft, now, instance)
+
+
+def event_regarding(
+    name: str, regarding: dict[str, str], event_draft: EventDraft, now: datetime, instance: str
+) -> dict[str, Any]:
+    """Build an Event about the object ``regarding``. ``instance`` names the operator's replica."""
+    return {
+        "apiVersion": "events.k8s.io/v1",
+        "kind": "Event",
+        "metadata": {"name": name, "namespace": regarding["namespace"]},
+        "eventTime": format_time(now),
+        "type": event_draft.type,
+        "reason": event_draft.reason,
+        "action": event_draft.reason,
+        "note": clip_bytes(event_draft.note, _NOTE_LIMIT),
+        "regarding": regarding,
+        "reportingController": "countersign.dev/operator",
+        "reportingInstance": instance[:128],
+    }

@@ -1,0 +1,46 @@
+"""What planning, approval and execution need from the rest of the operator.
+
+They call these interfaces, so that they import nothing from incidents, notifications or stores.
+"""
+
+from __future__ import annotations
+
+from typing import Protocol
+
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.approval_request_status import ApprovalRequestStatus
+from countersign.api.events import EventDraft
+from countersign.operations.model.plan import Plan
+from countersign.policy.requirement import TrustScore
+
+
+class Followups(Protocol):
+    """Records and announces what happens to requests. It cannot change their outcome."""
+
+    def remind(self, request: ApprovalRequest) -> None:
+        """Remind the approvers of a pending request, if a reminder is due."""
+
+    def after_rejection(self, request: ApprovalRequest) -> ApprovalRequestStatus:
+        """Return the status of a request that could not be planned, with a task to record it."""
+
+    async def after_execution(
+        self, request: ApprovalRequest, *events: EventDraft
+    ) -> ApprovalRequestStatus:
+        """Record a request that has ended, and post Events. Returns its status with its tasks."""
+
+
+class RequestReader(Protocol):
+    """Reads other requests. Its methods raise ``ApiError``."""
+
+    async def request(self, namespace: str, name: str) -> ApprovalRequest | None:
+        """Read a request; None if it does not exist or is invalid."""
+
+    async def incomplete_requests(self, namespace: str) -> list[ApprovalRequest]:
+        """List the requests that have not ended, or that still have follow-up tasks."""
+
+
+class TrustSource(Protocol):
+    """Knows how often the same change has succeeded before."""
+
+    async def look_up(self, request: ApprovalRequest, plan: Plan) -> TrustScore:
+        """Return the trust in a plan. It is unknown if the history cannot be read."""
