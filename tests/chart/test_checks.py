@@ -16,7 +16,7 @@ import yaml
 from prometheus_client import CollectorRegistry, Gauge, start_http_server
 
 from countersign.network.prometheus import Prometheus, QueryError
-from countersign.policy.requirements.promql import filled
+from countersign.policy.requirements.checks import filled
 from countersign.settings import Settings
 from devcluster import Cluster
 from devcluster.programs.builder import build

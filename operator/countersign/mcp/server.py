@@ -1,7 +1,12 @@
-"""The SDK's server, which also rejects arguments that a tool does not have."""
+"""Adapts the SDK's server: it rejects unknown arguments, and shortens the output schemas.
+
+Some clients pass those schemas to the model. Each has to be complete, so six tools repeat that of
+a request.
+"""
 
 from __future__ import annotations
 
+import json
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
 from typing import Annotated, Any
@@ -14,8 +19,8 @@ from pydantic import Field, ValidationError
 
 from countersign.client.api import Client
 from countersign.client.errors import CredentialsError, from_api_error
+from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError, CountersignError
-from countersign.mcp.schemas import compact
 from countersign.schema.models import first_problem
 from countersign.text.untrusted import one_line
 
@@ -28,6 +33,8 @@ Text = Annotated[
     str,
     Field(description=f"Words that an item must contain. Default: the newest {LIMIT} items."),
 ]
+_OMITTED = ("title", "description", "maxLength", "minimum", "$defs")
+_EMPTY: tuple[object, ...] = (None, "", [])
 
 
 class Tools:
@@ -92,3 +99,41 @@ class Server(MCPServer):
             if isinstance(error.__cause__, ValidationError):
                 raise ToolError(f"Nothing was done: {first_problem(error.__cause__)}.") from error
             raise
+
+
+def compact(schema: JsonObject) -> JsonObject:
+    """The same fields and types. Only the top-level fields keep their descriptions.
+
+    Titles, limits and empty defaults are omitted, and a type that is used once is inlined.
+    """
+    definitions, text = schema.get("$defs", {}), json.dumps(schema)
+    shared = [name for name in definitions if text.count(f'"#/$defs/{name}"') > 1]
+
+    def short(node: JsonObject) -> JsonObject:
+        name = node.get("$ref", "").rpartition("/")[2]
+        if name and name not in shared:
+            node = definitions[name] | {key: node[key] for key in node if key != "$ref"}
+        return {
+            key: inner(key, value)
+            for key, value in node.items()
+            if key not in _OMITTED and not (key == "default" and value in _EMPTY)
+        }
+
+    def inner(key: str, value: Any) -> Any:
+        match key, value:
+            case "properties", dict():
+                return {name: short(field) for name, field in value.items()}
+            case "anyOf", list():
+                return [short(option) for option in value]
+            case "items" | "additionalProperties", dict():
+                return short(value)
+            case _:
+                return value
+
+    result = short(schema)
+    for name, field in schema.get("properties", {}).items():
+        if "description" in field:
+            result["properties"][name]["description"] = field["description"]
+    if shared:
+        result["$defs"] = {name: short(definitions[name]) for name in shared}
+    return result

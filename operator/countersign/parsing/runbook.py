@@ -1,10 +1,12 @@
-"""Parses the steps of a request, which can also be checks or lines that only read.
+"""Parses the steps of a request, including checks and lines that only read.
 
-On their own, such lines have nothing to approve, so ``parse`` rejects them.
+The checks are ``sleep``, and kubectl's ``wait``, ``rollout status`` and ``get``. On their own, such
+lines have nothing to approve, so ``parse`` rejects them.
 """
 
 from __future__ import annotations
 
+import math
 import re
 from collections.abc import Sequence
 from contextlib import suppress
@@ -13,15 +15,19 @@ from functools import lru_cache
 
 from pydantic import ValidationError
 
+from countersign.api.duration import parse_duration
 from countersign.errors import RejectedError
-from countersign.operations.model.operation import Operation
+from countersign.operations.model.operation import OPERATIONS, Operation
+from countersign.operations.model.target import Target
 from countersign.operations.model.wait import Wait
-from countersign.parsing import bare_action, commands, parse, shell, waits
-from countersign.parsing.arguments import Arguments
+from countersign.operations.objects.json_path import is_status_path
+from countersign.parsing import bare_action, commands, parse, shell
+from countersign.parsing.arguments import Arguments, reject_other_flags
 from countersign.parsing.characters import checked
 from countersign.parsing.kinds import is_built_in
 from countersign.parsing.rejection import Foreign, ParseError, Rejection, RejectionClass, quote
 from countersign.parsing.script import read_line, split_at, text_of
+from countersign.parsing.targets import parse_targets, select_all
 from countersign.parsing.verbs import explain_invalid
 
 _SHELL_COMMAND = re.compile(r"(?:sleep|echo|printf(?! +-)|cat|ls)(?=\s|$)|(?:date|pwd|true)$")
@@ -29,6 +35,17 @@ _OTHER_WAITS = (("app", "wait"), ("argo", "rollouts", "status"))
 NO_CHANGE = Rejection(
     RejectionClass.READ_ONLY,
     "The text changes nothing, so there is nothing to approve. Run it yourself.",
+)
+_SLEEP = re.compile(r"([0-9]{1,6}(?:\.[0-9]{1,6})?)([smh]?)")
+_CONDITION = re.compile(r"condition=([\w./-]{1,316})(?:=(\w{1,32}))?", re.ASCII | re.IGNORECASE)
+_WAIT_FLAGS = frozenset({"namespace", "selector", "all"})
+_KUBECTL_WAIT_SECONDS = 30
+_ROLLOUT_SECONDS = 300
+"""kubectl would wait forever."""
+_ROLLED_OUT = ("Deployment", "StatefulSet", "DaemonSet")
+_JSON_PATH = re.compile(r"jsonpath=(?:\{\.?([^{}]++)\}|\.?([^{}=]++))(?:=([^=\n]++))?")
+_GET_FLAGS = frozenset(
+    {"label-columns", "namespace", "no-headers", "show-kind", "show-labels", "sort-by", "watch"}
 )
 
 
@@ -87,7 +104,7 @@ class Action:
         if not verb.endswith(("delete", "drain")) or not is_awaited:
             return None
         try:
-            return waits.timeout_of(arguments) or None
+            return timeout_of(arguments) or None
         except ParseError as error:
             raise RejectedError("Unparseable", str(error)) from error
 
@@ -154,15 +171,15 @@ def _other_step(text: str, rejection: Rejection) -> Wait | ReadOnly | Rejection:
     if _SHELL_COMMAND.match(text):
         program, *words = (word.text for word in shell.split(text))
         may_fail = program in ("cat", "ls")
-        return waits.sleep(words) if program == "sleep" else ReadOnly(program, may_fail)
+        return sleep(words) if program == "sleep" else ReadOnly(program, may_fail)
     if rejection.rejected is not RejectionClass.READ_ONLY or not commands.is_command(text):
         return rejection
     program, verb, arguments = commands.verb_and_arguments(text)
     if verb == ("wait",):
-        return waits.kubectl_wait(arguments)
+        return kubectl_wait(arguments)
     is_watching = arguments.matters("watch") or "watch" not in arguments.flags
     if verb == ("rollout", "status") and is_watching:
-        return waits.rollout_status(arguments)
+        return rollout_status(arguments)
     if (program, *verb) == ("kubectl", "get"):
         return _get(arguments)
     if verb in _OTHER_WAITS:
@@ -182,7 +199,102 @@ def _get(arguments: Arguments) -> Wait | ReadOnly:
     has_files = arguments.matters("filename") or arguments.matters("kustomize")
     names_objects = has_files or len(words) > 1 or any("/" in word for word in words)
     if names_objects and not arguments.matters("ignore-not-found"):
-        return waits.kubectl_get(arguments)
+        return kubectl_get(arguments)
     kinds = "".join(words[:1]).partition("/")[0].split(",")
     are_known = all(kind in ("all", "ev", "events") or is_built_in(kind) for kind in kinds)
     return ReadOnly("kubectl get", may_fail=not are_known)
+
+
+def sleep(words: Sequence[str]) -> Wait:
+    duration = _SLEEP.fullmatch(words[0]) if len(words) == 1 else None
+    if duration is None:
+        raise ParseError("sleep requires one duration. For example, write sleep 30 or sleep 2m.")
+    return Wait(until="time", seconds=_seconds(duration[1] + (duration[2] or "s")))
+
+
+def kubectl_get(arguments: Arguments) -> Wait:
+    """Parse a ``kubectl get`` of named objects, which fails unless all of them exist."""
+    reject_other_flags(arguments, _GET_FLAGS)
+    return Wait.until_created(_targets(arguments), seconds=0)
+
+
+def kubectl_wait(arguments: Arguments) -> Wait:
+    reject_other_flags(arguments, {"for", *_WAIT_FLAGS})
+    wanted, timeout, targets = (
+        arguments.value("for") or "",
+        timeout_of(arguments),
+        _targets(arguments),
+    )
+    seconds = _KUBECTL_WAIT_SECONDS if timeout is None else timeout
+    if wanted.lower() == "create":
+        return Wait.until_created(targets, seconds)
+    if wanted.lower() == "delete":
+        return Wait(until="deleted", seconds=seconds, targets=targets)
+    if wanted.startswith("jsonpath="):
+        return _for_value(wanted, targets, seconds)
+    if (condition := _CONDITION.fullmatch(wanted)) is None:
+        raise ParseError(
+            "kubectl wait requires --for=condition=NAME, --for=create, --for=delete or "
+            "--for=jsonpath. Write one of those.",
+            RejectionClass.UNSUPPORTED,
+        )
+    text = f"{condition[1]}={condition[2] or 'True'}"
+    return Wait(until="condition", seconds=seconds, targets=targets, condition=text)
+
+
+def _for_value(wanted: str, targets: tuple[Target, ...], seconds: int) -> Wait:
+    """Parse ``--for=jsonpath``. Decision 28 explains what it may read."""
+    parts = _JSON_PATH.fullmatch(wanted)
+    path = f".{parts[1] or parts[2]}" if parts else ""
+    has_data = any(target.kind in ("ConfigMap", "Secret") for target in targets)
+    if parts is None or has_data or not is_status_path(path):
+        raise ParseError(
+            "--for=jsonpath can read one field below .status, and no Secret or ConfigMap. Write a "
+            """path of keys, [0] and [?(@.type=="Ready")], as in """
+            "--for=jsonpath='{.status.phase}'=Running.",
+            RejectionClass.UNSUPPORTED,
+        )
+    value = parts[3] and parts[3].strip("'\"")
+    return Wait(
+        until="condition",
+        seconds=seconds,
+        targets=targets,
+        condition=path if value is None else f"{path}={value}",
+        json_path=path,
+        value=value,
+    )
+
+
+def rollout_status(arguments: Arguments) -> Wait:
+    reject_other_flags(arguments, {"watch", *_WAIT_FLAGS})
+    select_all(arguments, arguments.positionals, by_default=_ROLLED_OUT)
+    targets = _targets(arguments)
+    if any(target.group_kind not in _ROLLED_OUT for target in targets):
+        raise ParseError(
+            "rollout status works only on a Deployment, StatefulSet or DaemonSet. For other "
+            "kinds, add a step with kubectl wait.",
+            RejectionClass.UNSUPPORTED,
+        )
+    return Wait(
+        until="rolledOut", seconds=timeout_of(arguments) or _ROLLOUT_SECONDS, targets=targets
+    )
+
+
+def _targets(arguments: Arguments) -> tuple[Target, ...]:
+    select_all(arguments, arguments.positionals)
+    of_any_kind = [OPERATIONS["Label"]]
+    return parse_targets(of_any_kind, arguments.positionals, arguments)
+
+
+def timeout_of(arguments: Arguments) -> int | None:
+    """Return the seconds of ``--timeout``; None if a command does not have that flag."""
+    text = arguments.value("timeout")
+    return None if text is None else _seconds("0s" if text == "0" else text)
+
+
+def _seconds(duration: str) -> int:
+    try:
+        return math.ceil(parse_duration(duration).total_seconds())
+    except ValueError as error:
+        message = f"{quote(duration)} is not a valid duration. For example, write 90s or 5m."
+        raise ParseError(message) from error

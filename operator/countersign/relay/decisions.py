@@ -7,13 +7,14 @@ from __future__ import annotations
 
 import asyncio
 import re
-from collections.abc import Awaitable
+from collections.abc import Awaitable, Iterator
 from dataclasses import replace
 
 import structlog
 
 from countersign.api.chat_link import ChatLink, hash_of
 from countersign.api.phase import Phase
+from countersign.api.signature import Signature
 from countersign.client.api import Client, read_or_none
 from countersign.client.chat_links import claim_link, read_links
 from countersign.client.errors import ClientError
@@ -23,6 +24,7 @@ from countersign.client.signing import Decision, field_manager, signature_body
 from countersign.cluster.access import is_allowed
 from countersign.cluster.interface import PatchType
 from countersign.errors import ApiError, CountersignError
+from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.notifications.bots.bot import NOT_RECORDED, Bot, Card
 from countersign.notifications.bots.cards import present, with_other_way
@@ -39,7 +41,6 @@ from countersign.notifications.message import Notification
 from countersign.notifications.text.content import requester_line
 from countersign.notifications.text.layout import ChatMessage, heading
 from countersign.policy.assessment import Assessment
-from countersign.relay.consequences import consequences
 from countersign.text.untrusted import clip
 
 log = structlog.get_logger()
@@ -236,3 +237,31 @@ class DecisionRelay:
         if (obstacle := ChatLimits.of(assessment).obstacle(message, self._bot)) is not None:
             raise _RejectedError(obstacle, message)
         return assessment
+
+
+def consequences(present: Assessment, link: ChatLink, language: Language) -> Iterator[str]:
+    """Warnings that it overrides a freeze, does not end one, or is not among those required."""
+    user = link.spec.user
+    others = tuple(entry for entry in present.request.spec.signatures if entry.signer != user)
+    # A policy can require a comment, which the user has yet to enter.
+    own = Signature(signer=user, groups=link.spec.groups, plan=present.plan.digest, comment="-")
+    before, after = _with_entries(present, others), _with_entries(present, (*others, own))
+    for delay in before.delays:
+        note = Phrase("Once approved, it {wait}.")
+        if delay not in after.delays:
+            note = Phrase("Your approval overrides a freeze. Without it, the request {wait}.")
+        if delay.reason != "NotBefore":  # The plan shows that.
+            yield f"⚠️ {language.word(note.of(wait=language.translate(delay.message)))}"
+    if before.quorum.missing and after.quorum.missing == before.quorum.missing:
+        useless = Phrase("Your approval is not one of those that the request still needs.")
+        yield f"⚠️ {language.word(useless)}"
+
+
+def _with_entries(present: Assessment, entries: tuple[Signature, ...]) -> Assessment:
+    """Only the operator can check entries from chat, so they are assumed to count."""
+    request = present.request
+    request = request.model_copy(
+        update={"spec": request.spec.model_copy(update={"signatures": entries})}
+    )
+    context = replace(present.context, relayed=dict.fromkeys(entry.signer for entry in entries))
+    return replace(present, request=request, context=context)

@@ -2,31 +2,83 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Iterator
+from datetime import timedelta
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.approval_request_spec import DEFAULT_TIMEOUT, Verify
+from countersign.api.duration import format_duration
+from countersign.evidence.changed_workloads import workloads_of
 from countersign.i18n.language import Language
+from countersign.i18n.phrase import Phrase
+from countersign.operations.model.operation import Polled
+from countersign.operations.model.plan import Plan
+from countersign.view.approvals import actor
 from countersign.view.checks import checks_section
 from countersign.view.hold import hold_section
 from countersign.view.model import Section
-from countersign.view.relayed import relayed_section
 from countersign.view.rollback import rollback_section
-from countersign.view.verification import verification_section
 from countersign.view.waits import left_out_section, notes_section, waits_section
 
-SECTIONS: tuple[Callable[[ApprovalRequest, Language], Section | None], ...] = (
-    waits_section,
-    notes_section,
-    checks_section,
-    rollback_section,
-    verification_section,
-    hold_section,
-    left_out_section,
-    relayed_section,
-)
-"""Each function returns its section of a request that has a plan, or None if it does not apply."""
+_DIGEST = len("sha256:") + 12
 
 
 def sections_of(request: ApprovalRequest, language: Language) -> tuple[Section, ...]:
-    found = (each(request, language) for each in SECTIONS)
-    return tuple(each for each in found if each is not None and each.lines)
+    """Return the sections that apply to a request with a plan, in the order of display."""
+    sections = (
+        waits_section(request, language),
+        notes_section(request, language),
+        checks_section(request, language),
+        rollback_section(request, language),
+        verification_section(request, language),
+        hold_section(request, language),
+        left_out_section(request, language),
+        relayed_section(request, language),
+    )
+    return tuple(section for section in sections if section is not None and section.lines)
+
+
+def relayed_section(request: ApprovalRequest, language: Language) -> Section:
+    """Each relayed entry with its plan and its relay. It has no lines if there is none."""
+    lines = (
+        Phrase("{name}: plan {digest}, recorded by {relay}").of(
+            name=each.signer,
+            digest=(each.plan or "")[:_DIGEST],
+            relay=actor(each.recorded_by or "", request.metadata.namespace).short,
+        )
+        for each in request.spec.signatures
+        if each.chat_link is not None
+    )
+    title = language.word(Phrase("Entries from chat"))
+    return Section(title, tuple(map(language.word, lines)), is_record=True)
+
+
+def verification_section(request: ApprovalRequest, language: Language) -> Section | None:
+    plan, verification = request.status.plan, request.verification
+    if plan is None or request.status.result is not None:
+        return None
+    waits = (isinstance(s.operation, Polled) or s.timeout_seconds for s in plan.steps)
+    if not (workloads_of(plan) or any(waits)):
+        return None
+    lines = [Phrase("None. The request does not wait for the result.")]
+    if verification.enabled:
+        lines = list(_timeouts(plan, verification))
+    texts = tuple(map(language.word, lines))
+    is_usual = verification.enabled and verification.timeout == DEFAULT_TIMEOUT
+    routine = texts if is_usual and not any(step.timeout_seconds for step in plan.steps) else ()
+    return Section(language.word(Phrase("Timeout")), texts, routine=routine)
+
+
+def _timeouts(plan: Plan, verification: Verify) -> Iterator[Phrase]:
+    numbers: dict[int, list[str]] = {}
+    for number, step in enumerate(plan.steps, start=1):
+        numbers.setdefault(step.timeout_seconds or 0, []).append(str(number))
+    if numbers.pop(0, None):
+        fails = Phrase("A step fails if it neither completes nor advances for {timeout}.")
+        yield fails.of(timeout=format_duration(verification.timeout))
+    for seconds, own in sorted(numbers.items()):
+        timeout = format_duration(timedelta(seconds=seconds))
+        yield Phrase(
+            "Step {numbers} fails unless it completes within {timeout}.",
+            "Steps {numbers} each fail unless they complete within {timeout}.",
+        ).of(count=len(own), numbers=", ".join(own), timeout=timeout)

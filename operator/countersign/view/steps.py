@@ -1,4 +1,4 @@
-"""The steps of a request: the changes of each, with its number, title and status."""
+"""Builds the view of each step: its changes, its progress, and whether it is still applied."""
 
 from __future__ import annotations
 
@@ -7,11 +7,11 @@ from dataclasses import replace
 from typing import TypeAlias
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.step_states import Step, StepState
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.view.changes.rows import step_view
-from countersign.view.model import StepView
-from countersign.view.progress import step_status
+from countersign.view.model import StepStatus, StepView
 from countersign.view.rollback import rollback_limits
 from countersign.view.title import step_title
 from countersign.view.waits import step_waits, waits_before
@@ -19,6 +19,20 @@ from countersign.view.waits import step_waits, waits_before
 OldValues: TypeAlias = Mapping[str, Mapping[str, str]]
 """Values that a plan hides, by the UID of the target and by field."""
 _LABEL = Phrase("Step {number}")
+_LABELS: dict[StepState, Phrase] = {
+    "Waiting": Phrase("Waiting"),
+    "NotRun": Phrase("Not run"),
+    "Running": Phrase("Running"),
+    "Verifying": Phrase("Applied, being verified"),
+    "Unverified": Phrase("Applied, not verified"),
+    "Succeeded": Phrase("Succeeded"),
+    "Failed": Phrase("Failed"),
+    "RollingBack": Phrase("Rolling back"),
+    "RolledBack": Phrase("Rolled back"),
+    "RollbackFailed": Phrase("Rollback failed"),
+    "Undone": Phrase("Undone"),
+}
+_BOTH = Phrase("{state}, {note}")
 
 
 def step_views(
@@ -65,3 +79,41 @@ def step_line(step: StepView, language: Language = ENGLISH) -> str:
         return language.word(Phrase("{step}: {title}").of(step=label, title=step.title))
     with_status = Phrase("{step} ({status}): {title}")
     return language.word(with_status.of(step=label, status=step.status.label, title=step.title))
+
+
+def step_status(
+    step: Step, language: Language, *, has_failed: bool, has_own_verdict: bool
+) -> StepStatus | None:
+    """None until the execution has started. ``has_failed`` is whether the request has.
+
+    An action on several objects has one verdict for all of them.
+    """
+    if step.state is None:
+        return None
+    label = _LABELS[step.state]
+    if note := _note(step, has_failed=has_failed, has_own_verdict=has_own_verdict):
+        label = _BOTH.of(state=label, note=note)
+    if step.state == "Verifying" and step.forward is not None and step.forward.waiting_since:
+        label = Phrase("Applied, waiting")
+    if step.state == "RolledBack" and step.forward is not None and step.forward.state == "Failed":
+        label = Phrase("Failed, rolled back")
+    errors = tuple(map(language.translate, step.errors))
+    return StepStatus(step.state, language.word(label), step.applied, errors)
+
+
+def _note(step: Step, *, has_failed: bool, has_own_verdict: bool) -> Phrase | None:
+    """What the state does not already imply about the target."""
+    entry = step.forward
+    has_ended = step.state in ("Succeeded", "Failed", "RollbackFailed")
+    if entry is None or not has_ended or step.planned.is_test:
+        return None
+    if step.applied is None:
+        return Phrase("overwritten") if entry.overwritten else Phrase("unknown whether applied")
+    if not step.applied:
+        is_restored = step.state == "RollbackFailed" and entry.may_have_changed
+        return Phrase("old values restored") if is_restored else Phrase("changed nothing")
+    if has_failed:
+        return Phrase("still applied")
+    # A command has its exit status instead of a verification.
+    is_unverified = has_own_verdict and step.planned.operation.repeatable and not entry.verified
+    return Phrase("not verified") if is_unverified else None

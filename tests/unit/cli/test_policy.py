@@ -15,7 +15,7 @@ from countersign.cli.plugin.app import invoke
 from countersign.cli.plugin.commands import completion
 from countersign.cli.plugin.exits import Exit
 from countersign.client.errors import ClientError
-from countersign.client.policy_test.crd_rules import holds
+from countersign.client.policy_test.crd_check import holds
 from countersign.client.policy_test.policy_files import policies_of
 from countersign.manifests.crds import object_schema
 from countersign.policy.approval_policy import ApprovalPolicy

@@ -12,8 +12,8 @@ from countersign.client.api import Client
 from countersign.client.policy_test.replay import ReplayReport, replay
 from countersign.errors import ApiError
 from countersign.operations.model.safeguards import Safeguards
-from countersign.policy.approval_index import ApprovalIndex
 from countersign.policy.facts import PastApproval
+from countersign.policy.replay import ApprovalIndex
 from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
 from tests.support.objects.builders import (

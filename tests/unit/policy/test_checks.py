@@ -18,7 +18,7 @@ from countersign.operations.model.safeguards import NO_SAFEGUARDS, Safeguards, r
 from countersign.policy.explain import explain
 from countersign.policy.facts import TargetRef, facts_of
 from countersign.policy.match import NamespaceLabels
-from countersign.policy.requirements.promql import filled
+from countersign.policy.requirements.checks import filled
 from countersign.policy.summary import added_safeguards
 from tests.support.cluster.policies import policy_object
 from tests.support.for_each import for_each

@@ -19,10 +19,9 @@ from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError
 from countersign.incidents.firing_label import FIRING, label_at, read_label
 from countersign.server import alertmanager
-from countersign.server.alertmanager import PATH, AlertReceiver
+from countersign.server.alertmanager import PATH, AlertReceiver, FiringIncident, divided, updated
 from countersign.server.alerts import LabelNames, read_message
 from countersign.server.app import add_api
-from countersign.server.firing import FiringIncident, divided, updated
 from countersign.server.settings import ServerSettings
 from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each

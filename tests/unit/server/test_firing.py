@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import UTC, datetime
 
 from countersign.api.incident import Signal
-from countersign.server.firing import updated
+from countersign.server.alertmanager import updated
 from tests.support.for_each import for_each
 
 

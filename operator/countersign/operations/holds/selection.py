@@ -1,24 +1,38 @@
 """Chooses the fields that a request holds. Planning and execution both do it here.
 
 The value that a request replaces is taken for the one in Git. The plan warns if that is in doubt.
+
+A held field can have partners, which are validated or released together with it. If Git changes a
+partner, the held value could make the sync invalid, so the hold on that field ends instead.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import re
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
 from countersign.cluster.interface import JsonObject
-from countersign.cluster.objects import strings
+from countersign.cluster.objects import listed, part, strings
 from countersign.operations.holds.changes import FieldChange, field_changes
 from countersign.operations.holds.exclusions import why_excluded
-from countersign.operations.holds.marks import CONTROLLERS, HOLD_ENDED, HeldField, Marks
-from countersign.operations.holds.partners import images_of, partners_of
+from countersign.operations.holds.marks import CONTROLLERS, HOLD_ENDED, HeldField, Marks, Partner
 from countersign.operations.holds.values import ABSENT, Keys, path_of, text_at
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.fields import managers, owners
 from countersign.operations.objects.gitops import ARGO_CD, gitops_managers, synced_manifest
 from countersign.operations.objects.managed_fields import entries_of
+
+_PAIRS = (
+    ("resources/requests/", "resources/limits/"),
+    ("minReplicas", "maxReplicas"),
+    ("minReplicaCount", "maxReplicaCount"),
+    ("minReadySeconds", "progressDeadlineSeconds"),
+    ("rollingUpdate/maxSurge", "rollingUpdate/maxUnavailable"),
+    ("minAvailable", "maxUnavailable"),
+)
+"""The ends of paths. After a final slash, both have the same key."""
+_TEMPLATE = "spec/template"
 
 
 @dataclass(frozen=True)
@@ -166,3 +180,20 @@ def _needed(
         and not text.startswith("{")
         and text not in (line.in_git, earlier.get(path))
     ]
+
+
+def partners_of(field: HeldField) -> Iterator[Partner]:
+    if field.path.startswith(("data/", "binaryData/")):
+        # Git's value could never be applied to a ConfigMap that has become immutable.
+        yield Partner("immutable", field.path.partition("/")[0], field.request)
+    for one, other in (*_PAIRS, *(pair[::-1] for pair in _PAIRS)):
+        key = "([^/]+)" if one.endswith("/") else "()"
+        if match := re.fullmatch(f"(.*/){one}{key}", field.path):
+            yield Partner(f"{match[1]}{other}{match[2]}", field.path, field.request)
+
+
+def images_of(workload: JsonObject, request: str) -> Iterator[Partner]:
+    """A new image goes with the settings in Git, not with those of a revision that was restored."""
+    for key in ("initContainers", "containers"):
+        for container in listed(part(workload, "spec", "template", "spec"), key):
+            yield Partner(f"{_TEMPLATE}/spec/{key}/{container['name']}/image", _TEMPLATE, request)

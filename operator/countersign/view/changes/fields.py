@@ -1,4 +1,7 @@
-"""Names and words the change of one field: ``memory limit 512Mi → 64Mi``."""
+"""Names, words and ranks the change of one field: ``memory limit 512Mi → 64Mi``.
+
+The rank is a guess from names and values. It decides what is shown first, and never the risk.
+"""
 
 from __future__ import annotations
 
@@ -12,9 +15,9 @@ from os.path import commonprefix
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import DangerousChange
+from countersign.operations.objects.quantities import amount
 from countersign.operations.objects.secrets import HIDDEN
 from countersign.text.untrusted import clip_words, escape
-from countersign.view.changes.ranks import field_rank, setting_rank, tag_of
 from countersign.view.changes.rows import compare_lines, has_several_lines, unless_hidden
 from countersign.view.model import NetLine, Rank
 
@@ -36,6 +39,17 @@ _KEY = re.compile(r"[^\s:=]++(?:\s*+[:=]\s*+|\s++)(?=\S++$)")
 _LIST_SEPARATOR = re.compile(r"[,;&] ?| (?=-)")
 _DIGEST = re.compile(r"(sha256:[0-9a-f]{12})[0-9a-f]{52}")
 _SPEC = re.compile(r"^(?:spec\.(?:jobTemplate\.spec\.)?(?:template\.spec\.)?|\.)")
+_METADATA = re.compile(r"(?:spec\.[\w.]*)?metadata\.(?:labels|annotations)")
+_SETTING = re.compile(r"^(?:data|binaryData|stringData)\b|\.env\[")
+_AMOUNT = re.compile(r"(?:[rR]eplicas|Seconds|Limit|Threshold)$|\.resources\.")
+_CONNECTION = re.compile(r"(?i)host|url|addr|endpoint|dsn|(?<![a-z])port|auth|tls|ssl|://")
+_DEFAULTED = re.compile(
+    r"\.(?:protocol|nodePort|allocateLoadBalancerNodePorts|externalTrafficPolicy|defaultMode)$"
+)
+"""The API server usually fills these in, next to the field that the requester has set."""
+_NUMBER = re.compile(r"(\d{1,15}(?:\.\d{1,15})?)")
+_SWITCH = re.compile(r"""(?i)\b(?:true|false|on|off|none|0)["';,]*$""")
+_LONGEST = 200
 
 
 @dataclass
@@ -211,3 +225,47 @@ def short_value(value: str | None, language: Language, *, is_command: bool = Fal
     whole = _DIGEST.sub(r"\1…", unless_hidden(value, language) or "")
     text = escape(whole[: LONGEST_COMMAND + 1])
     return clip_words(text if text and text == text.strip() else f'"{text}"', LONGEST_COMMAND)
+
+
+def field_rank(path: str, name: str, before: str | None, after: str | None) -> Rank:
+    if _METADATA.match(path):
+        is_for_controller = "annotations" in path and "/" in name
+        if not is_for_controller:
+            return Rank.METADATA if before is None or "annotations" in path else Rank.CHANGE
+    if after is None:
+        return Rank.CHANGE if ".rollingUpdate." in path else Rank.REMOVAL  # With a new type.
+    if path.endswith(".image"):
+        return _image_rank(before or "", after)
+    if _SETTING.search(path) or _METADATA.match(path):
+        return setting_rank(name, before, after)
+    old, new = amount(before or ""), amount(after)
+    if _AMOUNT.search(path) and old and new and old < new:
+        return Rank.ADDITION if new <= 2 * old else Rank.CHANGE
+    return Rank.ADDITION if before is None and _DEFAULTED.search(path) else Rank.BEHAVIOR
+
+
+def setting_rank(name: str, before: str | None, after: str) -> Rank:
+    """Rank a value that only an application understands. A number that moves a little is last."""
+    is_notable = _CONNECTION.search(f"{name} {after[:_LONGEST]}") or _SWITCH.search(after[-20:])
+    if before is None:
+        return Rank.CHANGE if is_notable else Rank.ADDITION
+    if is_notable:
+        return Rank.BEHAVIOR
+    old, new = _NUMBER.split(before[:_LONGEST]), _NUMBER.split(after[:_LONGEST])
+    if len(old) != len(new) or old[0] != new[0] or len(old) == 1:
+        return Rank.CHANGE
+    numbers = zip(map(float, old[1::2]), map(float, new[1::2]), strict=True)
+    is_slight = old[::2] == new[::2] and all(was / 2 <= now <= was * 2 for was, now in numbers)
+    return Rank.ADDITION if is_slight else Rank.BEHAVIOR
+
+
+def _image_rank(before: str, after: str) -> Rank:
+    """A later version with the same first number is routine, unlike a downgrade or ``latest``."""
+    old, new = ([*map(int, re.findall(r"\d{1,15}", tag_of(image)))] for image in (before, after))
+    return Rank.ADDITION if old[:1] == new[:1] and old < new else Rank.BEHAVIOR
+
+
+def tag_of(image: str) -> str:
+    """Return what follows the repository and its colon; empty if nothing does."""
+    name, _, tag = image.rpartition("/")[2].partition(":")
+    return "" if "@" in name else tag

@@ -15,9 +15,9 @@ from hypothesis import strategies as st
 
 from countersign.cli.plugin.inputs import kubectl
 from countersign.cli.plugin.inputs.action_source import ActionSource
+from countersign.cli.plugin.inputs.editor import patch_between
 from countersign.cli.plugin.options import ClusterOptions
 from countersign.client.errors import ClientError
-from countersign.client.proposing.edited_objects import patch_between
 from countersign.operations.objects.accumulation import merge_patched
 from tests.support.objects.workloads import config_map, workload
 from tests.support.properties import examples

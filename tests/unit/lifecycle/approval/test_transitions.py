@@ -19,6 +19,7 @@ from countersign.lifecycle.approval import transitions
 from countersign.lifecycle.execution import status as execution_status
 from countersign.lifecycle.execution.status import Ending, milliseconds
 from countersign.lifecycle.followups.task_status import with_results
+from countersign.lifecycle.followups.tasks import with_tasks
 from countersign.operations.model.risk import Risk
 from countersign.policy.assessment import assess
 from countersign.policy.decide import decide
@@ -413,7 +414,8 @@ def test_a_final_status_has_no_unknown_condition() -> None:
 
 
 def test_without_a_knowledge_entry_the_request_is_not_recorded() -> None:
-    status = execution_status.finished(approved(), ending(), after(5))
+    ended = with_status(approved(), execution_status.finished(approved(), ending(), after(5)))
+    status = with_tasks(ended, after(5))
     assert status.phase is Phase.SUCCEEDED
     assert conditions(status)["Recorded"] == "False/Outstanding"
     assert status.knowledge is None

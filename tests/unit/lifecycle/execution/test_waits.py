@@ -7,7 +7,7 @@ import pytest
 from countersign.api.phase import Phase
 from countersign.i18n.language import ENGLISH, Language, Locale
 from countersign.incidents.playbooks import _steps
-from countersign.view.verification import verification_section
+from countersign.view.sections import verification_section
 from countersign.view.waits import notes_section, waits_section
 from tests.support.fakes.api_server import forbidden, unavailable
 from tests.support.harnesses.reconciler import OperatorHarness

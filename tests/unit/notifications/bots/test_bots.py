@@ -16,7 +16,7 @@ from countersign.notifications.bots.bot import Bot, Card, ChatError, MessageGone
 from countersign.notifications.bots.cards import card_of
 from countersign.notifications.bots.confirmation import ChatLimits
 from countersign.notifications.bots.services import create_bot
-from countersign.notifications.bots.telegram_text import text_and_entities
+from countersign.notifications.bots.telegram import text_and_entities
 from countersign.notifications.config import BotConfig, parse_config
 from countersign.relay.trial import try_bots
 from countersign.settings import Settings

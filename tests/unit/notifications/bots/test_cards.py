@@ -11,8 +11,7 @@ from countersign.api.phase import Phase
 from countersign.i18n.language import Language
 from countersign.notifications.bots.cards import card_of, mentions, present, replies
 from countersign.notifications.bots.confirmation import TOO_LONG, ChatLimits, whole_plan
-from countersign.notifications.bots.telegram import TelegramBot
-from countersign.notifications.bots.telegram_text import text_and_entities
+from countersign.notifications.bots.telegram import TelegramBot, text_and_entities
 from countersign.notifications.config import NotificationConfig
 from countersign.operations.model.change import Change
 from tests.support.objects.builders import (

@@ -1,7 +1,8 @@
-"""The files, the kubectl and the editor of the user who proposes a text."""
+"""Gives a proposed text access to the files, the kubectl and the editor of its user."""
 
 from __future__ import annotations
 
+import json
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from os.path import expanduser
@@ -9,11 +10,13 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from countersign.cli.plugin.inputs import editor, generators, kustomization, manifest_files
-from countersign.cli.plugin.inputs.patch_file import with_patch_inline
+from countersign.cli.plugin.inputs.manifest_files import read_file
 from countersign.client.errors import ClientError
 from countersign.client.proposing.apply_command import FileOptions
+from countersign.client.proposing.equivalents import command_with
 from countersign.client.proposing.manifests import ManifestFile
 from countersign.client.steps import Machine, ProposedStep
+from countersign.operations.objects.documents import DocumentError, document
 from countersign.parsing.pasted.outline import Command
 from countersign.parsing.runbook import kubectl_call
 
@@ -53,3 +56,19 @@ class LocalMachine(Machine):
         return ProposedStep.applying(
             [generated.file], generated.namespace, create_only=generated.create_only
         )
+
+
+def with_patch_inline(text: str) -> str:
+    """Replace ``--patch-file`` by ``-p`` with the file's content. Raises ``ClientError``."""
+    verb, arguments = kubectl_call(text)
+    if verb != "patch" or "patch-file" not in arguments.flags:
+        return text
+    name = arguments.flags.pop("patch-file")[-1]
+    if not name:
+        raise ClientError("--patch-file requires the name of a file.")
+    file = read_file(expanduser(name))  # noqa: PTH111 - Path would turn ./- into -.
+    try:
+        patch = json.dumps(document(file.text), ensure_ascii=False, separators=(",", ":"))
+    except DocumentError as error:
+        raise ClientError(f"Cannot read {file.name}: {error}.") from error
+    return command_with(["patch", *arguments.positionals, "-p", patch], arguments)

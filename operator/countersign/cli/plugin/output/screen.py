@@ -14,7 +14,6 @@ from functools import cached_property
 from typing import TYPE_CHECKING, TextIO
 
 from countersign.cli.plugin.output.lines import Line, Span, escape_document, line, sentences
-from countersign.text.commands import command_spans
 from countersign.text.untrusted import escape
 
 if TYPE_CHECKING:
@@ -23,6 +22,8 @@ if TYPE_CHECKING:
 
 _SHOWN_AFTER = 2.0
 """Seconds before the progress of a wait is shown."""
+_COMMAND = re.compile(r"(?<=: )kubectl (?:(?![.,;)](?:\s|$)).)+")
+"""A command after a colon, without the punctuation after it."""
 
 
 class Screen:
@@ -223,3 +224,8 @@ def _between_words(text: Text, width: int) -> Iterator[Text]:
             yield text[start : word.start()]
             start = word.start()
     yield text[start:]
+
+
+def command_spans(text: str) -> list[tuple[int, int]]:
+    """Return the start and end of each command that follows a colon, and so can be copied whole."""
+    return [match.span() for match in _COMMAND.finditer(text)]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from countersign.text.commands import command_spans
+from countersign.cli.plugin.output.screen import command_spans
 
 
 def test_only_a_command_after_a_colon_can_be_copied_whole() -> None:
