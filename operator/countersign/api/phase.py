@@ -6,7 +6,7 @@ from enum import StrEnum
 
 
 class Phase(StrEnum):
-    """The phase of an ApprovalRequest. ``docs/contributing/architecture.md`` explains them."""
+    """The phase of an ApprovalRequest. ``docs/concepts/overview.md`` explains them."""
 
     PENDING = "Pending"
     APPROVED = "Approved"

@@ -1,6 +1,7 @@
 """Compares a workload with its baseline, by the number of its serving pods.
 
-Pods do not show why they fail, so no single pod decides. ``verdicts.py`` has the consequences.
+The baseline is that number just before the first step. Pods do not show why they fail, so no single
+pod decides. ``verdicts.py`` has the consequences.
 """
 
 from __future__ import annotations
@@ -50,9 +51,9 @@ Result = Literal["worse", "down", "partial", "whole", "stopped", "untried", "rel
 
 @dataclass(frozen=True)
 class Period:
-    """The circumstances of a comparison.
+    """The times and the rollback settings that a comparison depends on.
 
-    The request ``began`` at one time, and its steps have been complete ``since`` another, unless it
+    ``began`` is the start of the request, and ``since`` the end of its steps, unless it
     ``is_running`` them. ``starts`` has the start of each step, and ``limit`` is their timeout.
     """
 
@@ -102,12 +103,9 @@ def compare(
     ``pod_spec`` is the digest of the pod spec that the request left. Without it, pods that came
     later may belong to another release.
     """
-    name, live = change.workload.described, snapshot.live
-    is_known = change.configuration or (live is not None and pod_spec is not None)
-    has_later_pods = any(is_after(p.created, period.since + _REPLACEMENT) for p in snapshot.pods)
-    if is_released(live, pod_spec) or (has_later_pods and not is_known):
+    if _has_another_release(change, snapshot, period, pod_spec):
         state = "" if snapshot.ready >= snapshot.desired else f" {snapshot.state.described}."
-        message = f"{name} was changed after this request.{state}"
+        message = f"{change.workload.described} was changed after this request.{state}"
         return Comparison("released", message, without_trouble(with_snapshot(record, snapshot)))
     record = record or with_snapshot(None, snapshot)
     count = _Count(change, snapshot, period, record.baseline, record.lacked_pods)
@@ -121,9 +119,22 @@ def compare(
     result = _result(count, record, steady)
     is_open = count.is_unsettled or steady < snapshot.ready or (may_improve and record.lacked_pods)
     message, is_tried = _message(result, count, record), count.is_tried or gain is not None
+    is_mostly_ready = _crashes_only_late(snapshot)
+    return Comparison(result, message, record, is_open, may_improve, is_tried, is_mostly_ready)
+
+
+def _has_another_release(
+    change: ChangedWorkload, snapshot: Snapshot, period: Period, pod_spec: str | None
+) -> bool:
+    """Whether another writer has changed the pod spec, or later pods may belong to its release."""
+    is_known = change.configuration or (snapshot.live is not None and pod_spec is not None)
+    has_later_pods = any(is_after(p.created, period.since + _REPLACEMENT) for p in snapshot.pods)
+    return is_released(snapshot.live, pod_spec) or (has_later_pods and not is_known)
+
+
+def _crashes_only_late(snapshot: Snapshot) -> bool:
     late_crashes = sum(crash.ran > STEADY for crash in snapshot.crashes.values())
-    lasts = snapshot.stay_up > 2 * STEADY and late_crashes == len(snapshot.faults)
-    return Comparison(result, message, record, is_open, may_improve, is_tried, lasts)
+    return snapshot.stay_up > 2 * STEADY and late_crashes == len(snapshot.faults)
 
 
 def _result(count: _Count, record: WorkloadRecord, steady: int) -> Result:
@@ -158,7 +169,7 @@ def _message(result: Result, count: _Count, record: WorkloadRecord) -> str:
 
 @dataclass(frozen=True)
 class _Count:
-    """The pods of one poll, by their states and by whether they have the change."""
+    """Counts the pods of one poll, by their states and by whether they have the change."""
 
     change: ChangedWorkload
     snapshot: Snapshot
@@ -282,21 +293,24 @@ class _Count:
 
     @property
     def needed(self) -> int:
-        """A tenth may be missing. For an optional rollback, one of three or more may be unready."""
+        """How many pods must be available: nine tenths of those expected.
+
+        Unless a policy requires the rollback, one unready pod of three or more is also tolerated.
+        """
         is_lenient = self.expected >= _SPARE_FROM and not self.period.is_required
         has_spare = is_lenient and NOT_READY in self.snapshot.faults.values()
         return self.expected - max(self.expected // 10, has_spare)
 
     @cached_property
     def is_outage(self) -> bool:
-        """Whether it has lost pods, and fewer than half of those that it wants serve."""
+        """Whether the workload has lost pods, and fewer than half of its desired pods serve."""
         ready, desired = self.snapshot.ready, self.snapshot.desired
         wanted = min(desired, self.baseline.desired) if self.baseline else desired
         return ready < self.expected and 2 * ready < wanted
 
     @cached_property
     def is_short(self) -> bool:
-        """Whether too few pods are available, even with those that the control group has lost."""
+        """Whether too few pods are available. Lost pods without the change count as available."""
         others = {*self.changed, *(self.baseline.failing_pods if self.baseline else ())}
         control = (pod for name, pod in self.failing.items() if name not in others)
         lost = sum(is_after(pod.readiness_changed, self.period.began) for pod in control)
@@ -304,7 +318,7 @@ class _Count:
 
     @property
     def is_unsettled(self) -> bool:
-        """Whether more time will show if pods return that are missing, have crashed or flap."""
+        """Whether it is too early to judge: pods are missing, have crashed or lose readiness."""
         snapshot, period = self.snapshot, self.period
         flapping = sum(
             is_after(pod.readiness_changed, period.since) and has_just_flapped(pod, period.now)
@@ -314,7 +328,7 @@ class _Count:
         return self.is_short or is_in_doubt or flapping > self.expected // 10
 
     def is_worse(self, record: WorkloadRecord) -> bool:
-        """Whether it is short now, and has been for long enough in total.
+        """Whether the workload lacks pods now, and has lacked them for 30 seconds in total.
 
         A pod that has crashed again has been failing since its previous crash.
         """
@@ -349,12 +363,15 @@ class _Count:
 
     @property
     def stay_up(self) -> timedelta:
-        """A requester cannot shorten this time against a required rollback."""
+        """How long pods must stay ready to count as repaired, judged by their earlier crashes.
+
+        The timeout limits it, but a short one cannot weaken a required rollback.
+        """
         limit = max(self.period.limit, DEFAULT_TIMEOUT * self.period.is_required)
         return stay_up_time(self.baseline, limit)
 
     def _is_more(self, pods: int) -> bool:
-        """Whether that many pods would be a gain. Those that an autoscaler has added are none."""
+        """Whether that many pods would be more than the baseline, and thanks to the change."""
         if (baseline := self.baseline) is None:
             return False
         planned = self.snapshot.desired if self.change.resizes else baseline.desired
@@ -363,7 +380,7 @@ class _Count:
 
     @property
     def gain(self) -> Gain | None:
-        """The gain in pods that have served for longer than the failing ones did, if any."""
+        """The gain over the baseline, if any, in pods that have outlasted the failing ones."""
         snapshot, baseline = self.snapshot, self.baseline
         steady = snapshot.serving_for(max(STEADY, self.stay_up))
         if baseline is None or not self._is_more(len(steady)):

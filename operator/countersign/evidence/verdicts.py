@@ -1,4 +1,9 @@
-"""What follows from the effect of a change, and from the comparison of its workloads."""
+"""Decides whether a change is verified, fails or is rolled back, and whether it has helped.
+
+There are two kinds of evidence. An ``Effect`` shows whether the target still has the approved
+values. A ``Comparison`` shows how a workload's pods are doing. The "later check" is the follow-up
+task that answers, minutes after a success, whether the request has helped.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +31,7 @@ _NAME_LIMIT = 200
 
 @dataclass(frozen=True)
 class Finding:
-    """An answer with its evidence, as in ``status.helped``."""
+    """An answer to whether a request has helped, with its evidence, as in ``status.helped``."""
 
     answer: Answer
     reason: str
@@ -39,9 +44,10 @@ _NOTHING = Finding("Unknown", "NotObservable", "There is no evidence of whether 
 
 
 class _Row(NamedTuple):
-    """A result, the stages in which it applies and rolls back, and the later check's answer.
+    """What follows if another writer has touched the target.
 
-    In other stages, the step is only left unverified.
+    The step gets ``result`` in the stages ``applies``, and is rolled back in ``rolls_back``. In
+    other stages, it is only left unverified. ``answer`` is that of the later check.
     """
 
     result: Literal["reverted", "degraded", "superseded", "unverified"]
@@ -98,9 +104,9 @@ def verifies(comparison: Comparison) -> bool:
 
 
 def nothing_serves(comparisons: Comparisons) -> Comparisons:
-    """Return the comparisons of the workloads if all are down, which fails a request at its end.
+    """Return the comparisons if every workload is down, which fails the request; otherwise none.
 
-    One of several can be down for a reason of its own. A drain is not meant to repair anything.
+    One of several can be down for a reason of its own. Drains and Services do not count.
     """
     judged = {
         change: comparison
@@ -111,7 +117,7 @@ def nothing_serves(comparisons: Comparisons) -> Comparisons:
 
 
 def progress_of(effect: Effect, stage: Stage) -> Progress | None:
-    """What an effect means for a running request; None if it goes on as planned."""
+    """Return a step's result if another writer has touched its target; otherwise None."""
     if (row := _EFFECTS.get(effect.state)) is None:
         return None
     if row.result == "unverified" or stage not in row.applies:
@@ -121,7 +127,7 @@ def progress_of(effect: Effect, stage: Stage) -> Progress | None:
 
 
 def with_advice(plan: Plan, failure: Progress) -> Progress:
-    """A failure because of another writer, with the next step."""
+    """Add advice for the user to a failure that another writer has caused."""
     advice = "Check the target before you propose the change again"
     if plan.may_be_overwritten and plan.warnings:  # A hold replaces them.
         advice = "See the warnings of the plan before you propose the change again"
@@ -129,7 +135,7 @@ def with_advice(plan: Plan, failure: Progress) -> Progress:
 
 
 def finding_of_effect(step: PlanStep, effect: Effect) -> Finding:
-    """What an effect means for the later check."""
+    """Answer whether a step has helped, from whether its change is still in effect."""
     if effect.state == "in-effect":
         return STILL_IN_EFFECT
     row = _EFFECTS.get(effect.state)
@@ -139,7 +145,7 @@ def finding_of_effect(step: PlanStep, effect: Effect) -> Finding:
 
 
 def findings_of(comparisons: Comparisons, proof: Proof | None = None) -> Iterator[Finding]:
-    """What the comparisons mean for the later check. ``proof`` is other evidence that it helped."""
+    """Answer for each workload whether it was helped. ``proof`` is from an alert or a metric."""
     has_failed = bool(nothing_serves(comparisons))
     for change, comparison in comparisons.items():
         result, message, is_service = (
@@ -163,7 +169,7 @@ def changed_later(message: str) -> Finding:
 
 
 def conclusion(findings: Sequence[Finding]) -> Finding:
-    """The decisive finding. Harm outranks an unknown, but a later change can explain alerts."""
+    """Choose the decisive finding. Harm outranks an unknown; a later change outranks alerts."""
 
     def rank(finding: Finding) -> tuple[bool, ...]:
         return (

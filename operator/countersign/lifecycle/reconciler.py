@@ -59,14 +59,14 @@ class Unwritten:
 
 @dataclass(frozen=True)
 class Reconciled:
-    """The request after its status was written, or else when to reconcile it again."""
+    """The result of reconciling: the request with its new status, or when to try again."""
 
     saved: ApprovalRequest | None = None
     requeue_at: datetime | None = None
     unwritten: Unwritten | None = None
 
     def seconds_until_next(self, now: datetime, sweep: float) -> float | None:
-        """When to reconcile again if no new version was written: ``sweep`` after a failed write."""
+        """Return when to reconcile again: after ``sweep`` seconds if a write was tried."""
         if self.saved is not None or self.unwritten is not None:
             return sweep
         return (self.requeue_at - now).total_seconds() if self.requeue_at else None
@@ -91,7 +91,7 @@ class Reconciler:
         revert_watch: float = 20.0,
         prometheus: Prometheus | None = None,
     ) -> None:
-        """``parallel`` limits how many changes are made concurrently.
+        """Create the reconciler. ``parallel`` limits how many changes are made concurrently.
 
         ``keep_old_values``: seconds for which new plans keep copies of ConfigMaps; 0 for no limit.
         ``revert_watch``: seconds to keep watching a change that a controller may overwrite.
@@ -122,7 +122,7 @@ class Reconciler:
         )
 
     async def reconcile(self, request: ApprovalRequest) -> Reconciled:
-        """Take the next step, unless it is to run the action.
+        """Make the next transition of a request, unless that is to execute it.
 
         Raises ``ApiError`` if a decision could not be written, with code 409 if the request has
         changed since it was read.
@@ -136,22 +136,22 @@ class Reconciler:
             return await self._advance(request, stop)
 
     async def _advance(self, request: ApprovalRequest, stop: Stop | None) -> Reconciled:
-        """Take a step, write the status, and then post its Events."""
+        """Make one transition, write the status, and then post its Events."""
         self._outbox.messages.send(request)
         request = await self._ready_for_kubectl(request)
         try:
-            step = await self._next_step(request, stop)
+            transition = await self._next_transition(request, stop)
         except ApiError:
             raise
         except Exception as error:
             log.exception("internal error while processing a request")
-            step = await self._after_internal_error(request, error)
-        request = step.saved or request
-        status = await self._outbox.before_write(request, step.status)
+            transition = await self._after_internal_error(request, error)
+        request = transition.saved or request
+        status = await self._outbox.before_write(request, transition.status)
         if status is None:
-            return Reconciled(requeue_at=step.requeue_at)
+            return Reconciled(requeue_at=transition.requeue_at)
         if request.phase not in MOVING:
-            if _needs_mark(request, status, is_automatic=step.automatic):
+            if _needs_mark(request, status, is_automatic=transition.automatic):
                 request = await self._status_writer.mark_original(request)
             saved = await self._status_writer.save_if_unchanged(request, status)
         elif awaits_first_record(request):
@@ -168,7 +168,7 @@ class Reconciler:
                 log.warning("outcome could not be written", error=str(error))
                 return Reconciled(unwritten=Unwritten(request, request.with_status(status)))
         self._outbox.messages.send(saved)
-        await self._outbox.post_events(saved, *step.events)
+        await self._outbox.post_events(saved, *transition.events)
         log.info("request status updated", to=str(saved.phase), message=saved.status.message)
         return Reconciled(saved)
 
@@ -182,19 +182,19 @@ class Reconciler:
         if last is not None and last.phase.terminal:
             self._outbox.deleted(last, before=before)
 
-    # --- Steps --------------------------------------------------------------------------------
+    # --- Transitions --------------------------------------------------------------------------
 
     async def _ready_for_kubectl(self, request: ApprovalRequest) -> ApprovalRequest:
         """Let approvers use server-side apply on a request from client-side apply."""
         if request.phase is Phase.PENDING and request.metadata.client_side_appliers:
             try:
                 return await self._status_writer.disown_last_applied(request)
-            except ApiError as error:  # No decision depends on it. The next step tries again.
+            except ApiError as error:  # No decision depends on it. The next call tries again.
                 log.info("field managers could not be updated", error=str(error))
         return request
 
-    async def _next_step(self, request: ApprovalRequest, stop: Stop | None) -> Transition:
-        """``stop`` is that of an attempt. Without one, the action does not run."""
+    async def _next_transition(self, request: ApprovalRequest, stop: Stop | None) -> Transition:
+        """Compute the next status. The request is executed only if a ``stop`` is given."""
         if request.is_restored and not request.phase.terminal:
             return await self._approval.step(request, _RESTORED)
         if request.phase in MOVING and phase_of(request.status.conditions) is Phase.PENDING:
@@ -247,7 +247,7 @@ class Reconciler:
             await asyncio.sleep(_RETRY_WRITE_SECONDS)
 
     def _interrupted(self, request: ApprovalRequest) -> ApprovalRequest:
-        """A request that was deleted during its execution, with the outcome ``OutcomeUnknown``."""
+        """Return a request that was deleted during its execution as ``OutcomeUnknown``."""
         summary = request.status.plan.summary if request.status.plan else "The action"
         now, why = self._clock.now(), "the request was deleted before it finished"
         status = execution_status.finished(
@@ -259,10 +259,11 @@ class Reconciler:
 def _needs_mark(
     request: ApprovalRequest, status: ApprovalRequestStatus, *, is_automatic: bool
 ) -> bool:
-    """Whether a request needs the annotation that identifies its copies, before it gets a status.
+    """Whether to write the request's UID into an annotation before its status.
 
-    Most save that write: an entry with a digest identifies a copy too, and a request that only
-    waits for approvers has nothing that a copy could reuse.
+    A copy from a backup has another UID, so it is recognized and does not run. Most requests save
+    that write: an approval with a digest also identifies a copy, and a request that only waits for
+    approvers has nothing that a copy could reuse.
     """
     spec = request.spec
     if request.metadata.original or spec.dry_run or any(entry.plan for entry in spec.signatures):

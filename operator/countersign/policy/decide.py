@@ -50,24 +50,24 @@ def decide(request: ApprovalRequest, context: PolicyContext, now: datetime) -> P
 def reconsider(
     request: ApprovalRequest, context: PolicyContext, now: datetime
 ) -> Wait | Deny | None:
-    """Why an approved request must not begin now; None if it may.
+    """Decide again on an approved request, because policies may have become stricter.
 
-    Policies may have become stricter since the approval.
+    Returns None if it may begin.
     """
     plan = request.current_plan
     if plan is None:
         return Wait("NotPlanned", "There is no plan to execute.")
-    found = assess(request, plan, context, now)
-    if found.needs_new_plan:
+    assessment = assess(request, plan, context, now)
+    if assessment.needs_new_plan:
         return Wait(
             "NotPlanned", "A policy now requires a rollback or a check that the plan lacks."
         )
-    decision = _decide_planned(found, None)
+    decision = _decide_planned(assessment, None)
     return None if isinstance(decision, Approve) else decision
 
 
 def suspension(request: ApprovalRequest, context: PolicyContext, now: datetime) -> str | None:
-    """Which policy keeps the next step of a request from starting; None if none does.
+    """Return the message of a policy that suspends the request; None if none does.
 
     Nothing else that policies require interrupts a request that has begun.
     """
@@ -84,18 +84,18 @@ def _decide_pending(
     if request.spec.cancelled:
         return Cancel()
     plan = request.status.plan
-    found = assess(request, plan, context, now) if plan is not None else None
-    expires = found.expires_at if found is not None else own_deadline(request)
+    assessment = assess(request, plan, context, now) if plan is not None else None
+    expires = assessment.expires_at if assessment is not None else own_deadline(request)
     if expires is not None and now >= expires:
-        planned = found if request.current_plan is not None else None
+        planned = assessment if request.current_plan is not None else None
         return Expire(at=expires, was_delayed=planned is not None and planned.approval is not None)
-    if found is None or request.current_plan is None:
+    if assessment is None or request.current_plan is None:
         return _decide_unplanned(request, now, expires)
     if request.spec.dry_run:
         return FinishDryRun()
-    if found.needs_new_plan and not found.quorum.denials:
-        return _plan_when_due(request, found.plan.revision + 1, now, expires)
-    return _decide_planned(found, expires)
+    if assessment.needs_new_plan and not assessment.quorum.denials:
+        return _plan_when_due(request, assessment.plan.revision + 1, now, expires)
+    return _decide_planned(assessment, expires)
 
 
 def _decide_unplanned(
@@ -119,44 +119,45 @@ def _plan_when_due(
     return MakePlan(revision=revision)
 
 
-def _decide_planned(found: Assessment, expires: datetime | None) -> Wait | Deny | Approve:
-    if found.quorum.denials:
-        denial = found.quorum.denials[0]
-        return Deny(denial.signer, denial.comment, assessment=found)
-    if found.blockers:
-        blocker = found.blockers[0]
+def _decide_planned(assessment: Assessment, expires: datetime | None) -> Wait | Deny | Approve:
+    if assessment.quorum.denials:
+        denial = assessment.quorum.denials[0]
+        return Deny(denial.signer, denial.comment, assessment=assessment)
+    if assessment.blockers:
+        blocker = assessment.blockers[0]
         if isinstance(blocker, Denial):
-            denials = [each for each in found.blockers if isinstance(each, Denial)]
+            denials = [other for other in assessment.blockers if isinstance(other, Denial)]
             policies = ", ".join(dict.fromkeys(each.policy for each in denials))
             comment = " ".join(dict.fromkeys(each.comment for each in denials))
-            return Deny(policies, comment, by_policy=True, assessment=found)
-        return Wait(blocker.reason, blocker.message, expires, found)
-    if found.approval is None:
-        return _wait_for_approvers(found, expires)
-    if found.delays:
-        last = max(found.delays, key=lambda each: each.until)
-        message = f"{described(found.approval)}; {last.message}.{_expiry_warning(found, expires)}"
-        return Wait(last.reason, message, earliest((last.until, expires)), found)
-    return Approve(found.approval, found)
+            return Deny(policies, comment, by_policy=True, assessment=assessment)
+        return Wait(blocker.reason, blocker.message, expires, assessment)
+    if assessment.approval is None:
+        return _wait_for_approvers(assessment, expires)
+    if assessment.delays:
+        last = max(assessment.delays, key=lambda each: each.until)
+        warning = _expiry_warning(assessment, expires)
+        message = f"{described(assessment.approval)}; {last.message}.{warning}"
+        return Wait(last.reason, message, earliest((last.until, expires)), assessment)
+    return Approve(assessment.approval, assessment)
 
 
-def _wait_for_approvers(found: Assessment, expires: datetime | None) -> Wait:
+def _wait_for_approvers(assessment: Assessment, expires: datetime | None) -> Wait:
     """Wait for signatures, or until all objections to automatic approval may have ended."""
-    times = [each.until for each in found.objections if each.until is not None]
-    retry_at = max(times) if len(times) == len(found.objections) else None
-    message = f"{found.quorum.message} {found.ineffective_break_glass}".strip()
-    message += delay_notice(found, expires)
-    if retry_at is not None and retry_at <= found.now and found.context.trust is None:
-        return Wait(SIGNATURES_MISSING, message, expires, found, needs_trust=True)
-    repeated = isinstance(next(iter(found.objections), None), Repetition)
-    if retry_at is not None or found.context.trust is not None or repeated:
-        why = " ".join(each.message for each in found.objections)
+    times = [each.until for each in assessment.objections if each.until is not None]
+    retry_at = max(times) if len(times) == len(assessment.objections) else None
+    message = f"{assessment.quorum.message} {assessment.ineffective_break_glass}".strip()
+    message += delay_notice(assessment, expires)
+    if retry_at is not None and retry_at <= assessment.now and assessment.context.trust is None:
+        return Wait(SIGNATURES_MISSING, message, expires, assessment, needs_trust=True)
+    repeated = isinstance(next(iter(assessment.objections), None), Repetition)
+    if retry_at is not None or assessment.context.trust is not None or repeated:
+        why = " ".join(each.message for each in assessment.objections)
         message = f"{message} Not approved automatically: {why}"
-    return Wait(SIGNATURES_MISSING, message, earliest((retry_at, expires)), found)
+    return Wait(SIGNATURES_MISSING, message, earliest((retry_at, expires)), assessment)
 
 
 def delay_notice(assessment: Assessment, expires: datetime | None) -> str:
-    """Sentences to append if a freeze or the expiry would follow the approval; otherwise empty."""
+    """Return a warning if a freeze or the expiry would follow an approval; otherwise empty."""
     warning = _expiry_warning(assessment, expires)
     delays = [delay for delay in assessment.delays if warning or delay.block]
     if not delays:
@@ -165,9 +166,9 @@ def delay_notice(assessment: Assessment, expires: datetime | None) -> str:
     return f" Once approved, it {last.message}.{warning}"
 
 
-def _expiry_warning(found: Assessment, expires: datetime | None) -> str:
-    """A sentence to append if the request expires before its delays end; otherwise empty."""
-    if expires is None or all(each.until < expires for each in found.delays):
+def _expiry_warning(assessment: Assessment, expires: datetime | None) -> str:
+    """Return a warning if the request expires before its delays end; otherwise empty."""
+    if expires is None or all(each.until < expires for each in assessment.delays):
         return ""
     return (
         f" The request expires at {format_seconds(expires)} and will not run unless this wait "
@@ -176,7 +177,7 @@ def _expiry_warning(found: Assessment, expires: datetime | None) -> str:
 
 
 def waits_for_approvers(decision: PolicyDecision) -> bool:
-    """Whether only signatures are missing, whatever the trust is."""
+    """Whether a request waits for approvers, and no trust could approve it automatically."""
     return (
         isinstance(decision, Wait)
         and decision.reason == SIGNATURES_MISSING
@@ -185,7 +186,7 @@ def waits_for_approvers(decision: PolicyDecision) -> bool:
 
 
 def described(approval: Approval) -> str:
-    """How a request was approved, for status messages."""
+    """Describe how a request was approved, for status messages."""
     match approval.mode:
         case ApprovalMode.SIGNATURES:
             return "Has the required approvals"

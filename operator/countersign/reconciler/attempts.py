@@ -34,7 +34,7 @@ class Attempts:
     def __init__(
         self, reconciler: Reconciler, queue: WorkQueue, clock: Clock, *, sweep: float
     ) -> None:
-        """A request is read again after ``sweep`` seconds if an attempt has left no result."""
+        """Create it. After an attempt without a result, it waits ``sweep`` seconds."""
         self._reconciler = reconciler
         self._queue = queue
         self._clock = clock

@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 
 from countersign.operations.model.operation import Operation
 from countersign.parsing import Foreign, parse
-from countersign.parsing.plain_language.sentences import ENGLISH, SIMPLIFIED, TRADITIONAL
+from countersign.parsing.plain_language.examples import ENGLISH, SIMPLIFIED, TRADITIONAL
 from countersign.parsing.rejection import MAX_MESSAGE, Rejection
 from countersign.parsing.render import describe, render
 from countersign.parsing.shell import command_line

@@ -10,7 +10,7 @@ from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import Safeguards
 from countersign.policy.assessment import assess
 from countersign.policy.requirement import Denial
-from countersign.policy.requirements.undo import are_undo, changes_back, undone_status
+from countersign.policy.requirements.undo import changes_back, is_recorded_undo, undone_status
 from tests.support.for_each import for_each
 from tests.support.objects.builders import (
     START,
@@ -106,7 +106,7 @@ def test_steps_with_a_restart_can_be_undone_but_not_alone() -> None:
     changes = (scale.changes[0].model_copy(update={"before": "5", "after": "3"}),)
     reverse = plan_of(part(back, changes=changes))
     assert changes_back(reverse, executed(scale))
-    assert are_undo([back], executed(scale, RESTART))
+    assert is_recorded_undo([back], executed(scale, RESTART))
     assert not changes_back(reverse, executed(scale, RESTART))
 
 
@@ -120,13 +120,15 @@ def test_an_undo_that_fails_halfway_has_undone_only_its_first_steps() -> None:
 def test_a_second_undo_has_only_the_steps_that_the_first_has_left() -> None:
     first, second = (part(operation(replicas=n + 1), undo=operation(replicas=n)) for n in (1, 2))
     fix = executed(first, second)
-    assert not are_undo([first.undo], fix)
+    assert not is_recorded_undo([first.undo], fix)
     halfway = executed(part(second.undo), part(first.undo), name="undo", succeeded=1)
     fix = fix.with_status(undone_status(fix, halfway))
     assert undo_operations(fix) == (first.undo,)
-    assert are_undo([first.undo], fix)
-    assert are_undo([second.undo, first.undo], fix), "earlier plugins propose all steps again"
-    assert not are_undo([second.undo], fix)
+    assert is_recorded_undo([first.undo], fix)
+    assert is_recorded_undo([second.undo, first.undo], fix), (
+        "earlier plugins propose all steps again"
+    )
+    assert not is_recorded_undo([second.undo], fix)
     status = undone_status(fix, executed(part(first.undo), name="rest"))
     assert [(step.step, step.by) for step in status.undone_steps] == [(0, "rest"), (1, "undo")]
     assert (status.undone_by, fix.with_status(status).left_to_undo) == ("rest", ())

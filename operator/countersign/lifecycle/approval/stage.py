@@ -88,6 +88,7 @@ class ApprovalStage:
         request: ApprovalRequest,
         decision: MakePlan | Reject | Wait | Approve | Deny | Expire | Cancel | FinishDryRun,
     ) -> Transition:
+        """Carry out a decision on a pending request, and return the status to write."""
         now = self._clock.now()
         match decision:
             case MakePlan(revision=revision):
@@ -138,7 +139,7 @@ class ApprovalStage:
     async def _permitted_plan(
         self, request: ApprovalRequest, wanted: list[Wanted], revision: int, now: datetime
     ) -> tuple[Plan, Risk, PolicyContext]:
-        """A plan that leaves Countersign's rules alone, or an error with all that is missing."""
+        """Make a plan; raise ``RejectedError`` if it lacks permissions or changes the rules."""
         try:
             plan, risk, context = await self._safeguarded_plan(request, wanted, revision, now)
         except RejectedError as error:
@@ -249,7 +250,7 @@ class ApprovalStage:
             return str(error)
 
     async def suspension(self, request: ApprovalRequest, stop: Stop) -> str | None:
-        """Which policy keeps the next step of a request from starting; None if none does.
+        """Return why a policy holds back the next step of a request; None if none does.
 
         It waits until the policies are known, and also returns None if ``stop`` is set before.
         """
@@ -280,10 +281,10 @@ def _check_meaning(before: Plan | None, plan: Plan) -> None:
 
 
 def _present_revision(step: PlanStep) -> str | None:
-    """The revision that a rollback of a workload replaces."""
+    """Return the revision that a ``rollout undo`` step replaces; None if it is unknown."""
     return step.changes[0].before if step.changes and not step.operation.delegates else None
 
 
 def _lacks_approvers(approvers: Approvers | None) -> bool:
-    """Whether no known approvers can give all missing approvals."""
+    """Whether the approvers are unknown, or too few of them have the permission."""
     return approvers is None or bool(approvers.without_right)

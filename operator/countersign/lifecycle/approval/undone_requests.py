@@ -14,7 +14,7 @@ from countersign.lifecycle.ports import RequestReader
 from countersign.operations.model.change import digest_of
 from countersign.operations.model.operation import Operation
 from countersign.policy.requirement import Undone
-from countersign.policy.requirements.undo import are_undo, recorded_undo
+from countersign.policy.requirements.undo import is_recorded_undo, recorded_undo
 from countersign.schema.resources import permission_to_approve
 
 log = structlog.get_logger()
@@ -78,7 +78,7 @@ def _check(request: ApprovalRequest, parts: Sequence[Operation], undone: Approva
     problem, account = None, undone.spec.service_account_name
     if not undone.phase.terminal:
         problem = f"{undone.key} has not ended"
-    elif not are_undo(parts, undone):
+    elif not is_recorded_undo(parts, undone):
         problem = (
             f"This does not undo {undone.key}; kubectl countersign undo proposes the correct change"
         )

@@ -68,7 +68,7 @@ _TIMER_TOLERANCE = timedelta(milliseconds=500)
 
 
 class Engine:
-    """Executes requests."""
+    """Executes approved requests, one attempt at a time."""
 
     def __init__(  # noqa: PLR0913 - its parts, and three settings
         self,
@@ -84,7 +84,7 @@ class Engine:
         revert_watch: float,
         prometheus: Prometheus | None,
     ) -> None:
-        """``parallel`` limits the number of concurrent changes. Verifications are not limited.
+        """Create the engine. ``parallel`` limits concurrent changes, but not verifications.
 
         ``revert_watch``: seconds to keep watching a change that a controller may overwrite.
         """
@@ -116,7 +116,7 @@ class Engine:
         return replace(transition, saved=journal.request)
 
     async def _outcome(self, execution: Execution, started: datetime) -> Transition:
-        """The final status, or the one in which the request waits for its next attempt."""
+        """Run the plan, and return the final status or the one that awaits the next attempt."""
         journal = execution.journal
         try:
             await self._run(execution)
@@ -195,7 +195,7 @@ class Engine:
             case Recheck(is_final):
                 await recheck(execution, is_final=is_final)
             case Observe():
-                await Observation(execution, action, self._prometheus).complete()
+                await Observation(execution, action, self._prometheus).run()
             case Weigh():
                 await weigh(execution, self._prometheus)
             case Recover():
@@ -221,7 +221,10 @@ class Engine:
         return Transition(final)
 
     async def _with_latest_generation(self, request: ApprovalRequest) -> ApprovalRequest:
-        """Canceling changes the spec, and ``kubectl wait`` ignores conditions of an older one."""
+        """Return the request with its present generation, which a cancellation has raised.
+
+        ``kubectl wait`` ignores conditions of an older generation.
+        """
         about = request.metadata
         try:
             latest = await self._status_writer.read(about.namespace, about.name)
@@ -253,7 +256,7 @@ class Engine:
         return await self._approval.suspension(request, stop) == request.suspension
 
     def _hold_back(self, request: ApprovalRequest, decision: Wait | Deny) -> Transition:
-        """Policies have become stricter, and nothing has been done: the request is Pending."""
+        """Return a request that has done nothing to Pending, because policies became stricter."""
         self._meter.decided("HeldBack")
         pending = transitions.held_back(request, decision, self._clock.now())
         approved_at = request.status.approved_at or self._clock.now()
@@ -261,7 +264,7 @@ class Engine:
         return Transition(pending, events=(event,))
 
     def _plan_again(self, journal: Journal, why: str) -> Transition:
-        """A target has changed, and nothing has been done: the request gets a new plan."""
+        """Return a request that has done nothing to Pending, because a target has changed."""
         self._meter.decided("Stale")
         stale = transitions.stale(journal.request, why, self._clock.now())
         event = event_draft(f"stale-{journal.plan.revision}", "Stale", stale)
@@ -294,7 +297,10 @@ def _stop_of(progress: ExecutionProgress | None, stop: Stop) -> Stop:
 
 
 def _starts_rollback(journal: Journal, stop: Stop) -> bool:
-    """Record that a cancellation triggers the rollback, however the steps have ended."""
+    """Record a failure if the user has canceled with a rollback. Returns whether it did.
+
+    This applies however the steps have ended, and also to changes that would have been kept.
+    """
     failure, progress = journal.progress.failure, journal.progress
     if not (stop.rolls_back and journal.plan.has_rollback):
         return False
@@ -309,11 +315,10 @@ def _starts_rollback(journal: Journal, stop: Stop) -> bool:
 
 
 def interruption(request: ApprovalRequest, stop: Stop | None = None) -> Stop | None:
-    """A stop that is set, if no further step of an approved request may run; otherwise None.
+    """Return a stop that is set if the request was canceled or deleted; otherwise None.
 
-    Unless it rolls back, an attempt with it only records what earlier ones have done. That needs no
-    daemon: Kopf's may be waiting for a retry, and it starts none for an object that is being
-    deleted.
+    Unless it rolls back, an attempt with this stop only records what earlier ones have done. That
+    needs no daemon: Kopf's may be waiting for a retry, and it starts none for a deleted object.
     """
     stop, spec = stop or Stop(), request.spec
     is_deleted = request.metadata.deletion_timestamp is not None

@@ -1,4 +1,4 @@
-"""The record of an execution. How it is kept is all that depends on the format of the plan.
+"""The journal: the record of which steps an execution has started, applied and rolled back.
 
 A plan with steps or safeguards stores the record in ``status.progress`` before and after each step.
 A single action keeps it in memory, which saves those writes. After an interruption, its conditions
@@ -42,7 +42,7 @@ _RETRY_SECONDS = 2.0
 
 
 class TakenOverError(CountersignError):
-    """The record cannot be written: another attempt has changed it, or the request is gone."""
+    """The journal cannot be written: another attempt has changed it, or the request is gone."""
 
 
 class GoneError(TakenOverError):
@@ -50,7 +50,7 @@ class GoneError(TakenOverError):
 
 
 class Journal(ABC):
-    """The record of one attempt. ``request`` is the version that the next status is based on."""
+    """The record as one attempt sees it. The next status write is based on ``request``."""
 
     is_stored: ClassVar[bool]
     """Whether the start of each step is written before its change is made."""
@@ -75,7 +75,7 @@ class Journal(ABC):
         self._reported: tuple[str, tuple[WorkloadRecord, ...]] | None = None
 
     def _is_current(self, record: WorkloadRecord) -> bool:
-        """A request that has returned to Pending can have a baseline of its earlier approval."""
+        """Whether a baseline is from this approval, and not from one before a return to Pending."""
         return record.baseline is None or record.baseline.at >= self.approved_at
 
     # --- Reading ------------------------------------------------------------------------------
@@ -88,7 +88,7 @@ class Journal(ABC):
 
     @property
     def has_begun(self) -> bool:
-        """Whether a change was made, or found: an earlier attempt may have made it."""
+        """Whether this attempt or an earlier one is known to have made a change."""
         return any(
             entry.changed or (entry.state != "Started" and self.plan.steps[entry.step].changes)
             for entry in self.progress.steps
@@ -113,7 +113,7 @@ class Journal(ABC):
         return self.request.account_for(self.plan.steps[ref.index], reverse)
 
     def context(self, ref: StepRef) -> StepContext:
-        """What an operation needs to make the change of a step exactly once."""
+        """Return the stamp, the times and the hold that an operation needs for a step."""
         entry, now = self.entry(ref), self.clock.now()
         position, started = None, self.approved_at
         if self.is_stored:  # The position counts up through the steps and their rollback.
@@ -133,11 +133,11 @@ class Journal(ABC):
     @property
     @abstractmethod
     def recorded(self) -> ApprovalRequest:
-        """The request with as much of the record as its status keeps."""
+        """The request, with the parts of the journal that its status keeps."""
 
     @abstractmethod
     def step_results(self) -> tuple[StepResult, ...]:
-        """``status.result.steps``, which is empty if the status has the record elsewhere."""
+        """Return ``status.result.steps``; empty if ``status.progress`` already has the steps."""
 
     # --- Changing the record, which the next write includes -----------------------------------
 
@@ -153,7 +153,7 @@ class Journal(ABC):
         self.update(**{ref.part: tuple(entries[index] for index in order)})
 
     def note_target(self, index: int, outcome: Outcome) -> None:
-        """Keep what later steps and the observation need to know of the object that a step left."""
+        """Note the UID and the pod spec of a step's target, to notice later changes."""
         step, live = self.plan.steps[index], outcome.live
         if live is None or not step.operation.writes_fields:
             return
@@ -185,11 +185,11 @@ class Journal(ABC):
 
     @abstractmethod
     async def record_start(self, step: PlanStep, message: str) -> None:
-        """Write what has to be stored before a step may make its change."""
+        """Write that a step starts, if the next attempt could not find that out by itself."""
 
     @abstractmethod
     async def checkpoint(self, message: str) -> None:
-        """Write the record, if it is stored."""
+        """Write the journal to ``status.progress``, unless it is kept only in memory."""
 
     async def report(self, message: str) -> bool:
         """Report what the request waits for, and how its workloads are doing.
@@ -203,7 +203,7 @@ class Journal(ABC):
             return is_written
 
     async def announce(self, message: str) -> None:
-        """Report what the request waits for, without starting a request that is still Approved."""
+        """Write a status message. A request that is still Approved keeps that phase."""
         if self.request.phase is not Phase.APPROVED:
             return await self.checkpoint(message)
         waiting = StatusDraft(self.request, self.clock.now()).done(message)
@@ -253,7 +253,7 @@ class StoredJournal(Journal):
         return True
 
     async def checkpoint(self, message: str) -> None:
-        """It waits while the API server is down, because only this process knows what happened."""
+        """Write the journal. Retry while the API server is down: only this process knows it."""
         self._own.append(self.progress)
         is_current = True
         while True:
@@ -291,7 +291,7 @@ class StoredJournal(Journal):
 
 
 class MemoryJournal(Journal):
-    """Writes the status only before a command, and while the request waits."""
+    """Keeps the journal of a single action in memory, and writes only phases and messages."""
 
     is_stored = False
     _first_report: datetime | None = None
@@ -307,7 +307,7 @@ class MemoryJournal(Journal):
         return step_results(self.plan, self.progress) if len(self.plan.steps) > 1 else ()
 
     async def record_start(self, step: PlanStep, message: str) -> None:
-        """A command leaves no stamp, so the status has to show that it must not run again."""
+        """Write the phase Executing before a command in a container, which leaves no stamp."""
         if step.operation.repeatable:
             return
         begun = status.running(self.request, self.plan, self.progress, message, self.clock.now())
@@ -320,7 +320,11 @@ class MemoryJournal(Journal):
         pass
 
     async def _report(self, message: str) -> bool:
-        """``request`` stays as it is, so the write has the phase, which cannot follow the end."""
+        """Write the message and the phase, and return whether that succeeded.
+
+        ``request`` is not updated, so each write has the phase. The API server then rejects a late
+        one, because no phase can follow a final one.
+        """
         is_approved = self.request.phase is Phase.APPROVED
         if is_approved and not self.has_begun and len(self.plan.steps) > 1:
             return False  # A later step can still be held back or be stale.
@@ -340,7 +344,7 @@ class MemoryJournal(Journal):
 def journal_of(
     request: ApprovalRequest, status_writer: KubernetesStatusWriter, clock: Clock
 ) -> Journal:
-    """The journal of an approved request, with what earlier attempts have recorded."""
+    """Open the journal of an approved request, with what earlier attempts have recorded."""
     kind = StoredJournal if _stores_progress(request) else MemoryJournal
     return kind(request, status_writer, clock)
 

@@ -46,7 +46,7 @@ class Measuring:
     clock: Clock
     prometheus: Prometheus | None
 
-    async def complete(self) -> Failure | None:
+    async def run(self) -> Failure | None:
         """Returns None if all checks have passed. Raises ``TakenOverError``."""
         if self.prometheus is None:
             await self._note(

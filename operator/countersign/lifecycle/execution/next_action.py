@@ -37,7 +37,7 @@ def next_action(  # noqa: PLR0913 - the record, and what only this attempt knows
     is_rechecked: bool = False,
     has_waited: bool = False,
 ) -> Action:
-    """The next action: each step in order, then the observation, or the rollback after a failure.
+    """Choose the next action: each step, then the observation, or the rollback after a failure.
 
     ``revert_watch`` is how long a change is watched if a controller may overwrite it, and
     ``stay_up`` how long the workloads must stay healthy because of their earlier faults.
@@ -49,21 +49,19 @@ def next_action(  # noqa: PLR0913 - the record, and what only this attempt knows
     if progress.failure is not None:
         return next_of_rollback(plan, progress, is_stopped=is_stopped)
     if (action := _next_step(plan, progress)) is not None:
-        if not is_stopped or isinstance(action, Pause):
-            return action if has_waited else _check_before(action, plan, progress) or action
-        unfinished = (entry.step for entry in progress.steps if not entry.has_ended)
-        return Abort(StepRef(max((action.step.index, *unfinished))))
-    observe = _observation(plan, progress, verification, revert_watch, stay_up)
+        if is_stopped and not isinstance(action, Pause):
+            return _abort(action.step, progress)
+        return action if has_waited else _check_before(action, plan, progress) or action
+    observe = _periods_to_observe(plan, progress, verification, revert_watch, stay_up)
     has_earlier_steps = any(index < len(plan.steps) - 1 for index in progress.in_effect)
-    is_covered = is_rechecked or is_stopped or observe.safeguard or progress.observed_since
-    if has_earlier_steps and verification.enabled and not is_covered:
+    is_seen_again = is_rechecked or is_stopped or observe.safeguard or progress.observed_since
+    if has_earlier_steps and verification.enabled and not is_seen_again:
         return Recheck(is_final=True)
-    passed = sum(check.state == "Passed" for check in progress.checks)
-    return observe if observe.period or passed < len(plan.safeguards.checks) else Finish()
+    return observe if observe.period or _has_open_metric_checks(plan, progress) else Finish()
 
 
 def finished_tests(plan: Plan, progress: ExecutionProgress) -> list[StepRef]:
-    """The tests whose pods may still exist, although the request no longer waits for them."""
+    """Return the test steps that are over, but whose pods may still exist."""
     ended = (entry.step for entry in progress.steps if entry.has_ended or progress.failure)
     return [
         StepRef(at) for at in ended if plan.steps[at].is_test and at in progress.possibly_applied
@@ -84,8 +82,17 @@ def _next_step(plan: Plan, progress: ExecutionProgress) -> Apply | Verify | Paus
     return None
 
 
+def _abort(step: StepRef, progress: ExecutionProgress) -> Abort:
+    unfinished = (entry.step for entry in progress.steps if not entry.has_ended)
+    return Abort(StepRef(max((step.index, *unfinished))))
+
+
+def _has_open_metric_checks(plan: Plan, progress: ExecutionProgress) -> bool:
+    return sum(check.state == "Passed" for check in progress.checks) < len(plan.safeguards.checks)
+
+
 def _check_before(action: Action, plan: Plan, progress: ExecutionProgress) -> Check | None:
-    """Return the check before a step that has done nothing yet; None if it needs none."""
+    """Return the waits to check again before a step starts; None if there are none."""
     if not isinstance(action, Apply):
         return None
     index, entry = action.step.index, action.step.entry_in(progress)
@@ -94,14 +101,14 @@ def _check_before(action: Action, plan: Plan, progress: ExecutionProgress) -> Ch
     return Check(action.step, tuple(waits)) if waits and is_ahead else None
 
 
-def _observation(
+def _periods_to_observe(
     plan: Plan,
     progress: ExecutionProgress,
     verification: Verification,
     revert_watch: timedelta,
     stay_up: timedelta,
 ) -> Observe:
-    """The periods that are left to observe."""
+    """Return how long to observe after the last step; zero if that is done or not needed."""
     if progress.observation is not None or not progress.in_effect:
         return Observe(timedelta(), timedelta())
     is_watched = (

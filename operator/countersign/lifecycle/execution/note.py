@@ -54,15 +54,18 @@ def note_of(
     state, *workloads = recovery_sentences(plan, progress, recovery, records) or (changes,)
     steps = tuple(_step_states(plan, progress)) if len(plan.steps) > 1 else (changes,)
     left = {*progress.possibly_applied} - {*progress.rolled_back}
-    if progress.recovery and not any(plan.steps[index].operation.leaves_a_change for index in left):
-        is_left = False  # Only restarts.
-    if progress.kept and left <= {*progress.kept}:
-        steps = () if len(plan.steps) == 1 else steps  # The state reports what was kept.
-        is_left = any(w.ready <= w.ready_before for w in progress.improved or ())
-    if progress.was_kept_early and records:
+    are_only_restarts_left = not any(plan.steps[at].operation.leaves_a_change for at in left)
+    is_all_kept = bool(progress.kept) and left <= {*progress.kept}
+    is_kept_early = bool(progress.was_kept_early and records)
+    if is_kept_early:
         worst = min(records, key=lambda record: record.ready - record.desired)
         state, is_left = f"{state} {worst.compared}.", worst.ready < worst.desired
-        steps = () if len(plan.steps) == 1 else steps
+    elif is_all_kept:
+        is_left = any(w.ready <= w.ready_before for w in progress.improved or ())
+    elif progress.recovery and are_only_restarts_left:
+        is_left = False
+    if len(plan.steps) == 1 and (is_all_kept or is_kept_early):
+        steps = ()  # The state reports what was kept.
     events = (_event(plan, progress, failure), *steps, *workloads)
     advice = dict.fromkeys((*_advice(plan, progress, failure), *holds))
     return ResultNote(
@@ -80,7 +83,7 @@ def _success(
     progress: ExecutionProgress,
     records: Sequence[WorkloadRecord],
 ) -> Iterator[str]:
-    """Report what was done and seen."""
+    """Yield the sentences about a request that has succeeded: what was done and seen."""
     unverified = unverified_steps(plan, progress)
     if len(plan.steps) == 1:
         is_verified = request.verification.enabled
@@ -147,7 +150,7 @@ def _step_states(plan: Plan, progress: ExecutionProgress) -> Iterator[str]:
 
 
 def _briefly(progress: ExecutionProgress) -> tuple[Recovery, ...]:
-    """Leave out why a recovery is unknown, which the error of the rollback explains."""
+    """Return the recoveries without the reason for an unknown one: the rollback's error has it."""
     return tuple(
         Recovery(workload=state.workload, deleted_pods=state.deleted_pods)
         if state.recovered is None
@@ -163,7 +166,10 @@ def _has_recovered(plan: Plan, progress: ExecutionProgress) -> bool:
 
 
 def _is_unknown(plan: Plan, progress: ExecutionProgress, failure: Failure) -> bool:
-    """Whether a change may be applied. An interrupted attempt can have made a plan stale."""
+    """Whether it is unknown if a change is applied.
+
+    A stale plan counts, because an interrupted attempt of this request can have made it stale.
+    """
     entries = (*progress.steps, *progress.rollback)
     if any(e.changed is None and e.step not in progress.rolled_back for e in entries):
         return True

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable, Coroutine
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
 from countersign.api.check_progress import CheckProgress
@@ -32,7 +32,7 @@ _REVERT_INTERVAL = timedelta(seconds=2)
 
 
 class Observation:
-    """The time between the last step and the end of the request."""
+    """Watches the targets and metrics between the last step and the end of the request."""
 
     def __init__(
         self, execution: Execution, action: Observe, prometheus: Prometheus | None
@@ -48,8 +48,8 @@ class Observation:
         self._is_prolonged = False
         self._quiet = QuietWorkloads()
 
-    async def complete(self) -> None:
-        """Record the result, or the failure. Raises ``TakenOverError``."""
+    async def run(self) -> None:
+        """Observe, and note the result or the failure in the journal. Raises ``TakenOverError``."""
         journal, stop, checks = self._journal, self._execution.stop, self._plan.safeguards.checks
         measured = journal.progress.checks or tuple(CheckProgress(state="Running") for _ in checks)
         await self._record(observed_since=self._since, checks=measured)
@@ -57,7 +57,7 @@ class Observation:
             checks, measured, self._since, self._record, self._clock, self._prometheus
         )
         try:
-            failure = await unless_stopped(_first_harm(self._targets, measuring.complete), stop)
+            failure = await unless_stopped(_first_harm(self._poll_targets, measuring.run), stop)
         except StoppedError:
             failure = self._stopped(f"it was {stop.reason}")
         finally:
@@ -66,7 +66,10 @@ class Observation:
             journal.fail(failure)
 
     def _stopped(self, why: str) -> Failure | None:
-        """A success requires every approved safeguard. The watch for reverts is not one."""
+        """Return the failure if a stop cuts an approved observation or metric check short.
+
+        A success requires every approved safeguard. The watch for reverts is not one.
+        """
         if self._action.safeguard or self._plan.safeguards.checks:
             return failure_of(STOPPED, why, roll_back=False)
         for index in (index for change in self._workloads for index in change.indexes):
@@ -85,8 +88,8 @@ class Observation:
         if await self._journal.report(f"{applied}. {state}."):
             self._execution.stop.only_watching.set()
 
-    async def _targets(self) -> Failure | None:
-        """Look at the targets until the period ends, or until nothing can change the outcome.
+    async def _poll_targets(self) -> Failure | None:
+        """Poll the targets until the period ends, or until a failure decides the outcome.
 
         It takes up to the verification timeout longer while the comparison of a workload is open,
         and also while a target may become readable.
@@ -97,39 +100,48 @@ class Observation:
         late = max(end, self._clock.now())  # Another process may have taken over.
         deadline = max(late, end + self._journal.request.verification.timeout) + STEADY
         if self._workloads:
-            await self._look()  # It also keeps the digests of workloads that no step has written.
+            await self._read()  # It also keeps the digests of workloads that no step has written.
             await self._record()
         while True:
-            pause = _REVERT_INTERVAL if self._is_watch else INTERVAL
-            left = end - self._clock.now()
-            await asyncio.sleep((min(pause, left) if left > timedelta() else pause).total_seconds())
-            if left <= pause:  # The result must not rest on pods that were read earlier.
-                self._quiet.clear()
-            seen, now = await self._look(), self._clock.now()
-            is_last, failure = left <= pause and now >= end, seen.failure()
-            comparisons = seen.evidence.comparisons
-            if failure is not None and failure.roll_back:
+            reaches_end = await self._sleep_until_next_poll(end)
+            seen, now = await self._read(), self._clock.now()
+            if (failure := seen.failure()) is not None and failure.roll_back:
                 return failure
-            is_retried = seen.may_recover and now <= late + PATIENCE
-            failed = failed or failure or (None if is_retried else seen.unreadable())
-            # Harm from a step that is still in effect would trigger the rollback.
-            lost = set(self._journal.progress.overwritten)
-            may_roll_back = any(not lost.issuperset(c.indexes) for c in comparisons)
-            if failed is not None and (is_last or not may_roll_back):
+            is_over = reaches_end and now >= end
+            may_become_readable = seen.may_recover and now <= late + PATIENCE
+            failed = failed or failure or (None if may_become_readable else seen.unreadable())
+            if failed is not None and (is_over or not self._may_still_roll_back(seen)):
                 return failed
-            is_pending = now < deadline and any(c.is_open for c in comparisons.values())
-            if is_last and not is_retried and not is_pending:
+            if is_over and now < deadline and _is_undecided(seen):
+                await self._report_prolongation()
+            elif is_over and not may_become_readable:
                 return await self._conclude(seen)
-            if is_last and is_pending and not self._is_prolonged:
-                self._is_prolonged = True
-                await self._record()
             await self._journal.report_health()
+
+    async def _sleep_until_next_poll(self, end: datetime) -> bool:
+        """Sleep for one interval, or until ``end``. Returns whether that reaches the end."""
+        pause = _REVERT_INTERVAL if self._is_watch else INTERVAL
+        left = end - self._clock.now()
+        await asyncio.sleep((min(pause, left) if left > timedelta() else pause).total_seconds())
+        if left <= pause:  # The result must not rest on pods that were read earlier.
+            self._quiet.clear()
+        return left <= pause
+
+    def _may_still_roll_back(self, seen: Look) -> bool:
+        """Whether a step on an observed workload is still in effect, so that it could do harm."""
+        overwritten = set(self._journal.progress.overwritten)
+        return any(not overwritten.issuperset(c.indexes) for c in seen.evidence.comparisons)
+
+    async def _report_prolongation(self) -> None:
+        if not self._is_prolonged:
+            self._is_prolonged = True
+            await self._record()
 
     @property
     def _is_watch(self) -> bool:
         return self._clock.now() < self._since + self._action.revert_watch
 
-    async def _look(self) -> Look:
+    async def _read(self) -> Look:
         is_watch = self._is_watch or not self._workloads
         stage: Stage = "watch" if is_watch else "observation"
         return await look(self._execution, stage, self._workloads, self._since, quiet=self._quiet)
@@ -150,6 +162,10 @@ class Observation:
         else:
             self._journal.update(observation=observed)
         return None
+
+
+def _is_undecided(seen: Look) -> bool:
+    return any(comparison.is_open for comparison in seen.evidence.comparisons.values())
 
 
 async def _first_harm(

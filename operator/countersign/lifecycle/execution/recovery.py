@@ -83,21 +83,21 @@ class _Wait:
         )
 
     async def until_end(self) -> None:
-        """There is something to wait for if the rollback, or another writer, has made a change."""
+        """Poll the workload until it has recovered or the timeout ends; once if nothing changed."""
         journal, clock = self.execution.journal, self.execution.clock
         has_changed = any(entry.changed for entry in journal.progress.rollback_entries)
         has_changed = has_changed or bool(journal.progress.overwritten)
         since = journal.progress.recovering_since or clock.now()
         end = since + (journal.request.verification.timeout if has_changed else timedelta())
         pause = _FIRST_PAUSE
-        while (progress := await self._look()).state == "underway" and clock.now() < end:
+        while (progress := await self._poll()).state == "underway" and clock.now() < end:
             await asyncio.sleep(min(pause, (end - clock.now()).total_seconds()))
             pause = min(_LONGEST_PAUSE, pause * 1.5)
         is_unknown = progress.state == "unverified" or progress.inconclusive
         self.recovered = None if is_unknown else progress.state == "done"
         self.message, self.has_ended = progress.message, True
 
-    async def _look(self) -> Progress:
+    async def _poll(self) -> Progress:
         journal = self.execution.journal
         entries = existing_workloads(journal.plan)[self.workload]
         evidence = new_evidence(self.execution.cluster, journal)
@@ -120,31 +120,42 @@ class _Wait:
     async def _judge(
         self, snapshot: Snapshot, baseline: Baseline | None, *, is_moved: bool
     ) -> Progress:
-        """``is_moved`` means that its pods were only evicted, so none of them runs a change."""
-        journal, live, own_pods = self.execution.journal, snapshot.live, snapshot.all_pods
+        """Return how far the workload has recovered, and delete pods that keep it from doing so.
+
+        ``is_moved`` means that its pods were only evicted, so none of them runs a change.
+        """
+        journal = self.execution.journal
         began = journal.approved_at if is_moved else journal.rollback_began
         stay_up = stay_up_time(baseline, journal.request.verification.timeout)
-        left = (journal.plan.steps[index] for index in journal.progress.in_effect)
-        is_scaled = any(scales_down(s) and workload_of(s) == self.workload for s in left)
-        wanted = baseline.desired if baseline and is_scaled else snapshot.desired
+        wanted = baseline.desired if baseline and self._stays_scaled_down else snapshot.desired
         progress, self.as_before = recovery_of(snapshot, wanted, began, stay_up), False
-        if progress.state == "done" and baseline and baseline.ready and not snapshot.desired:
-            return Progress("unverified", ready_pods(snapshot))  # Someone has stopped it.
         if progress.state == "done":
-            changed = None
-            if live is not None and not is_moved:
-                changed = pods_with_the_change(
-                    self.workload.kind, live, own_pods, journal.approved_at
-                )
-            return changed or outdated_pods(journal.plan, journal.progress, own_pods) or progress
+            return self._doubt(snapshot, baseline, is_moved=is_moved) or progress
         self.as_before = is_as_before(snapshot, baseline)
         if self.as_before and baseline and has_old_fault(snapshot, baseline, began):
             progress = Progress("degraded", ready_pods(snapshot))
-        stuck = blocking_pods(live or {}, own_pods)
+        stuck = blocking_pods(snapshot.live or {}, snapshot.all_pods)
         if undeleted := [pod for pod in stuck if not await self._delete(pod)]:
             advice = f"{progress.message}. If its pods stay as they are, delete them: "
             return replace(progress, message=advice + render(deletion_of(undeleted)))
         return replace(progress, state="underway") if stuck else progress
+
+    @property
+    def _stays_scaled_down(self) -> bool:
+        journal = self.execution.journal
+        steps = (journal.plan.steps[index] for index in journal.progress.in_effect)
+        return any(scales_down(step) and workload_of(step) == self.workload for step in steps)
+
+    def _doubt(
+        self, snapshot: Snapshot, baseline: Baseline | None, *, is_moved: bool
+    ) -> Progress | None:
+        """Return why a workload with enough ready pods has not recovered; None if it has."""
+        journal, pods, changed = self.execution.journal, snapshot.all_pods, None
+        if baseline and baseline.ready and not snapshot.desired:
+            return Progress("unverified", ready_pods(snapshot))  # Someone has stopped it.
+        if (live := snapshot.live) is not None and not is_moved:
+            changed = pods_with_the_change(self.workload.kind, live, pods, journal.approved_at)
+        return changed or outdated_pods(journal.plan, journal.progress, pods)
 
     def _note(self, snapshot: Snapshot) -> WorkloadRecord:
         """Add a poll to the workload's record. No pod counts as running the change anymore."""

@@ -1,9 +1,9 @@
-"""The order of a rollback. It restores all that it can before it waits for anything.
+"""Chooses the order of a rollback, which restores all that it can before it waits for anything.
 
-1. The reverse of each step, last step first.
+1. The reverse of each step, which is the change that undoes it, last step first.
 2. The restart of workloads whose pods have read a ConfigMap that is now restored.
 3. The wait for the workloads, and then for other targets.
-4. The deletion of created objects that those have used until then.
+4. The deletion of created objects that those workloads have used until then.
 """
 
 from __future__ import annotations
@@ -36,6 +36,7 @@ from countersign.operations.reverse.dependencies import (
 
 
 def next_of_rollback(plan: Plan, progress: ExecutionProgress, *, is_stopped: bool) -> Action:
+    """Choose the next action after a failure, or ``Finish`` if nothing is left to roll back."""
     remaining = still_to_roll_back(plan, progress)
     states = {ref: entry.state for ref in remaining if (entry := ref.entry_in(progress))}
     if is_stopped:
@@ -56,7 +57,7 @@ def next_of_rollback(plan: Plan, progress: ExecutionProgress, *, is_stopped: boo
 
 
 def still_to_roll_back(plan: Plan, progress: ExecutionProgress) -> list[StepRef]:
-    """The steps still to roll back. If one rollback fails, the others still run."""
+    """Return the reverses and restarts that have not ended. A failed one blocks no other."""
     if progress.failure is None or not progress.failure.roll_back:
         return []
     applied = progress.possibly_applied
@@ -71,7 +72,7 @@ def still_to_roll_back(plan: Plan, progress: ExecutionProgress) -> list[StepRef]
 
 
 def kept_steps(plan: Plan, progress: ExecutionProgress) -> list[int]:
-    """The steps that were not rolled back, because what stays applied needs them."""
+    """Return the steps that are not rolled back, because a step that stays applied needs them."""
     if progress.failure is None or not progress.failure.roll_back:
         return []
     needed = needed_steps(plan, progress.possibly_applied, _staying(plan, progress))
@@ -79,7 +80,7 @@ def kept_steps(plan: Plan, progress: ExecutionProgress) -> list[int]:
 
 
 def recovering(plan: Plan, progress: ExecutionProgress) -> list[Workload]:
-    """The workloads whose state a rollback reports: those that were there before the request."""
+    """Return the workloads to wait for after a rollback: those that existed before the request."""
     applied = progress.possibly_applied
     if progress.failure is None or not progress.failure.roll_back:
         return []
@@ -97,7 +98,10 @@ def recovering(plan: Plan, progress: ExecutionProgress) -> list[Workload]:
 
 
 def is_verified(plan: Plan, progress: ExecutionProgress, ref: StepRef) -> bool:
-    """Whether a reverse is verified by itself, and not with its workload or the next reverse."""
+    """Whether the rollback of a step is verified on its own.
+
+    Otherwise, the wait for its workload or for the next rollback on the same object covers it.
+    """
     step = plan.steps[ref.index]
     if ref.is_restart:
         return False
@@ -109,9 +113,10 @@ def is_verified(plan: Plan, progress: ExecutionProgress, ref: StepRef) -> bool:
 
 
 def _staying(plan: Plan, progress: ExecutionProgress) -> list[int]:
-    """The steps that stay although they have a reverse.
+    """Return the steps that stay applied although they could be rolled back.
 
-    They have helped, their rollback has failed, or their workload may still have their pods.
+    They have helped, their rollback has failed, or their workload has not recovered and may still
+    run their pods.
     """
     broken = {state.workload for state in progress.recovery or () if state.recovered is False}
     return [*progress.kept] + [
@@ -123,10 +128,10 @@ def _staying(plan: Plan, progress: ExecutionProgress) -> list[int]:
 
 
 def _is_awaited(plan: Plan, index: int) -> bool:
-    """Whether a reverse has to be complete before the next one.
+    """Whether the rollback of a step must take effect before that of the previous step starts.
 
-    Steps scale to zero so that two versions never run together. Plans of 0.3.0 can reverse a patch
-    with ``rollout undo``, which needs the revisions that the controller records.
+    This keeps two versions from running together if steps scale to zero in between. Plans of 0.3.0
+    can reverse a patch with ``rollout undo``, which needs the controller's revisions.
     """
     step = plan.steps[index]
     if is_created(step):
@@ -139,7 +144,7 @@ def _is_awaited(plan: Plan, index: int) -> bool:
 
 
 def _is_in_use(plan: Plan, progress: ExecutionProgress, index: int, waiting: list[StepRef]) -> bool:
-    """Whether the deletion of a created object has to wait for what refers to it."""
+    """Whether an object that a step created cannot be deleted yet, because others still use it."""
     if not is_created(plan.steps[index]):
         return False
     referring = referring_steps(plan, index, progress.possibly_applied)

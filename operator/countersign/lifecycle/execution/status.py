@@ -189,12 +189,12 @@ def finished(request: ApprovalRequest, ending: Ending, now: datetime) -> Approva
             steps=ending.results,
             pod_specs=ending.pod_specs,
         ),
-        "old_values": _old_values(request, now),
+        "old_values": _retention_of_old_values(request, now),
     }
     return draft.done(ending.message)
 
 
-def _old_values(request: ApprovalRequest, now: datetime) -> OldValuesStatus | None:
+def _retention_of_old_values(request: ApprovalRequest, now: datetime) -> OldValuesStatus | None:
     """Start the period for which the plan keeps the saved values of ConfigMaps."""
     seconds = request.status.plan.keeps_old_values_seconds if request.status.plan else None
     if not seconds or not any(step.forward and step.saves_old_values for step in request.steps):

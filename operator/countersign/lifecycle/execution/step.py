@@ -59,7 +59,7 @@ _ROLLBACK_RETRY = Retry(delay=timedelta(seconds=10))
 
 
 class RetryError(CountersignError):
-    """A transient ``error`` ends the attempt. The retry named ``title`` follows after ``delay``."""
+    """Ends the attempt after a transient ``error``. Retry ``title`` follows after ``delay``."""
 
     def __init__(
         self, error: Exception, delay: timedelta, title: str, *, has_started: bool
@@ -68,7 +68,7 @@ class RetryError(CountersignError):
 
 
 class SuspendedError(CountersignError):
-    """A policy keeps the step with this index from starting. ``reason`` names the policy."""
+    """Ends the attempt because a policy, such as an emergency stop, holds back the next step."""
 
     def __init__(self, step: int, reason: str) -> None:
         self.step, self.reason = step, reason
@@ -76,7 +76,7 @@ class SuspendedError(CountersignError):
 
 @dataclass
 class Execution:
-    """What the steps of one attempt share. ``slots`` are shared by all requests."""
+    """The state that the steps of one attempt share. ``slots`` limit all requests' changes."""
 
     cluster: Cluster
     clock: Clock
@@ -104,10 +104,10 @@ class StepRunner:
         self._traces = Traces(execution.cluster, execution.journal)
 
     async def apply(self) -> None:
-        """Make the change. The policies are checked after the wait for a slot, which can be long.
+        """Check the policies, record the start of the step, and make its change.
 
-        Raises ``SuspendedError``. While the request has done nothing, it also raises
-        ``HeldBackError`` and ``StaleError``.
+        The policies are checked after the wait for a slot, which can be long. Raises
+        ``SuspendedError``, and while nothing is done, ``HeldBackError`` and ``StaleError``.
         """
         entry = self._entry
         if entry is not None and not self._operation.repeatable:
@@ -133,7 +133,10 @@ class StepRunner:
         return None
 
     async def verify(self) -> None:
-        """Wait for the result of a change. If an earlier attempt made it, find it first."""
+        """Wait until the change has taken effect, and record the result.
+
+        If an earlier attempt made the change, the operation runs again, and only finds its stamp.
+        """
         step, journal = self._planned, self._journal
         async with self._recording_errors():
             if (outcome := self._execution.outcomes.get(self._ref)) is None:
@@ -163,7 +166,7 @@ class StepRunner:
 
     @asynccontextmanager
     async def _replacing_stuck_pods(self) -> AsyncIterator[None]:
-        """A cancellation or an emergency stop also holds back these deletions."""
+        """Delete pods that block a StatefulSet meanwhile, unless the request is stopped."""
         execution, journal, stop = self._execution, self._journal, self._stop
 
         async def may_write() -> bool:
@@ -178,7 +181,7 @@ class StepRunner:
             task.cancel()
 
     async def abort(self) -> None:
-        """Stop what continues by itself, such as a Job, and record what was done."""
+        """End the step of a canceled request: stop its Job, if any, and record what was done."""
         entry, stopped = self._entry, f"it was {self._stop.reason}"
         if self._ref in self._execution.outcomes:
             return await self.verify()  # It ends immediately, with the state of the target.
@@ -190,7 +193,7 @@ class StepRunner:
         return await self._fail(STOPPED, stopped)
 
     async def remove_test(self) -> None:
-        """Record the result of a test, and then delete its pod. An error leaves it applied."""
+        """Record the result of a test, and then delete its pod. After an error, the pod stays."""
         journal, step = self._journal, self._planned
         with suppress(GoneError):
             await journal.checkpoint(
@@ -207,7 +210,7 @@ class StepRunner:
     # --- Applying -----------------------------------------------------------------------------
 
     async def _check_policies(self) -> None:
-        """All policies apply until the first change. After it, only a suspension does."""
+        """Raise an error if policies forbid the step. After a change, only suspensions do."""
         approval, journal = self._execution.approval, self._journal
         if self._can_return_to_pending:
             await approval.check(journal.request, journal.plan, self._traces.has_begun)
@@ -217,7 +220,7 @@ class StepRunner:
             raise SuspendedError(self._ref.index, reason)
 
     async def _record_baselines(self) -> bool:
-        """Note how the workloads are doing, if no step has started. Returns whether it did."""
+        """Note the pod counts of the workloads before the first step. Returns whether it did."""
         journal = self._journal
         is_judged = journal.request.verification.enabled or journal.plan.has_rollback
         if not is_judged or not all(entry.has_done_nothing for entry in journal.progress.steps):
@@ -271,7 +274,7 @@ class StepRunner:
         await journal.checkpoint(result.starting_message(journal.plan, self._ref, self._planned))
 
     async def _execute(self, step: PlanStep) -> Outcome:
-        """Run the operation, which finds a change that it has made before."""
+        """Run the operation and note its outcome. A change with a stamp is not repeated."""
         if self._stop.is_set():
             raise RejectedError(STOPPED, f"it was {self._stop.reason}")
         context = replace(self._journal.context(self._ref), save_old_values=self._save_old_values)
@@ -290,7 +293,7 @@ class StepRunner:
         return outcome
 
     async def _limited(self, command: Coroutine[Any, Any, Outcome]) -> Outcome:
-        """Run a command, which may never end, until the timeout or the stop."""
+        """Run a command in a container, and give up at the timeout or at a cancellation."""
         seconds = self._journal.request.spec.verify.timeout.total_seconds()
         try:
             async with asyncio.timeout(seconds):
@@ -422,7 +425,7 @@ class StepRunner:
 
     @property
     def _needs_verification(self) -> bool:
-        """A command has its exit status instead. That of a test is always awaited."""
+        """Whether to wait for the step's effect: never for ``exec``, and always for a test."""
         journal = self._journal
         if self._ref.is_rollback and not is_verified(journal.plan, journal.progress, self._ref):
             return False
@@ -435,7 +438,7 @@ class StepRunner:
 
     @property
     def _step(self) -> PlanStep | None:
-        """What is executed; None for a rollback that has not been planned yet."""
+        """The planned step, or its reverse for a rollback; None if that is not planned yet."""
         step = self._journal.plan.steps[self._ref.index]
         if not self._ref.is_rollback:
             return step

@@ -1,6 +1,6 @@
 """Decides, between a failure and its rollback, which changes stay because they have helped.
 
-Only a plan that states this rule gets here. See decision 26 for what a requester can gain by it.
+Only plans with ``may_keep_changes`` get here. Decision 26 lists what a requester can gain by it.
 """
 
 from __future__ import annotations
@@ -89,7 +89,7 @@ class _Weighing:
         return Keeping(plan, applied, changes, evidence, timed_out)
 
     async def _is_wait_about(self, improved: set[str]) -> bool:
-        """Whether a wait that has failed, if any, was for the readiness of improved workloads."""
+        """Whether no wait has failed, or it was only for pods of the improved workloads."""
         journal, failure = self.execution.journal, self.failure
         if failure.step is None or failure.wait is None:
             return True
@@ -102,14 +102,17 @@ class _Weighing:
         return bool(awaited) and all(w is not None and w.described in improved for w in awaited)
 
     async def _pass_checks(self) -> bool:
-        """Measure the plan's checks, which an early failure must not let a change avoid."""
+        """Run the plan's metric checks, and return False if one fails.
+
+        Otherwise, failing early would let a change stay without them.
+        """
         journal, clock = self.execution.journal, self.execution.clock
         checks, since = journal.plan.safeguards.checks, journal.progress.observed_since
         since = since or clock.now()
         measured = journal.progress.checks or tuple(CheckProgress(state="Running") for _ in checks)
         await self._record(observed_since=since, checks=measured)
         measuring = Measuring(checks, measured, since, self._record, clock, self.prometheus)
-        failure = await measuring.complete()
+        failure = await measuring.run()
         return failure is None or not failure.roll_back
 
     async def _record(self, **fields: Any) -> None:

@@ -43,7 +43,7 @@ def task_result(finding: Finding, now: datetime, state: TaskState) -> TaskResult
 
 async def preview_helped(executed: ExecutedRequest, quiet: QuietWorkloads) -> TaskResult:
     """Look before the check is due. Only the answer No is final, and only for plain evidence."""
-    evidence, findings = await _look(executed, quiet)
+    evidence, findings = await _collect_findings(executed, quiet)
     worse = {change: c for change, c in evidence.comparisons.items() if c.result == "worse"}
     reverts = [finding for finding in findings if finding.reason == "Reverted"]
     result = TaskResult(TaskState.PENDING)
@@ -55,7 +55,7 @@ async def preview_helped(executed: ExecutedRequest, quiet: QuietWorkloads) -> Ta
 
 async def check_helped(executed: ExecutedRequest) -> TaskResult:
     """Look at the planned values, the workloads and the incident's alerts again."""
-    evidence, findings = await _look(executed, {})
+    evidence, findings = await _collect_findings(executed, {})
     progress = executed.request.progress
     try:
         earlier = progress.outages if progress else None
@@ -79,7 +79,9 @@ async def check_helped(executed: ExecutedRequest) -> TaskResult:
     return replace(result, workloads=bounded(evidence.records.values()))
 
 
-async def _look(executed: ExecutedRequest, quiet: QuietWorkloads) -> tuple[Evidence, list[Finding]]:
+async def _collect_findings(
+    executed: ExecutedRequest, quiet: QuietWorkloads
+) -> tuple[Evidence, list[Finding]]:
     request, now = executed.request, executed.now
     api = executed.cluster.acting_as(request.service_account)
     evidence = Evidence.after(request.status.workloads, api, quiet)

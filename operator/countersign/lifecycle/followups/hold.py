@@ -79,7 +79,7 @@ async def follow_hold(executed: ExecutedRequest) -> TaskResult:
         try:
             if reported is None or (held is not None and held.state == "Held"):
                 was_held = held is not None or _has_marked(request, step)
-                record = await _look(executed, step, until, was_held=was_held)
+                record = await _read_held_object(executed, step, until, was_held=was_held)
                 held = _reported(index, record, held) if record else None
         except (ApiError, RejectedError) as error:
             if is_transient(error) or now < until:
@@ -136,7 +136,7 @@ def _field(path: str) -> str:
     return clip(".".join(keys_of(path)), _FIELD_LIMIT)
 
 
-async def _look(
+async def _read_held_object(
     executed: ExecutedRequest, step: PlanStep, until: datetime, *, was_held: bool
 ) -> HoldRecord | None:
     """Return the state of the hold on one object; None if the object was never held."""

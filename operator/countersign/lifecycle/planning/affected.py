@@ -61,13 +61,10 @@ async def with_affected(
         lists.append([*_workloads(step, impact.of_steps[index]), *blocked, *services])
     plan = plan.model_copy(update={"steps": tuple(_within_limit(plan, lists))})
     await evidence.add_baselines(plan, plan.planned_at)
-    steps = []
-    for step, draft in zip(plan.steps, drafts, strict=True):
-        entries = tuple(_as_read(e, step, draft, evidence.snapshots) for e in step.affects or ())
-        stuck = tuple(name for e in entries if e.how == "Spec" for name in e.unready_pods)
-        may_delete = stuck and await rollbacks.may_delete(step.target.namespace or "", stuck[0])
-        fields = {"affects": entries, "replaces_stuck_pods": stuck if may_delete else None}
-        steps.append(step.model_copy(update=fields))
+    steps = [
+        await _with_stuck_pods(step, draft, evidence.snapshots, rollbacks)
+        for step, draft in zip(plan.steps, drafts, strict=True)
+    ]
     has_gaps = any(entry.unobserved for step in steps for entry in step.affects or ())
     if has_gaps and (error := next(filter(is_transient, evidence.errors), None)):
         raise error
@@ -77,6 +74,17 @@ async def with_affected(
         if r.baseline is not None and r.baseline.is_unhealthy
     )
     return plan.model_copy(update={"steps": tuple(steps), "unhealthy": unhealthy or None})
+
+
+async def _with_stuck_pods(
+    step: PlanStep, draft: Draft, snapshots: Mapping[Workload, Snapshot], rollbacks: RollbackPlanner
+) -> PlanStep:
+    """Return a step with the pods that block its rollout, and whether it may replace them."""
+    entries = tuple(_with_pods(entry, step, draft, snapshots) for entry in step.affects or ())
+    stuck = tuple(name for entry in entries if entry.how == "Spec" for name in entry.unready_pods)
+    may_delete = stuck and await rollbacks.may_delete(step.target.namespace or "", stuck[0])
+    fields = {"affects": entries, "replaces_stuck_pods": stuck if may_delete else None}
+    return step.model_copy(update=fields)
 
 
 def _workloads(step: PlanStep, found: FoundPods) -> Iterator[Affected]:
@@ -138,7 +146,7 @@ def _within_limit(plan: Plan, lists: Sequence[list[Affected]]) -> Iterator[PlanS
         yield step.model_copy(update={"affects": tuple(kept[:MAX_AFFECTED])})
 
 
-def _as_read(
+def _with_pods(
     entry: Affected, step: PlanStep, draft: Draft, snapshots: Mapping[Workload, Snapshot]
 ) -> Affected:
     """Return an entry with the pods that block its rollout, or with a way to find its pods.
@@ -174,7 +182,10 @@ def _stuck_pods(step: PlanStep, draft: Draft, snapshot: Snapshot) -> tuple[str, 
 async def affected_services(
     api: Api, view: Api, drafts: Sequence[Draft], index: int
 ) -> list[Affected]:
-    """``view`` is the cluster after all steps. Raises ``ApiError`` if a retry may help."""
+    """Return the Services whose pods a step changes. Raises ``ApiError`` if a retry may help.
+
+    ``view`` is the cluster after all steps.
+    """
     draft, name = drafts[index], drafts[index].target.described
     is_service = (draft.target.api_version, draft.target.kind) == ("v1", "Service")
     if draft.after is None or (is_service and not _changes_routing(draft)):
@@ -196,6 +207,7 @@ def _changes_routing(draft: Draft) -> bool:
 
 
 async def _endpoints(api: Api, drafts: Sequence[Draft], index: int) -> Endpoints:
+    """Count the ready pods of a Service before and after the step with this index."""
     live, after = drafts[index].live or {}, drafts[index].after or {}
     old_pods = new_pods = [pod for pod in await selected_pods(api, live) if pod.is_active]
     if part(live, "spec", "selector") != part(after, "spec", "selector"):
@@ -205,17 +217,15 @@ async def _endpoints(api: Api, drafts: Sequence[Draft], index: int) -> Endpoints
     before = len(serving_pods(live, old_pods, required)) if has_selector(live) else None
     if not has_selector(after):
         return Endpoints(before=before)
-    count, old, new = (
-        len(serving_pods(after, new_pods, required)),
-        target_ports(live),
-        target_ports(after),
-    )
+    count = len(serving_pods(after, new_pods, required))
+    old, new = target_ports(live), target_ports(after)
     others = [at for at in _steps_on_pods(drafts, index, required) if at < index or not count]
-    depends_on = max((at for at in others if at < index), default=min(others, default=None))
+    earlier = [at for at in others if at < index]
+    depends_on = max(earlier, default=min(others, default=None))
     added = {*new.values()} - {*old.values()} if live and new_pods and not others else set()
     return Endpoints(
         before=before,
-        after=None if depends_on is not None and depends_on < index else count,
+        after=None if earlier else count,
         depends_on=depends_on,
         required_ports=tuple(required[:MAX_LISTED]),
         undeclared_ports=tuple(undeclared_ports(added, new_pods)[:MAX_LISTED]),

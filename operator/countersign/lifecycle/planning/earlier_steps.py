@@ -1,4 +1,4 @@
-"""When earlier steps of a plan keep a later one from being predicted or validated."""
+"""Finds steps that cannot be predicted or validated, because of the steps before them."""
 
 from __future__ import annotations
 
@@ -51,11 +51,14 @@ def check_draft(earlier: Sequence[Drafted], operation: Operation, draft: Draft) 
         raise unplannable("an earlier step restarts the same object")
     if signs_version(draft.changes) and same:
         raise unplannable("an earlier step changes this ConfigMap or Secret before its deletion")
-    if draft.target.kind != "Pod" or draft.live is None:
-        return
+    if draft.target.kind == "Pod" and draft.live is not None:
+        _check_pod(earlier, operation, Pod.of(draft.live))
+
+
+def _check_pod(earlier: Sequence[Drafted], operation: Operation, pod: Pod) -> None:
+    """Raise ``RejectedError`` if an earlier step replaces the pod that an operation needs."""
     targets = (step[1].target for step in earlier if replaced_pods(*step))
     replaced = {Workload(t.namespace or "", t.kind, t.name) for t in targets}
-    pod = Pod.of(draft.live)
     # Runbooks delete the broken pod of a StatefulSet after a repair, because Kubernetes does not.
     is_broken = not pod.is_ready or bool(exits(pod))
     is_stuck = pod.workload is not None and pod.workload.kind == "StatefulSet" and is_broken
@@ -66,7 +69,10 @@ def check_draft(earlier: Sequence[Drafted], operation: Operation, draft: Draft) 
 
 
 def why_not_validated(earlier: Sequence[Drafted], draft: Draft) -> str | None:
-    """A dry run validates a change from the stored object, not from what earlier steps leave."""
+    """Return why the dry run of a step proves nothing; None if it does.
+
+    A dry run validates a change to the stored object, and not to what earlier steps leave.
+    """
     if not draft.changes:
         return None
     if draft.target.uid == FUTURE_UID:

@@ -148,6 +148,7 @@ class Planner:
         steps: Iterable[tuple[PlanStep, Drafted]],
         safeguards: Safeguards,
     ) -> Iterator[Notice]:
+        """Yield a warning for each reason why the verification is certain to fail."""
         if safeguards.checks and not self._has_prometheus:
             yield Notice.of(
                 "WillFail",
@@ -167,9 +168,9 @@ class Planner:
                 )
 
     async def why_stale(self, request: ApprovalRequest, plan: Plan, now: datetime) -> str | None:
-        """A sentence about the present risk if it is higher, or more data is deleted.
+        """Return why a plan needs a new approval: its risk has risen, or it deletes more data.
 
-        Raises as ``_present_risk`` does, except for ``RejectedError``.
+        Returns None if neither applies. Raises ``ApiError`` and ``StaleError``.
         """
         planned = request.status.risk_level
         # A later step that has become stale must be found before the first one runs.
@@ -187,9 +188,9 @@ class Planner:
     async def _present_risk(
         self, request: ApprovalRequest, plan: Plan
     ) -> tuple[Reason, tuple[str, ...]]:
-        """The risk of the plan's steps now, and the data that they delete beyond the plan.
+        """Plan the steps again, and return their risk and any further data that they would delete.
 
-        Raises as ``plan`` does, and ``StaleError`` if a step of format 3 would do something else.
+        Raises as ``plan`` does, and ``StaleError`` if one of several steps would do something else.
         """
         api = self._cluster.acting_as(request.service_account)
         rollbacks = self._rollbacks(request, plan.safeguards)
@@ -215,7 +216,7 @@ class Planner:
         builder: PlanBuilder,
         waits: WaitPlanner,
     ) -> None:
-        """``wanted`` has the operations among the actions."""
+        """Make a dry run of each action. ``wanted`` has those that change something."""
         for action in parse_actions(request):
             first = len(builder.drafts)
             with in_action(request, action.entry + 1):
@@ -268,7 +269,7 @@ class Planner:
             builder.verify_together(first)
 
     async def _assessor(self, builder: PlanBuilder, impact: Impact) -> Assessor:
-        """Look up what the assessment needs in addition to the measured impact."""
+        """Create the object that rates the risk, with the accounts that may bypass protection."""
         accounts = filter(None, {account_of_new_code(*drafted) for drafted in builder.assessed})
         writers = [sa for sa in accounts if self._is_writer and await self._is_writer(sa)]
         return Assessor(impact.radius, impact.using, writers, impact.has_all_pods)
@@ -295,7 +296,7 @@ def _bounded(texts: Iterable[str]) -> tuple[str, ...]:
 
 
 def _summary(steps: tuple[PlanStep, ...], safeguards: Safeguards, *, is_sequence: bool) -> str:
-    """Older plugins show nothing else of the safeguards."""
+    """Summarize a plan in one line, with its safeguards, which older plugins show nowhere else."""
     if is_sequence:
         text = "; ".join(step.summary for step in steps)
         end = "; rolls back on failure" if any(step.rollback for step in steps) else ""
@@ -318,7 +319,7 @@ def _with_hold(summary: str, safeguards: Safeguards) -> str:
 
 
 def _of_limited_size(plan: Plan) -> Plan:
-    """The plan, without its long texts if they do not fit in. Raises ``RejectedError``."""
+    """Return the plan, shortened if it is too large. Raises ``RejectedError`` if that fails."""
     shortened = plan.model_copy(update={"steps": tuple(map(_shortened, plan.steps))})
     for version in (plan, shortened):
         written = version.model_dump_json(by_alias=True, exclude_none=True)

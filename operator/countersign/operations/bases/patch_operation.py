@@ -68,17 +68,17 @@ class PatchOperation(Operation):
 
     @abstractmethod
     def changes(self, live: JsonObject) -> tuple[Change, ...]:
-        """The fields that will change; empty if the object is already as wanted."""
+        """Return the fields that will change; empty if the object is already as wanted."""
 
     @abstractmethod
     def patch(self, live: JsonObject, approved_at: datetime) -> JsonObject:
-        """The patch, which has to be the same in each attempt.
+        """Return the patch, which has to be the same in each attempt.
 
-        ``live`` may be empty unless ``needs_live`` is set.
+        ``live`` is the target as it was read. It may be empty unless ``needs_live`` is set.
         """
 
     def undo(self, live: JsonObject) -> Operation | None:
-        """The opposite command, if one restores exactly what the patch changes in ``live``.
+        """Return the opposite operation, if one restores exactly what the patch changes.
 
         Policies and users know an undo by its type. Without one, the undo is a ``Patch``.
         """
@@ -120,7 +120,7 @@ class PatchOperation(Operation):
         raise ApiError(f"{self.one.described} keeps changing", code=409, reason="Conflict")
 
     def _after_dry_run(self, draft: Draft, live: JsonObject, after: JsonObject) -> Draft:
-        """Complete a draft with the result of the dry run."""
+        """Add to a draft the values that admission has rewritten, and the reverse patch."""
         changes = self._as_admitted(draft.changes, after)
         is_rewritten = texts(changes) != texts(draft.changes)
         if is_rewritten and all(each.before == each.after != HIDDEN for each in changes):
@@ -206,21 +206,24 @@ class PatchOperation(Operation):
         planned.check_same_changes(self.changes(live))
 
     def unmet(self, planned: Sequence[Change], live: JsonObject) -> dict[str, str | None] | None:
-        """Ask ``changes`` what is still to do, unless the plan describes a change in words."""
+        """Return the fields that lack their planned value, with the value that they have.
+
+        Returns None if the plan describes a change in words, which cannot be compared.
+        """
         if not planned or any(self.in_words(c) or c.after == APPROVAL_TIME for c in planned):
             return None
         changes = self.changes(live)
         return {c.field: c.before for c in changes if c.before != c.after or c.after == HIDDEN}
 
     def _is_already_so(self, planned: PlannedChange, live: JsonObject) -> bool:
-        """A controller may have made the change of a later step, in response to an earlier one."""
+        """Whether the target needs no change anymore, as when a controller made it for us."""
         planned.check_same_object(live)
         with planned.stale_if_rejected():
             self.check(live)
         return not self.changes(live)
 
     def _body(self, live: JsonObject, target: ObjectReference, context: StepContext) -> JsonObject:
-        """The patch with the stamp and the preconditions."""
+        """Return the patch, with the stamp and with the UID and version as preconditions."""
         body = self.patch(live, context.approved_at)
         metadata = body.setdefault("metadata", {})
         metadata |= {"uid": target.uid, "resourceVersion": target.resource_version}

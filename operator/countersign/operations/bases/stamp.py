@@ -23,12 +23,12 @@ _MAX_LENGTH = 512
 
 
 def stamps_on(live: JsonObject) -> list[str]:
-    """The UIDs of the last requests that were executed on an object, latest first."""
+    """Return the UIDs of the last requests that were executed on an object, latest first."""
     return strings(live, "metadata", "annotations").get(STAMP, "").split(",")
 
 
 def is_stamped(live: JsonObject, context: StepContext) -> bool:
-    """Whether the write was made. Steps run in order, so a later one implies the earlier ones."""
+    """Whether an object has the stamp of this step, or of a later step of the same request."""
     if context.position is None:
         return context.request_uid in stamps_on(live)
     marks = (each.partition(".") for each in stamps_on(live))
@@ -41,7 +41,7 @@ def is_stamped(live: JsonObject, context: StepContext) -> bool:
 
 
 def stamp_after(mark: str, before: str | None) -> str:
-    """The annotation's value after this request.
+    """Return the annotation's value with the stamp ``mark`` added to its value ``before``.
 
     It keeps several requests: an interrupted one has to find itself even if others have changed the
     object since.
@@ -52,19 +52,19 @@ def stamp_after(mark: str, before: str | None) -> str:
 
 
 async def path_of(api: Api, target: Target | ObjectReference) -> ObjectPath:
-    """The path of an object. A custom kind is looked up in the API server's discovery."""
+    """Return the API path of an object. A custom kind is looked up in the server's discovery."""
     resource = await api.resource(target.kind, target.api_version)
     return object_path(resource, target.namespace, target.name or "")
 
 
 def object_path(resource: Resource, namespace: str | None, name: str) -> ObjectPath:
-    """The path of an object of this kind."""
+    """Return the API path of an object of a known resource."""
     where = namespace if resource.namespaced else None
     return ObjectPath(resource.api_version, resource.plural, where, name)
 
 
 def reference(path: ObjectPath, kind: str, live: JsonObject | None) -> ObjectReference:
-    """The plan's reference to an object as it was read; None if it does not exist."""
+    """Return the reference to an object that a plan stores. ``live`` is None if it is missing."""
     metadata = (live or {}).get("metadata") or {}
     executed = ",".join(stamps_on(live or {}))
     return ObjectReference(
@@ -96,7 +96,10 @@ async def find_stamp(api: Api, planned: PlannedChange, context: StepContext) -> 
 def check_not_reverted(
     planned: PlannedChange, context: StepContext, live: JsonObject | None
 ) -> None:
-    """Raise ``StaleError`` if an object without the stamp was already changed by this request."""
+    """Raise ``StaleError`` if the journal has the step as applied, but its stamp is missing.
+
+    Another writer has then reverted the change, and it must not be made a second time.
+    """
     if context.applied:
         since = "has since been deleted" if live is None else "has since been reverted"
         raise StaleError(f"{planned.described} was changed as approved, and {since}.")

@@ -9,7 +9,7 @@ partner, the held value could make the sync invalid, so the hold on that field e
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
 from countersign.cluster.interface import JsonObject
@@ -73,7 +73,8 @@ def select(
     gaps, doubts, prunes_additions = {}, [], _prunes_additions(live, after)
     for change in field_changes(live, after):
         verdict = _judge(change, live, known)
-        if verdict != _Verdict() and (reason := why_excluded(change.keys, excluded)):
+        is_in_git = verdict != _Verdict()
+        if is_in_git and (reason := why_excluded(change.keys, excluded)):
             verdict = _Verdict(gap=reason)
             inside = f"{path_of(change.keys)}/"
             own = {path: line for path, line in own.items() if not f"{path}/".startswith(inside)}
@@ -87,11 +88,18 @@ def select(
             in_git = known.get(path) or text_at(live, path) or ""
             own.setdefault(path, HeldField(path, in_git, "", until, request))
     fields = _needed(own, handed_back, after)
-    partners = [partner for partner in marks.partners if partner.request == request]
-    partners += (partner for line in fields for partner in partners_of(line))
-    partners += images_of(after, request) if restores_revision else ()
-    all_partners = (*others.partners, *dict.fromkeys(partners if fields else ()))
-    return Selection(Marks((*others.fields, *fields), all_partners), gaps, tuple(doubts))
+    images = images_of(after, request) if restores_revision else ()
+    partners = (*others.partners, *_own_partners(marks, request, fields, images))
+    return Selection(Marks((*others.fields, *fields), partners), gaps, tuple(doubts))
+
+
+def _own_partners(
+    marks: Marks, request: str, fields: Sequence[HeldField], images: Iterable[Partner]
+) -> list[Partner]:
+    """Return the earlier and new partners of a request; none if it holds no field."""
+    earlier = (partner for partner in marks.partners if partner.request == request)
+    new = (partner for line in fields for partner in partners_of(line))
+    return list(dict.fromkeys((*earlier, *new, *images))) if fields else []
 
 
 def _prunes_additions(live: JsonObject, after: JsonObject) -> bool:
@@ -172,7 +180,10 @@ def _lacks_members(change: FieldChange, live: JsonObject, known: dict[str, str])
 def _needed(
     own: dict[str, HeldField], earlier: dict[str, str], after: JsonObject
 ) -> list[HeldField]:
-    """A field needs no line if it is back at Git's value, or at the one that another hold keeps."""
+    """Return the fields to hold, with their new values.
+
+    A field needs no hold if it is back at Git's value, or at the one that another hold keeps.
+    """
     return [
         replace(line, approved=text)
         for path, line in own.items()
@@ -193,7 +204,10 @@ def partners_of(field: HeldField) -> Iterator[Partner]:
 
 
 def images_of(workload: JsonObject, request: str) -> Iterator[Partner]:
-    """A new image goes with the settings in Git, not with those of a revision that was restored."""
+    """Yield each image as a partner of a restored pod template.
+
+    A new image goes with the settings in Git, not with those of the restored revision.
+    """
     for key in ("initContainers", "containers"):
         for container in listed(part(workload, "spec", "template", "spec"), key):
             yield Partner(f"{_TEMPLATE}/spec/{key}/{container['name']}/image", _TEMPLATE, request)

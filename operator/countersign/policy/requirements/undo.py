@@ -163,7 +163,7 @@ def undone_status(other: ApprovalRequest, undo: ApprovalRequest) -> ApprovalRequ
     return other.status.model_copy(update=update)
 
 
-def are_undo(operations: Iterable[Operation], other: ApprovalRequest) -> bool:
+def is_recorded_undo(operations: Iterable[Operation], other: ApprovalRequest) -> bool:
     """Whether these are operations, one for each object, that undo another request.
 
     Its status has them. Nothing else may be done in the name of an undo.
@@ -197,7 +197,7 @@ def _undos(request: ApprovalRequest) -> Iterator[list[tuple[str, PlanStep]]]:
 
 def changes_back(plan: Plan, other: ApprovalRequest) -> bool:
     """Whether a plan undoes another request, whose values are still there."""
-    if not are_undo((step.operation for step in plan.steps), other):
+    if not is_recorded_undo((step.operation for step in plan.steps), other):
         return False
     undo = other.undo_of(other.undoable_steps)
     if len({step.index for step, _ in undo}) < len(other.changed_steps):
