@@ -125,6 +125,14 @@ def test_the_index_lists_every_decision_with_its_title() -> None:
     assert re.findall(r"(?m)^- \[.*", (folder / "README.md").read_text("utf-8")) == expected
 
 
+def test_the_files_that_the_architecture_names_exist() -> None:
+    text = (DOCS / "contributing/architecture.md").read_text("utf-8")
+    names = re.findall(r"`(\w+/[\w/]+\.py)`", text)
+    assert len(names) > 12
+    source = DOCS.parent / "operator/countersign"
+    assert [name for name in names if not (source / name).exists()] == []
+
+
 def test_the_manual_stays_short() -> None:
     """To add a page or a section beyond this limit, remove what it replaces."""
     generated = {"api", "chart-values", "commands", "labels", "operations"}
