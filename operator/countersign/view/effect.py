@@ -23,28 +23,35 @@ def consequences(plan: Plan, language: Language) -> str:
 
 
 def _consequences(plan: Plan, language: Language) -> Iterator[Phrase]:
-    steps, radius = [step for step in plan.steps if step.changes], plan.blast_radius
+    steps = [step for step in plan.steps if step.changes]
     if not steps:
         yield Phrase("Changes nothing.")
         return
+    radius = plan.blast_radius
     pods = radius.pods if radius else 0
-    if plan.is_ordered and len(steps) > 1:
-        effects = _ordered_effects(steps, pods)
-    else:  # All steps have the same operation.
-        effects = steps[0].operation.effect([step.planned for step in steps], pods)
-    if any(map(_starts_pods, steps)):
-        effects = (Phrase("Starts new pods."), *effects)
-    effects += tuple(indirect_effects(plan, language))
+    effects = (*_direct_effects(plan, steps, pods), *indirect_effects(plan, language))
     yield from effects
     if any(step.operation.is_predictable for step in steps):
-        if radius is None or radius.unknown:
+        is_impact_known = radius is not None and not radius.unknown
+        is_partly_known = pods or (plan.is_ordered and effects)
+        if not is_impact_known:
             partial = Phrase("Part of the impact is unknown.")
-            yield partial if pods or (plan.is_ordered and effects) else Phrase("Impact unknown.")
+            yield partial if is_partly_known else Phrase("Impact unknown.")
         elif not effects and not any(step.deletes for step in steps):
             yield Phrase("Restarts no pods.")
     if seconds := plan.safeguards.hold_seconds:
         hold = Phrase("Includes a hold against GitOps syncs for up to {duration}.")
         yield hold.of(duration=format_duration(timedelta(seconds=seconds)))
+
+
+def _direct_effects(plan: Plan, steps: list[PlanStep], pods: int) -> Iterator[Phrase]:
+    """Yield what the steps do to their targets. ``pods`` is how many the whole plan affects."""
+    if any(map(_starts_pods, steps)):
+        yield Phrase("Starts new pods.")
+    if plan.is_ordered and len(steps) > 1:
+        yield from _ordered_effects(steps, pods)
+    else:  # All steps have the same operation.
+        yield from steps[0].operation.effect([step.planned for step in steps], pods)
 
 
 def _starts_pods(step: PlanStep) -> bool:

@@ -96,40 +96,46 @@ async def cluster_name(client: Client) -> str:
 
 def row(request: ApprovalRequest, cluster: str = "") -> list[str]:
     """The cells of a request, in the order of ``COLUMNS``. Times are in UTC."""
-    status, times = request.status, _signing_times(request)
-    signers = [each.signer for each in request.spec.signatures]
-    succeeded = request.phase is Phase.SUCCEEDED
-    finished, reverted = map(status.condition, (ConditionType.FINISHED, ConditionType.REVERTED))
+    spec, status, times = request.spec, request.status, _signing_times(request)
     cells = (
         format_seconds(request.metadata.creation_timestamp),
         request.metadata.namespace,
         request.metadata.name,
-        request.spec.requested_by or "",
+        spec.requested_by,
         status.plan.summary if status.plan else action_text(request),
-        status.target or "",
-        status.risk_level or "",
+        status.target,
+        status.risk_level,
         ", ".join(_signatures(request)),
-        ", ".join(_time(times.get(each)) for each in signers),
+        ", ".join(_time(times.get(each.signer)) for each in spec.signatures),
         _approval(request),
-        format_seconds(status.attempts[0].started_at) if status.attempts else "",
-        _time(finished.last_transition_time if finished else None),
-        request.outcome,
-        "" if succeeded else status.message or "",
-        ", ".join(request.undone_by) or (reverted.message if reverted else ""),
-        " ".join(request.spec.description.split()),
-        "; ".join(f"{s.signer}: {s.comment}" for s in request.spec.signatures if s.comment),
+        *_execution(request),
+        " ".join(spec.description.split()),
+        "; ".join(f"{each.signer}: {each.comment}" for each in spec.signatures if each.comment),
         request.metadata.uid,
-        status.plan.digest if status.plan else "",
+        status.plan.digest if status.plan else None,
         _command(request),
         ", ".join(each.name for each in status.policies),
-        "" if status.required_signatures is None else str(status.required_signatures),
+        None if status.required_signatures is None else str(status.required_signatures),
         *_steps(request),
         cluster,
-        incident_name(request, action_text(request)) or request.spec.incident or "",
-        " ".join(f"{each.name}={without_secrets(each.url)}" for each in request.spec.links),
+        incident_name(request, action_text(request)) or spec.incident,
+        " ".join(f"{each.name}={without_secrets(each.url)}" for each in spec.links),
         _old_values(request),
     )
-    return [_FORMULA.sub(r"\1'", escape(each)) for each in cells]
+    return [_FORMULA.sub(r"\1'", escape(each or "")) for each in cells]
+
+
+def _execution(request: ApprovalRequest) -> tuple[str | None, ...]:
+    """When a request began and ended, its outcome, why it did not succeed, and what undid it."""
+    status = request.status
+    finished, reverted = map(status.condition, (ConditionType.FINISHED, ConditionType.REVERTED))
+    return (
+        format_seconds(status.attempts[0].started_at) if status.attempts else None,
+        _time(finished.last_transition_time if finished else None),
+        request.outcome,
+        None if request.phase is Phase.SUCCEEDED else status.message,
+        ", ".join(request.undone_by) or (reverted.message if reverted else None),
+    )
 
 
 def _command(request: ApprovalRequest) -> str:

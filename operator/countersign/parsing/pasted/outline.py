@@ -58,6 +58,19 @@ class Command:
     def is_test(self) -> bool:
         return isinstance(self.meaning, Operation) and self.meaning.is_test
 
+    @property
+    def is_failure_ignored(self) -> bool:
+        """Whether it ends with something like ``|| true``."""
+        return self.pipeline.on_failure == "continue"
+
+    @property
+    def is_failure_hidden(self) -> bool:
+        """Whether a shell would go on after a failure.
+
+        Without pipefail, the exit status of a pipe is that of its last command.
+        """
+        return self.is_failure_ignored or (bool(self.pipeline.filters) and not self.has_pipefail)
+
 
 @dataclass
 class Outline:
@@ -194,39 +207,52 @@ class _Reader:
 
 def _sort(command: Command, following: Sequence[Command], outline: Outline) -> None:
     """Add a command to the outline, or list it as left out. Raises ``ParseError``."""
-    pipeline, meaning = command.pipeline, command.meaning
+    pipeline = command.pipeline
     gates_a_change = any(later.is_change for later in following)
-    is_read = isinstance(meaning, ReadOnly) or command.verb == "get"
-    is_ignored = pipeline.on_failure == "continue"
-    if pipeline.is_tested and gates_a_change and not is_ignored:
+    can_stop_a_change = gates_a_change and not command.is_failure_hidden
+    is_only_read = isinstance(command.meaning, ReadOnly) or (
+        command.verb == "get" and not can_stop_a_change
+    )
+    is_idle_wait = isinstance(command.meaning, Wait) and not gates_a_change
+    if gates_a_change:
+        _reject_unchecked_condition(command, following)
+    if is_only_read:
+        text = pipeline.text if commands.is_command(pipeline.text) else pipeline.text.split()[0]
+        outline.left_out.append(LeftOut(command.lines, "Read", text))
+    elif is_idle_wait and command.is_failure_ignored:
+        outline.left_out.append(LeftOut(command.lines, "Ignored", pipeline.text))
+    else:
+        _reject_hidden_failure(command, gates_a_change=gates_a_change)
+        outline.commands.append(command)
+        if pipeline.filters and command.verb == "exec":
+            outline.left_out.append(LeftOut(command.lines, "Filter", pipeline.filters))
+
+
+def _reject_unchecked_condition(command: Command, following: Sequence[Command]) -> None:
+    """Raise ``ParseError`` if a shell may stop before a later change, but a request could not."""
+    if command.pipeline.is_tested and not command.is_failure_ignored:
         raise ParseError(
             "A shell may stop here if the filter finds nothing, which a request cannot check. "
             "Use kubectl wait as a check, or remove the line if it is only for you to read."
         )
-    # Without pipefail, the exit status of a pipe is that of its last command.
-    is_masked = is_ignored or (bool(pipeline.filters) and not command.has_pipefail)
-    if is_read and (is_masked or not gates_a_change or isinstance(meaning, ReadOnly)):
-        may_fail = isinstance(meaning, ReadOnly) and meaning.may_fail and not is_masked
-        if may_fail and gates_a_change and _is_condition(command, following):
-            raise ParseError(
-                "The next change depends on this command, and a request cannot evaluate it. Use "
-                "kubectl get KIND NAME or kubectl wait as a check, or run it and remove it."
-            )
-        text = pipeline.text if commands.is_command(pipeline.text) else pipeline.text.split()[0]
-        outline.left_out.append(LeftOut(command.lines, "Read", text))
-    elif is_ignored and isinstance(meaning, Wait) and not gates_a_change:
-        outline.left_out.append(LeftOut(command.lines, "Ignored", pipeline.text))
-    elif is_ignored:
+    may_fail = isinstance(command.meaning, ReadOnly) and command.meaning.may_fail
+    if may_fail and not command.is_failure_hidden and _is_condition(command, following):
+        raise ParseError(
+            "The next change depends on this command, and a request cannot evaluate it. Use "
+            "kubectl get KIND NAME or kubectl wait as a check, or run it and remove it."
+        )
+
+
+def _reject_hidden_failure(command: Command, *, gates_a_change: bool) -> None:
+    """Raise ``ParseError`` if a shell would go on after a failure that stops a request."""
+    if command.is_failure_ignored:
         raise ParseError(f'The action contains the shell operator "||". {shell.NO_ALTERNATIVES}')
-    elif (is_masked and gates_a_change) or (pipeline.filters and command.is_test):
+    is_piped_test = command.is_test and command.pipeline.filters
+    if is_piped_test or (gates_a_change and command.is_failure_hidden):
         raise ParseError(
             "The pipe would hide a failure of this command, but a failure stops a request. Remove "
             "the pipe. For a pipe in a container, quote it as the argument of sh -c."
         )
-    else:
-        outline.commands.append(command)
-        if pipeline.filters and command.verb == "exec":
-            outline.left_out.append(LeftOut(command.lines, "Filter", pipeline.filters))
 
 
 def _is_condition(command: Command, following: Sequence[Command]) -> bool:

@@ -90,45 +90,61 @@ def field_name(path: str, *, with_container: bool = False) -> str:
 
 
 def field_lines(history: FieldHistory, name: str, language: Language) -> Iterator[NetLine]:
-    """Yield one line for a field, or one for each changed line of a text."""
+    """Yield one line for a field, or one for each changed line of a text or word of a command."""
     values = history.shown
-    texts = [value for value in values if value is not None and not value.startswith(HIDDEN)]
-    is_text = texts == values and any(has_several_lines(text, None) for text in texts)
-    if (
-        texts == values
-        and not is_text
-        and any(len(text or "") > _WIDTH for text in _differing(texts))
-    ):
-        texts = [_LIST_SEPARATOR.sub("\n", text) for text in texts]  # As in JSON, or in options.
-        is_text = len(set(texts)) > 1 and any(has_several_lines(text, None) for text in texts)
-    if is_text and not history.is_dangerous:
+    texts = _texts(values)
+    is_multiline = any(has_several_lines(text, None) for text in texts)
+    is_unchanged_list = texts != values and len(set(texts)) == 1
+    is_unmarked_command = history.is_command and not history.dangers
+    if is_multiline and not is_unchanged_list and not history.is_dangerous:
         for before, after in pairwise(texts):
             yield from _changed_lines(name, before, after, language)
-        return
-    if history.is_command and not history.dangers and all(arguments := [*map(_arguments, values)]):
+    elif is_unmarked_command and all(arguments := [*map(_arguments, values)]):
         for before, after in pairwise(arguments):
-            lines = sorted(
-                _changed_lines(name, before, after, language), key=lambda line: line.order
-            )
-            yield from (replace(line, rank=Rank.DANGER) for line in lines)
-        return
-    text = _worded(name, values, language, is_command=history.is_command)
-    repositories = {image.removesuffix(tag_of(image)) for image in texts}
-    if history.path.endswith(".image") and texts == values and len(repositories) == 1:
+            yield from _changed_arguments(name, before, after, language)
+    elif history.path.endswith(".image") and texts == values and _share_repository(texts):
         text = _worded(f"{name} tag", list(map(tag_of, texts)), language, is_command=False)
+        yield _field_line(history, name, text, language)
+    else:
+        text = _worded(name, values, language, is_command=history.is_command)
+        yield _field_line(history, name, text, language)
+
+
+def _texts(values: Sequence[str | None]) -> list[str]:
+    """Return the values as texts to compare; none if one of them is not set or is hidden.
+
+    If they differ in more than fits into a line, each item of a list gets its own line, as in JSON
+    or in options.
+    """
+    texts = [value for value in values if value is not None and not value.startswith(HIDDEN)]
+    if texts != values:
+        return []
+    if any(has_several_lines(text, None) for text in texts):
+        return texts
+    is_too_wide = any(len(text or "") > _WIDTH for text in _differing(texts))
+    return [_LIST_SEPARATOR.sub("\n", text) for text in texts] if is_too_wide else texts
+
+
+def _share_repository(images: Sequence[str]) -> bool:
+    return len({image.removesuffix(tag_of(image)) for image in images}) == 1
+
+
+def _field_line(history: FieldHistory, name: str, text: str, language: Language) -> NetLine:
+    """Return the only line of a field: ``text``, with the field's rank and its worst danger."""
+    values = history.shown
+    first, last = values[0], values[-1]
     worst = max(history.dangers.values(), key=lambda danger: danger.severity, default=None)
     mark = worst.rule.note if worst else None
-    if mark and values[0] is not None and values[0] == values[-1]:
+    is_restored = first is not None and first == last
+    if mark and is_restored:
         mark = Phrase("Between the steps: {note}").of(note=mark)
-    yield NetLine(
+    return NetLine(
         text,
-        Rank.DANGER
-        if history.is_dangerous
-        else field_rank(history.path, name, values[0], values[-1]),
+        Rank.DANGER if history.is_dangerous else field_rank(history.path, name, first, last),
         mark=language.word(mark) if mark else "",
         severity=worst.severity if worst else 0,
         field=name,
-        is_removal=values[0] is not None and values[-1] is None,
+        is_removal=first is not None and last is None,
         is_exact=values == history.values and "…" not in name and _are_short(values),
     )
 
@@ -149,6 +165,12 @@ def _arguments(value: str | None) -> str:
         isinstance(word, str) and word.isprintable() and 0 < len(word) <= _WIDTH for word in words
     )
     return "\n".join(words) if is_plain else ""
+
+
+def _changed_arguments(name: str, before: str, after: str, language: Language) -> list[NetLine]:
+    """Return a line for each argument of a command that changes. All of them rank as dangers."""
+    lines = sorted(_changed_lines(name, before, after, language), key=lambda line: line.order)
+    return [replace(line, rank=Rank.DANGER) for line in lines]
 
 
 def _changed_lines(name: str, before: str, after: str, language: Language) -> Iterator[NetLine]:
@@ -228,20 +250,28 @@ def short_value(value: str | None, language: Language, *, is_command: bool = Fal
 
 
 def field_rank(path: str, name: str, before: str | None, after: str | None) -> Rank:
-    if _METADATA.match(path):
-        is_for_controller = "annotations" in path and "/" in name
-        if not is_for_controller:
-            return Rank.METADATA if before is None or "annotations" in path else Rank.CHANGE
+    """Guess from its path and values how much the change of a field matters."""
+    is_metadata, is_annotation = bool(_METADATA.match(path)), "annotations" in path
+    is_for_controller = is_annotation and "/" in name
+    if is_metadata and not is_for_controller:
+        return Rank.METADATA if before is None or is_annotation else Rank.CHANGE
     if after is None:
         return Rank.CHANGE if ".rollingUpdate." in path else Rank.REMOVAL  # With a new type.
     if path.endswith(".image"):
         return _image_rank(before or "", after)
-    if _SETTING.search(path) or _METADATA.match(path):
+    if is_metadata or _SETTING.search(path):
         return setting_rank(name, before, after)
-    old, new = amount(before or ""), amount(after)
-    if _AMOUNT.search(path) and old and new and old < new:
+    if before is None:
+        return Rank.ADDITION if _DEFAULTED.search(path) else Rank.BEHAVIOR
+    return _amount_rank(before, after) if _AMOUNT.search(path) else Rank.BEHAVIOR
+
+
+def _amount_rank(before: str, after: str) -> Rank:
+    """Rank a new number or quantity. An increase is routine if it at most doubles the amount."""
+    old, new = amount(before), amount(after)
+    if old and new and old < new:
         return Rank.ADDITION if new <= 2 * old else Rank.CHANGE
-    return Rank.ADDITION if before is None and _DEFAULTED.search(path) else Rank.BEHAVIOR
+    return Rank.BEHAVIOR
 
 
 def setting_rank(name: str, before: str | None, after: str) -> Rank:

@@ -89,8 +89,7 @@ def object_lines(
     """Return all lines for the steps that change one object, the most dangerous first."""
     lines = [line for step in steps for line in _actions(step, language)]
     fields = _histories(steps, old_values)
-    containers = {match[0] for history in fields if (match := CONTAINER.match(history.path))}
-    several = len(containers) > 1
+    several = _spans_containers(fields)
     if any(map(_creates, steps)):
         what = Phrase("runs once as a test") if steps[0].is_test else Phrase("created")
         lines.append(NetLine(_with_values(what, fields, language), Rank.CHANGE))
@@ -99,13 +98,25 @@ def object_lines(
         for pattern, required in _PARTS:
             parts = _whole_parts(fields, pattern, required)
             lines += (_part_line(*part, language, several=several) for part in parts.items())
-            covered = {history.path for members in parts.values() for history in members}
-            fields = [h for h in fields if h.path not in covered or _needs_own_line(h)]
+            fields = _not_covered(fields, parts)
     for history in fields:
         lines += field_lines(history, field_name(history.path, with_container=several), language)
     if any(step.operation.takes_ownership for step in steps):  # Only the step reports that.
         lines = [replace(line, is_exact=False) for line in lines]
     return sorted(lines or [NetLine(_title(steps[0], language))], key=lambda line: line.order)
+
+
+def _spans_containers(fields: Sequence[FieldHistory]) -> bool:
+    """Whether fields of several containers change, so that each line must name its container."""
+    return len({match[0] for history in fields if (match := CONTAINER.match(history.path))}) > 1
+
+
+def _not_covered(
+    fields: Sequence[FieldHistory], parts: Mapping[str, Sequence[FieldHistory]]
+) -> list[FieldHistory]:
+    """Return the fields that still need a line after each of the ``parts`` has got one."""
+    covered = {history.path for members in parts.values() for history in members}
+    return [each for each in fields if each.path not in covered or _needs_own_line(each)]
 
 
 def _needs_own_line(history: FieldHistory) -> bool:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -297,7 +297,6 @@ def history_table(
 ) -> list[Line]:
     """Format past requests, each with what it was to change, and why it did not succeed."""
     from countersign.client.api import read
-    from countersign.view.headline import no_help
 
     requests = [read(each) for each in items]
     times = [_when(ended_at(each), now) for each in items]
@@ -313,19 +312,32 @@ def history_table(
     for cells, row, request in zip(lines, rows, requests, strict=True):
         table += [cells, summary(described(request))]
         if is_narrow:
-            signed = _SIGNED.get(str(row["SIGNED-BY"])) or "".join(
-                f", {'approved' if entry.decision == 'Approve' else 'denied'} by {entry.signer}"
-                for entry in request.spec.signatures
-            )
-            table.append(indented("  ", f"requested by {row['REQUESTED-BY']}{signed}"))
-        if request.undone_by:
-            undone = "undone" if request.status.undone_by else "partly undone"
-            table.append(indented("  ", f"{undone} by {', '.join(request.undone_by)}"))
-        if not request.status.undone_by and (evidence := no_help(request)):
-            table.append(indented("  ", evidence))
-        if request.phase != "Succeeded" and request.status.message and not request.undone_by:
-            table.append(indented("  ", request.status.message))
+            table.append(indented("  ", _people(request, row)))
+        table += (indented("  ", text) for text in _aftermath(request))
     return [*table, *note]
+
+
+def _people(request: ApprovalRequest, row: Row) -> str:
+    """The requester and the approvers in one line, for a table that has no room for them."""
+    signed = _SIGNED.get(str(row["SIGNED-BY"])) or "".join(
+        f", {'approved' if entry.decision == 'Approve' else 'denied'} by {entry.signer}"
+        for entry in request.spec.signatures
+    )
+    return f"requested by {row['REQUESTED-BY']}{signed}"
+
+
+def _aftermath(request: ApprovalRequest) -> Iterator[str]:
+    """Yield which requests undid this one, that it did not help, and why it did not succeed."""
+    from countersign.view.headline import no_help
+
+    is_fully_undone = bool(request.status.undone_by)
+    if request.undone_by:
+        undone = "undone" if is_fully_undone else "partly undone"
+        yield f"{undone} by {', '.join(request.undone_by)}"
+    if not is_fully_undone and (evidence := no_help(request)):
+        yield evidence
+    if request.phase != "Succeeded" and request.status.message and not request.undone_by:
+        yield request.status.message
 
 
 def _when(moment: datetime, now: datetime) -> str:

@@ -181,30 +181,39 @@ def _risk(request: ApprovalRequest, view: RequestView, label: str) -> Iterator[L
 def _facts(
     request: ApprovalRequest, view: RequestView, now: datetime, links: Links | None, *, wide: bool
 ) -> Iterator[Line]:
-    """What is unusual about a request and its plan. With ``wide``, also what is not."""
-    spec, status = request.spec, request.status
-    yield from _action(request, view) if wide or status.plan is None else ()
-    for state in view.states if wide else ():
-        yield from field("When planned", state)
+    """Yield what is unusual about a request, then its plan. With ``wide``, also what is usual."""
+    spec, plan = request.spec, request.status.plan
+    if wide or plan is None:
+        yield from _action(request, view)
+    if wide:
+        for state in view.states:
+            yield from field("When planned", state)
     for label, text in link_fields(links or links_of(request), now):
         yield from field(label, text)
     if spec.links:
         yield from field("Links", "\n".join(f"{link.name}: {link.url}" for link in spec.links))
-    if wide or spec.service_account_name != EXECUTOR:
+    yield from _terms(request, view, wide=wide)
+    if wide and plan is not None:
+        yield line()
+        yield line((f"Plan {plan.revision}", "bold"), f", made {age(plan.planned_at, now)} ago")
+        yield line("  ", (plan.digest, "dim"))
+    yield from plan_lines(request, view, wide=wide)
+
+
+def _terms(request: ApprovalRequest, view: RequestView, *, wide: bool) -> Iterator[Line]:
+    """Yield as whom a request runs, its risk, when it may run, and the impact that it claims."""
+    spec, expires_at = request.spec, request.status.expires_at
+    has_other_account = spec.service_account_name != EXECUTOR
+    if wide or has_other_account:
         yield from field("Runs as", f"service account {spec.service_account_name}")
     if view.shows_risk or (wide and view.risk is not None):
         yield from _risk(request, view, "Risk")
     if spec.not_before is not None:
         yield from field("Not before", timestamp(spec.not_before))
-    if wide and status.expires_at is not None:
-        yield from field("Expires", timestamp(status.expires_at))
+    if wide and expires_at is not None:
+        yield from field("Expires", timestamp(expires_at))
     if spec.blast_radius is not None and (expected := _expected(spec.blast_radius)):
         yield from field("Claimed", expected)
-    if wide and (plan := status.plan) is not None:
-        yield line()
-        yield line((f"Plan {plan.revision}", "bold"), f", made {age(plan.planned_at, now)} ago")
-        yield line("  ", (plan.digest, "dim"))
-    yield from plan_lines(request, view, wide=wide)
 
 
 def _expected(claim: BlastRadius) -> str:
