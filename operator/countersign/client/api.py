@@ -78,7 +78,7 @@ class Client:
         """The chosen namespace, or that of the kubeconfig's context."""
 
     def within(self, namespace: str) -> Client:
-        """The same client in a namespace, or this one if the namespace is empty."""
+        """Return a copy of the client for another namespace, or this one if that is empty."""
         if not namespace:
             return self
         return Client(self.connection, self.namespace, namespace, self._clock, self.read_context)

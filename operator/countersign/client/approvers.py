@@ -149,7 +149,7 @@ async def is_target_deleted(client: Client, request: ApprovalRequest) -> bool:
 
 
 async def notice(client: Client, request: ApprovalRequest, targets: Targets) -> str | None:
-    """What approvers should know that the status does not show; None if nothing."""
+    """Return a warning for approvers about what the status does not show; None if none."""
     texts = [f"{targets.change} {_PLANNED_AGAIN}"] if targets.change is not None else []
     body = {"metadata": {"namespace": request.metadata.namespace}, "spec": request.spec.to_json()}
     if (denied := await denied_like(client, body)) is not None:
@@ -167,12 +167,13 @@ async def look_at_targets(client: Client, request: ApprovalRequest) -> Targets:
         return Targets()
     # A later step on the same object starts from what the earlier ones leave.
     first = {step.target.key: step for step in reversed(plan.steps)}
-    found = await gather(*(_look(client, step) for step in reversed(first.values())))
+    found = await gather(*(_check_target(client, step) for step in reversed(first.values())))
     changes = (each.change for each in found if each.change is not None)
     return Targets(all(each.deleted for each in found), next(changes, None))
 
 
-async def _look(client: Client, step: PlanStep) -> Targets:
+async def _check_target(client: Client, step: PlanStep) -> Targets:
+    """Read the target of a step, and report whether it was deleted or changed since the plan."""
     target, operation = step.target, step.operation
     resource = built_in(target.kind, target.api_version)
     if resource is None or target.uid is None:

@@ -121,7 +121,7 @@ def is_unseen(request: ApprovalRequest) -> bool:
 
 
 def message_of(request: ApprovalRequest) -> str:
-    """What is going on, in one or two sentences."""
+    """Return the status message, or a note that the operator has not caught up with a request."""
     if not request.status.message:
         return NO_STATUS
     return _NOT_COUNTED if is_unseen(request) else request.status.message

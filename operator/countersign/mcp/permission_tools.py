@@ -49,7 +49,7 @@ class AllowedOperations(Answer):
 
 
 class PermissionTools(Tools):
-    """Agents read the docstrings."""
+    """The tool that lists allowed operations. Its docstring is the description for agents."""
 
     async def list_operations(
         self, context: Context, namespace: Namespace = ""

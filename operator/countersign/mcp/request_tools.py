@@ -81,7 +81,7 @@ WithoutPlan = Annotated[
 
 
 def _safeguards(observe_seconds: int | None, *, rollback: bool) -> JsonObject:
-    """The fields of the request's spec. Raises ``ClientError``."""
+    """Return the spec's fields for the rollback and the observation. Raises ``ClientError``."""
     if observe_seconds is None:
         return {"rollbackOnFailure": rollback or None}
     if not rollback:
@@ -102,7 +102,7 @@ async def _after(
     *,
     until_trouble: bool = False,
 ) -> ApprovalRequest:
-    """The request when it has reached the goal, or time is up."""
+    """Wait until a request has reached the goal or time is up, and return it in either case."""
     try:
         return await waiting.wait(
             client, request, goal, seconds, report, until_trouble=until_trouble
@@ -136,7 +136,7 @@ Links = Annotated[
 
 
 class RequestTools(Tools):
-    """Agents read the docstrings."""
+    """The tools that propose and follow requests. Their docstrings are shown to agents."""
 
     def __init__(self, client_of: ClientOf, page: Page) -> None:
         super().__init__(client_of)

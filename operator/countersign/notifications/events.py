@@ -32,7 +32,10 @@ def later_warnings(request: ApprovalRequest) -> Iterator[EventDraft]:
 
 
 def _hold_warnings(hold: HoldStatus) -> Iterator[EventDraft]:
-    """One Event each time that a change can be lost. A release may precede the merge."""
+    """Yield an Event for each held change that was overwritten or released.
+
+    A release is reported because it may precede the merge, so the change can be lost.
+    """
     for held in hold.objects:
         if held.is_lost or held.reason == HoldCause.RELEASED:
             step = f"hold-{held.step}-{held.losses or 1 if held.is_lost else 'released'}"

@@ -22,7 +22,7 @@ DEFAULT_LEAD = timedelta(hours=1)
 
 
 class NewsKind(StrEnum):
-    """The values are part of message IDs, and are stored in ``status.effects``."""
+    """What a notification is about. The values are in message IDs and in ``status.effects``."""
 
     SIGNATURE_WANTED = "signature-wanted"
     EXPIRING = "expiring"
@@ -39,7 +39,10 @@ class NewsKind(StrEnum):
 
 @dataclass(frozen=True)
 class News:
-    """An item. ``number`` distinguishes items of the same kind: a plan's revision, or a time."""
+    """One thing to report about a request.
+
+    ``number`` distinguishes items of the same kind: a plan's revision, or a time.
+    """
 
     kind: NewsKind
     number: int | None = None
@@ -133,7 +136,10 @@ def _after_decision(request: ApprovalRequest) -> Iterator[News]:
 
 
 def _of_hold(hold: HoldStatus | None) -> Iterator[News]:
-    """A hold can be lost on one field or object after another, and each time is news."""
+    """Yield the news that a hold was lost, or expires soon.
+
+    A hold can be lost on one field or object after another, and each time is news.
+    """
     if hold is not None and hold.losses:
         loss = News(NewsKind.HOLD_LOST, hold.losses if hold.state == "Held" else None)
         yield replace(loss, reply=loss.name)

@@ -143,6 +143,6 @@ def first_lines(diff: Iterable[str]) -> tuple[str, ...]:
 
 
 def _diff_line(line: str) -> str:
-    """Unlike ``clip``, this keeps the indentation."""
+    """Escape a line of a diff and shorten it. Unlike ``clip``, this keeps the indentation."""
     shown = escape(line)
     return shown if len(shown) <= _DIFF_WIDTH else f"{shown[: _DIFF_WIDTH - 1]}…"

@@ -73,7 +73,7 @@ def not_proposable(program: str) -> ParseError:
 
 
 class _Parser(argparse.ArgumentParser):
-    """Raises ``ParseError`` instead of ending the process."""
+    """An argument parser that raises ``ParseError`` instead of ending the process."""
 
     def __init__(self, usage: str) -> None:
         super().__init__(usage=usage, add_help=False, allow_abbrev=False)

@@ -94,6 +94,6 @@ def _visible(character: str) -> str:
 
 
 def one_of(words: Iterable[str]) -> str:
-    """For example ``a, b or c``."""
+    """Join words as alternatives: ``a, b or c``."""
     *most, last = words
     return f"{', '.join(most)} or {last}" if most else last

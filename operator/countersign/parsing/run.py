@@ -73,7 +73,7 @@ def read_test(arguments: Arguments) -> Apply:
 
 
 def _pod(name: str, command: list[str], arguments: Arguments) -> JsonObject:
-    """The pod has no standard input and no terminal, because no one is attached to it."""
+    """Return the manifest of a test pod. It has no input or terminal, because no one attaches."""
     port, labels = arguments.value("port"), arguments.value("labels")
     container = {
         "name": name,

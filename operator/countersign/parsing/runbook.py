@@ -194,7 +194,10 @@ def _other_step(text: str, rejection: Rejection) -> Wait | ReadOnly | Rejection:
 
 
 def _get(arguments: Arguments) -> Wait | ReadOnly:
-    """A listing succeeds even if it is empty, but only if the cluster has its kind."""
+    """Parse ``kubectl get``: a check if it names objects, and otherwise a line that only reads.
+
+    A listing succeeds even if it is empty, but only if the cluster has its kind.
+    """
     words = arguments.positionals
     has_files = arguments.matters("filename") or arguments.matters("kustomize")
     names_objects = has_files or len(words) > 1 or any("/" in word for word in words)

@@ -240,7 +240,10 @@ class DecisionRelay:
 
 
 def consequences(present: Assessment, link: ChatLink, language: Language) -> Iterator[str]:
-    """Warnings that it overrides a freeze, does not end one, or is not among those required."""
+    """Yield warnings about what the approval of a chat user would do, or fail to do.
+
+    It may override a freeze, leave the request waiting, or not be among the required approvals.
+    """
     user = link.spec.user
     others = tuple(entry for entry in present.request.spec.signatures if entry.signer != user)
     # A policy can require a comment, which the user has yet to enter.

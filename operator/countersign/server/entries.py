@@ -41,7 +41,7 @@ class Entry:
 
 
 def entry(request: ApprovalRequest, *, has_incident: bool = False) -> Entry:
-    """A request that waits for the user.
+    """Return the row for a request that waits for the user.
 
     ``has_incident`` is whether the incident that it names exists.
     """
@@ -75,7 +75,7 @@ def ending(request: ApprovalRequest) -> Tag:
 
 
 def outcome(request: ApprovalRequest) -> Entry:
-    """Any request, with what has become of it."""
+    """Return the row for any request, with what has become of it."""
     finished = request.status.condition(ConditionType.FINISHED)
     time = finished.last_transition_time if finished else request.metadata.creation_timestamp
     return Entry(request, time, (ending(request),))

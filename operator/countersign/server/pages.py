@@ -136,7 +136,11 @@ async def _pending(user: User) -> tuple[list[ApprovalRequest], Permitted[list[Js
 def _stops(
     pending: Sequence[ApprovalRequest], policies: Sequence[ParsedPolicy]
 ) -> dict[str, str | None]:
-    """The stops that requests report, and those of readable policies, which may block none yet."""
+    """Return the message of each emergency stop, by the name of its policy.
+
+    They come from the requests that they block, and from readable policies, which may block none
+    yet.
+    """
     blocks = (block for request in pending for block in request.blocks)
     return {block.policy: block.message for block in blocks if block.reason == SUSPENDED} | {
         policy.name: policy.require.suspend_message for policy in policies if policy.require.suspend

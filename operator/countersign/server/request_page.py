@@ -42,7 +42,7 @@ _WATCHED_SECONDS, _CHECKED_SECONDS = 3, 15
 async def request(
     user: User, name: str, problem: str = "", form: Mapping[str, str] | None = None
 ) -> str:
-    """One request; ``problem`` explains why an action with this ``form`` was rejected."""
+    """Render a request's page. ``problem`` is why an action with this ``form`` was rejected."""
     client, me = user.client, user.person
     found, now = await client.request(name), datetime.now(UTC)
     menu, links, earlier, running, old = await gather(

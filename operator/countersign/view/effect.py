@@ -18,7 +18,7 @@ _WITH_PODS = (*POD_CONTROLLERS, "Pod", "Job")
 
 
 def consequences(plan: Plan, language: Language) -> str:
-    """The sentences that follow the dangers of a plan. They end with its hold."""
+    """Describe what a plan does to pods, whether its impact is known, and its hold."""
     return language.sentences(map(language.word, _consequences(plan, language)))
 
 

@@ -84,13 +84,19 @@ def failure_note(request: ApprovalRequest, language: Language = ENGLISH) -> Head
 
 
 def _outcome(request: ApprovalRequest, language: Language) -> Headline:
-    """Later news replaces the state and the advice, but not what has happened."""
+    """Return the headline of a request that has ended.
+
+    Later news replaces the state and the advice, but not what has happened.
+    """
     result, news = _result(request, language), _later_news(request, language)
     return replace(news, details=result.details) if news else result
 
 
 def _result(request: ApprovalRequest, language: Language) -> Headline:
-    """A result of an older release has only its message, which is shown as it was written."""
+    """Return the headline for the stored result of an execution.
+
+    A result of an older release has only its message, which is shown as it was written.
+    """
     status = request.status
     note = (status.result and status.result.note) or ResultNote.model_construct(
         state=status.message or "", needs_attention=request.phase is Phase.FAILED
@@ -111,7 +117,7 @@ def _result(request: ApprovalRequest, language: Language) -> Headline:
 
 
 def _unchecked(request: ApprovalRequest) -> Iterator[Phrase]:
-    """What a success does not prove."""
+    """Yield what users have to check themselves after a success, such as evicted pods."""
     plan = request.status.plan
     if plan is None or not request.successful or request.status.helped is not None:
         return

@@ -65,6 +65,6 @@ def how_to_end(request: ApprovalRequest, language: Language) -> Iterator[Phrase]
 
 
 def unlabel_command(namespace: str, resource: str) -> str:
-    """The command that needs no operator. ``resource`` is ``Kind/name``."""
+    """Return the kubectl command that ends the hold on ``Kind/name`` without the operator."""
     kind, _, name = resource.partition("/")
     return shlex.join(("kubectl", "label", "-n", namespace, f"{kind.lower()}/{name}", f"{HELD}-"))

@@ -350,7 +350,7 @@ class RequestView:
 
     @property
     def shows_risk(self) -> bool:
-        """Whether the reasons for the risk can point to harm."""
+        """Whether to show the risk with its reasons: only a high or critical one points to harm."""
         return self.risk in (Risk.HIGH, Risk.CRITICAL)
 
     @property

@@ -82,7 +82,10 @@ def _awaits_approval(request: ApprovalRequest) -> bool:
 
 
 def _ways_to_stop(request: ApprovalRequest, user: str | None) -> Iterator[Offer]:
-    """All of them cancel the request. Stopping a rollback would leave a harmful change in place."""
+    """Yield the offers that stop a running request, with or without a rollback.
+
+    All of them cancel the request. Stopping a rollback would leave a harmful change in place.
+    """
     must_roll_back = user is not None and request.rolls_back_if_canceled_by(user)
     if not (request.is_rolling_back or must_roll_back):
         yield KEEP if request.is_observed else STOP

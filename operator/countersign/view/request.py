@@ -118,7 +118,7 @@ def _unhealthy(request: ApprovalRequest, plan: Plan, language: Language) -> Iter
 
 
 def _data_loss(plan: Plan, language: Language) -> Iterator[Phrase]:
-    """The warning for programs and results. Approvers read the same in the net change."""
+    """Yield the warning that a plan deletes data. Approvers read the same in the net change."""
     if deleted := [language.translate(name) for each in plan.steps for name in each.deletes]:
         yield Phrase("Deletes {names}. The data can be lost.").of(names=language.listed(deleted))
 

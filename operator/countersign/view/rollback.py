@@ -52,7 +52,7 @@ _ROUTINE = {
 
 
 def rollback_summary(plan: Plan) -> Phrase:
-    """Whether a failure rolls the request back."""
+    """Return the sentence on whether a failure rolls the request back, fully or in part."""
     if not plan.has_rollback:
         return Phrase("No automatic rollback.")
     limited = (plan.steps[index] for index, _ in _limits(plan, set(range(len(plan.steps)))))
@@ -90,13 +90,13 @@ def rollback_section(request: ApprovalRequest, language: Language) -> Section | 
     has_failed = progress is not None and progress.failure is not None
     return Section(
         language.word(Phrase("Rollback")),
-        (*lines, *limits, *map(language.word, _old_values(request, plan, language))),
+        (*lines, *limits, *map(language.word, _kept_values_note(request, plan, language))),
         repeats=(*limits, *(lines if has_failed else ())),
         routine=tuple(language.word(phrase) for phrase in phrases if phrase.text in routine),
     )
 
 
-def _old_values(request: ApprovalRequest, plan: Plan, language: Language) -> Iterator[Phrase]:
+def _kept_values_note(request: ApprovalRequest, plan: Plan, language: Language) -> Iterator[Phrase]:
     """Report that the old values of ConfigMaps are kept, because they can include passwords."""
     has_ended = request.phase.terminal and not request.spec.dry_run
     names = dict.fromkeys(
@@ -183,7 +183,7 @@ def _beyond_reverse(plan: Plan, language: Language) -> Iterator[Phrase]:
 
 
 def _observed(plan: Plan, language: Language) -> dict[str, str] | None:
-    """The workloads and the period; None if nothing is observed."""
+    """Return the observed workloads and the period, for a phrase; None if nothing is observed."""
     seconds, workloads = plan.safeguards.observe_seconds, workloads_of(plan)
     if not seconds or not workloads:
         return None

@@ -68,12 +68,12 @@ def step_views(
 
 
 def reported_steps(request: ApprovalRequest, language: Language = ENGLISH) -> tuple[StepView, ...]:
-    """The steps for records and programs, which have none for a single action."""
+    """Return the steps to list in records and for programs; none for a single action."""
     return () if request.is_single_action else tuple(step_views(request, language))
 
 
 def step_line(step: StepView, language: Language = ENGLISH) -> str:
-    """``Step 2: Restart web``, and after the start ``Step 2 (Not run): Restart web``."""
+    """Format a step: ``Step 2: Restart web``, or later ``Step 2 (Not run): Restart web``."""
     label = _LABEL.of(number=step.number)
     if step.status is None:
         return language.word(Phrase("{step}: {title}").of(step=label, title=step.title))
@@ -84,7 +84,9 @@ def step_line(step: StepView, language: Language = ENGLISH) -> str:
 def step_status(
     step: Step, language: Language, *, has_failed: bool, has_own_verdict: bool
 ) -> StepStatus | None:
-    """None until the execution has started. ``has_failed`` is whether the request has.
+    """Return how far a step has come; None until the execution has started.
+
+    ``has_failed`` is whether the request has failed.
 
     An action on several objects has one verdict for all of them.
     """
@@ -102,7 +104,7 @@ def step_status(
 
 
 def _note(step: Step, *, has_failed: bool, has_own_verdict: bool) -> Phrase | None:
-    """What the state does not already imply about the target."""
+    """Return a note on a step's state, such as ``still applied``; None if that is implied."""
     entry = step.forward
     has_ended = step.state in ("Succeeded", "Failed", "RollbackFailed")
     if entry is None or not has_ended or step.planned.is_test:

@@ -107,7 +107,7 @@ def _plan_title(plan: Plan, language: Language) -> str:
 
 
 def _first_names(names: Sequence[str], language: Language) -> str:
-    """The steps name all objects, so a title need not."""
+    """Join the first names and count the others, which the steps name anyway."""
     names = list(dict.fromkeys(names))
     if len(names) <= _NAMED + 1:
         return joined(names, language)
@@ -116,7 +116,7 @@ def _first_names(names: Sequence[str], language: Language) -> str:
 
 
 def joined(names: Sequence[str], language: Language) -> str:
-    """``a, b and c``, with each name once."""
+    """Join names as ``a, b and c``, with each name once."""
     *others, last = dict.fromkeys(names)
     both = Phrase("{names} and {last}").of(names=language.listed(others), last=last)
     return language.word(both) if others else last

@@ -289,7 +289,10 @@ def _stall(lease: JsonObject, now: datetime) -> str | None:
 
 
 def _failed_writes(requests: Sequence[JsonObject]) -> Iterator[tuple[str, str]]:
-    """A pending knowledge entry has a message only after an attempt has failed."""
+    """Yield each request whose knowledge base entry could not be written, with the error.
+
+    A pending entry has a message only after an attempt has failed.
+    """
     for each in requests:
         task, metadata = part(each, "status", "effects", KNOWLEDGE), part(each, "metadata")
         if task.get("state") == TaskState.PENDING and task.get("message"):

@@ -43,7 +43,10 @@ class InstalledDeployment:
 async def read_workloads(
     reader: PermittedReader, namespace: str
 ) -> tuple[InstalledDeployment, ...] | None:
-    """None if the user may not read the Deployments. Raises ``ApiError``."""
+    """Read Countersign's Deployments with their broken pods; None if the user may not.
+
+    Raises ``ApiError``.
+    """
     deployments, pods = await gather(
         reader.get(ObjectPath("apps/v1", "deployments", namespace), labelSelector=_OURS),
         reader.get(ObjectPath("v1", "pods", namespace), labelSelector=_OURS),
@@ -79,7 +82,7 @@ def _workload(deployment: JsonObject, pods: Sequence[Pod], now: datetime) -> Ins
 
 
 def _broken(pod: Pod, now: datetime) -> Iterator[BrokenPod]:
-    """The pod, unless it is ready, still starting, or has been replaced."""
+    """Yield why a pod is broken; nothing if it is ready, still starting, or has been replaced."""
     if pod.is_ready or not pod.is_active:
         return
     for container in pod.containers:

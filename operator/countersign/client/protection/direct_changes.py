@@ -82,7 +82,7 @@ def _newest_first(change: DirectChange) -> tuple[float, str]:
 
 
 async def _of_kind(client: Client, kind: Resource, namespace: str) -> list[DirectChange] | None:
-    """None if the user may not list the kind, or its API server is unavailable."""
+    """List the direct changes to one kind; None if it is forbidden or its API is unavailable."""
     is_built_in = (known := built_in(kind.kind)) is not None and known.group == kind.group
     prefix = kind.kind.lower() + ("" if is_built_in else f".{kind.group}")
     url = ObjectPath(kind.api_version, kind.plural, namespace).url
@@ -121,7 +121,10 @@ def _paths(fields: JsonObject, path: str = "") -> Iterator[str]:
 
 
 def _step(key: str) -> str:
-    """A key is a field (``f:``), or a list item by its keys (``k:``), value or index."""
+    """Convert a key of ``fieldsV1`` to a part of a path, such as ``.image`` or ``[web]``.
+
+    A key is a field (``f:``), or a list item by its keys (``k:``), value or index.
+    """
     form, _, name = key.partition(":")
     if form == "f":
         return f".{name}" if name.isidentifier() else f"[{name}]"

@@ -120,7 +120,7 @@ def row(request: ApprovalRequest, cluster: str = "") -> list[str]:
         cluster,
         incident_name(request, action_text(request)) or spec.incident,
         " ".join(f"{each.name}={without_secrets(each.url)}" for each in spec.links),
-        _old_values(request),
+        _values_before(request),
     )
     return [_FORMULA.sub(r"\1'", escape(each or "")) for each in cells]
 
@@ -146,18 +146,18 @@ def _command(request: ApprovalRequest) -> str:
     return "; ".join(commands if plan.is_ordered else dict.fromkeys(commands))
 
 
-def _old_values(request: ApprovalRequest) -> str:
+def _values_before(request: ApprovalRequest) -> str:
     """The fields that each step changes, with the values that the plan shows for them before."""
     steps = request.status.plan.steps if request.status.plan else ()
     text = "; ".join(
-        f"{step.described} {', '.join(map(_old_value, step.in_full))}"
+        f"{step.described} {', '.join(map(_value_before, step.in_full))}"
         for step in steps
         if step.in_full
     )
     return text if len(escape(text)) <= _OLD_VALUES_LIMIT else clip_words(text, _OLD_VALUES_LIMIT)
 
 
-def _old_value(change: Change) -> str:
+def _value_before(change: Change) -> str:
     value = "(not set)" if change.before is None else without_secrets(change.before)
     return f"{change.field}: {value}"
 

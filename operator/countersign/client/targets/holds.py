@@ -53,7 +53,7 @@ def requests_of(targets: list[HeldTarget]) -> list[JsonObject]:
 async def held_targets(
     client: Client, namespace: str | None, *others: str | None
 ) -> list[HeldTarget]:
-    """What is in effect on the objects of some namespaces or of all (None), next deadline first.
+    """List the objects on hold in some namespaces or in all (None), next deadline first.
 
     If the user may not list a kind, or an object is in another namespace, the hold is read from its
     request instead.
@@ -101,7 +101,7 @@ def _reported(item: JsonObject, kinds: Mapping[str | None, set[str]]) -> list[He
 
 
 async def _marked(client: Client, namespace: str | None) -> tuple[list[JsonObject], set[str]]:
-    """The objects with the label, and the kinds that the user could list."""
+    """List the objects that have the label of a hold, and the kinds that the user could list."""
     core = (resource for resource in BUILT_IN if not resource.group)
     preferred = {(r.group, r.plural): r for r in reversed(await served(client.connection))}
     resources = [
@@ -142,7 +142,7 @@ async def end_hold(client: Client, name: str) -> JsonObject:
 
 
 async def after_release(client: Client, item: JsonObject) -> ApprovalRequest:
-    """The request once its hold has ended or that has failed, or after some seconds."""
+    """Wait some seconds until a hold has ended or its release has failed; return the request."""
     request = read(item)
     with suppress(TimeoutError, ApiError):
         async with asyncio.timeout(_END_SECONDS), aclosing(versions(client, request)) as latest:

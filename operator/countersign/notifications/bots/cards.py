@@ -100,7 +100,7 @@ def with_other_way(
 
 
 def _record(message: Notification, language: Language) -> Iterator[ChatLine]:
-    """Whether the request helped, and who proposed and approved it."""
+    """Yield lines on whether the request helped, and on who proposed and approved it."""
     request = message.approval_request
     if (helped := request.status.helped) is not None and helped.answer != "No":
         answer = (
@@ -121,7 +121,7 @@ def shortened(card: Card, language: Language) -> Card:
 
 
 def mentions(routes: Iterable[Route], message: Notification) -> tuple[str, ...]:
-    """Whom a message mentions. A route with a reminder mentions users only in that."""
+    """Return whom a message mentions. A route with a reminder mentions users only in that."""
     matching = (route for route in routes if route.remind_after is None and route.matches(message))
     names = dict.fromkeys(name for route in matching for name in route.mention)
     return tuple(names)[:_MAX_MENTIONS]

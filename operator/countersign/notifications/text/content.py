@@ -181,7 +181,7 @@ def _approvals(message: Notification, view: RequestView, language: Language) -> 
 
 
 def approved_by(message: Notification, language: Language) -> str:
-    """A sentence; empty if no user has approved."""
+    """Return the sentence that names the approvers; empty if no user has approved."""
     names = _signers(message, language)
     return names and language.word(Phrase("Approved by {names}.").of(names=names))
 

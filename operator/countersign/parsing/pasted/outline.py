@@ -190,7 +190,10 @@ class _Reader:
         )
 
     def _reject_other_program(self, text: str, rejection: Rejection) -> None:
-        """In a script, a line that does not even start like a sentence is taken for a program."""
+        """Raise ``ParseError`` if a rejected line of a script runs a program other than kubectl.
+
+        A line that does not even start like a sentence is taken for a program.
+        """
         if rejection.rejected is RejectionClass.COMPOUND and " | " not in text:
             raise ParseError(rejection.message)  # It may be the cause of an error in a later line.
         if (program := text.partition(" ")[0]) in ("time", "timeout", "watch"):

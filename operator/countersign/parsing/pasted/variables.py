@@ -127,7 +127,7 @@ class Variables:
         return value
 
     def _as_words(self, value: str) -> str:
-        """Outside quotes, a shell splits a value at white space."""
+        """Split a value at white space, as a shell does outside quotes, and quote each word."""
         separators = self._values.get("IFS", " \t\n")
         return " ".join(word and shlex.quote(word) for word in re.split(f"[{separators}]+", value))
 

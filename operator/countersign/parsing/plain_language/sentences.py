@@ -96,9 +96,9 @@ def _tree(sentence: str) -> Tree[Token]:
     last = None
     try:
         for token in parser.iter_parse():  # It yields each token before the parser gets it.
-            _supply_kind(parser, last, token.type)
+            _feed_omitted_kind(parser, last, token.type)
             last = token
-        _supply_kind(parser, last, "$END")
+        _feed_omitted_kind(parser, last, "$END")
         tree: Tree[Token] = parser.feed_eof(last)  # type: ignore[no-untyped-call]
     except UnexpectedToken as error:
         error.interactive_parser = parser  # The error asks it which tokens it accepts.
@@ -106,7 +106,8 @@ def _tree(sentence: str) -> Tree[Token]:
     return tree
 
 
-def _supply_kind(parser: InteractiveParser, last: Token | None, following: str) -> None:
+def _feed_omitted_kind(parser: InteractiveParser, last: Token | None, following: str) -> None:
+    """Feed the parser an empty kind if a name cannot be followed by the next token without one."""
     if last is not None and last.type in _NAMES:
         accepted = parser.accepts()  # type: ignore[no-untyped-call]
         if "KIND" in accepted and following not in accepted:

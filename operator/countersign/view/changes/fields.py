@@ -70,7 +70,10 @@ class FieldHistory:
 
     @property
     def shown(self) -> list[str | None]:
-        """The first, the last and the dangerous values, or all if it ends where it began."""
+        """The values to show: the first, the last and the dangerous ones.
+
+        All are shown for a command, and for a field that ends with the value that it began with.
+        """
         if self.values[0] == self.values[-1] or self.is_command:
             return self.values
         return [self.values[index] for index in sorted({0, *self.dangers, len(self.values) - 1})]
@@ -290,7 +293,10 @@ def setting_rank(name: str, before: str | None, after: str) -> Rank:
 
 
 def _image_rank(before: str, after: str) -> Rank:
-    """A later version with the same first number is routine, unlike a downgrade or ``latest``."""
+    """Rank a new image. A later version with the same first number is routine.
+
+    A downgrade or ``latest`` is not.
+    """
     old, new = ([*map(int, re.findall(r"\d{1,15}", tag_of(image)))] for image in (before, after))
     return Rank.ADDITION if old[:1] == new[:1] and old < new else Rank.BEHAVIOR
 

@@ -98,7 +98,7 @@ class HistoryFilters:
 
     @property
     def dated(self) -> bool:
-        """Whether only a certain time is of interest."""
+        """Whether ``--since`` or ``--until`` is given."""
         return self.since is not None or self.until is not None
 
 
@@ -277,7 +277,7 @@ def _show_timelines(screen: Screen, items: Iterable[JsonObject]) -> None:
 
 
 def nothing_ended(selection: Selection, *, dated: bool = False) -> str:
-    """The message of ``history`` if there is nothing to show; ``dated``: of a certain time."""
+    """Return the message for an empty history. ``dated`` is whether a period was given."""
     from countersign.parsing.kinds import is_built_in
 
     target = selection.target or ""
@@ -341,7 +341,7 @@ def _aftermath(request: ApprovalRequest) -> Iterator[str]:
 
 
 def _when(moment: datetime, now: datetime) -> str:
-    """How long ago; after a day the date, in UTC."""
+    """Format a time as its age, or as a date in UTC if it is at least a day ago."""
     if now - moment < timedelta(days=1):
         return f"{age(moment, now)} ago"
     return f"{moment.astimezone(UTC):%Y-%m-%d}"

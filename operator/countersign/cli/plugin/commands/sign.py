@@ -170,7 +170,7 @@ async def _check_permission(
 
 
 async def _check_target(client: Client, request: ApprovalRequest) -> str | None:
-    """What approvers should know first. Raises ``ClientError`` if its target is gone."""
+    """Return a notice for approvers, if any. Raises ``ClientError`` if the target is gone."""
     from countersign.client.api import command_name
     from countersign.client.approvers import TARGET_DELETED, look_at_targets, notice
 

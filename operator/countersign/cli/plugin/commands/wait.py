@@ -146,7 +146,10 @@ async def wait_for(
 
 
 async def _report_failure(client: Client, request: ApprovalRequest) -> str:
-    """Return the error. A terminal first gets the result in parts; a log has it in one line."""
+    """Print what the user can do about an unsuccessful request, and return the error message.
+
+    A terminal also gets what happened and why. In a log, the message has that in one line.
+    """
     from countersign.cli.plugin.output.headline import headline_lines, offer_lines
     from countersign.client.approvers import permissions_on
     from countersign.view.headline import failure_note

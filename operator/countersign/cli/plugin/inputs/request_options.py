@@ -219,7 +219,7 @@ def point_in_time(text: str, now: datetime, option: str) -> str:
 
 
 def _observation(text: str) -> str:
-    """Return the duration as it is. Raises ``ClientError`` if it is invalid or too long."""
+    """Check and return an observation period. Raises ``ClientError`` if invalid or too long."""
     from countersign.api.duration import parse_duration
 
     try:
@@ -231,7 +231,7 @@ def _observation(text: str) -> str:
 
 
 def positive_duration(text: str, option: str) -> str:
-    """Return the duration as it is. Raises ``ClientError`` if it is invalid or zero."""
+    """Check and return a duration. Raises ``ClientError`` if it is invalid or zero."""
     from countersign.api.duration import parse_duration
 
     try:

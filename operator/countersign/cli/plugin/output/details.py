@@ -71,7 +71,7 @@ def details(  # noqa: PLR0913 - what was read with the user's permissions
     may: Permissions = ANYONE,
     wide: bool = True,
 ) -> Iterator[Line]:
-    """A request with what the user can do about it. With ``wide``, also its whole record.
+    """Yield the lines of ``show``: a request and its next actions; with ``wide``, its record.
 
     ``links`` are its incident and playbook, if already read. ``objection`` is why the user cannot
     approve it, and ``known`` what approvers should know before they decide.
@@ -101,7 +101,7 @@ def details(  # noqa: PLR0913 - what was read with the user's permissions
 
 
 def brief(request: ApprovalRequest) -> Iterator[Line]:
-    """What requesters do not know yet: the plan, the result, and who has to approve."""
+    """Yield the lines after ``propose``: the plan, the result, and who has to approve."""
     view = view_of(request)
     yield from _top(request, view)
     yield from _risk(request, view, "  Risk") if view.shows_risk else ()
@@ -119,7 +119,10 @@ def brief(request: ApprovalRequest) -> Iterator[Line]:
 def confirmation(
     request: ApprovalRequest, now: datetime, old_values: OldValues, known: str | None
 ) -> Iterator[Line]:
-    """What precedes the question. The change and its reason are last, so that they stay in view."""
+    """Yield the lines that precede the question whether to approve or deny.
+
+    The change and its reason are last, so that they stay in view.
+    """
     view = view_of(request, old_values=old_values)
     reason = clip(view.reason, _REASON_LIMIT)
     whole = field("Reason", view.reason) if len(view.reason) > _REASON_LIMIT else ()
@@ -231,14 +234,14 @@ def _expected(claim: BlastRadius) -> str:
 
 
 def notice(text: str | None) -> Iterator[Line]:
-    """What approvers should know before they decide, for example that the plan is out of date."""
+    """Yield a highlighted note for approvers, for example that the plan is out of date."""
     if text is not None:
         yield line()
         yield sentences((text, "bold yellow"))
 
 
 def _asked(request: ApprovalRequest, reason: str, now: datetime) -> Iterator[Line]:
-    """Why it is proposed and by whom, and who has canceled it."""
+    """Yield the reason for a request, who proposed it, and who has canceled it."""
     yield from field("Reason", reason or ("none given", "dim"))
     spec, ago = request.spec, age(request.metadata.creation_timestamp, now)
     sure = "" if spec.confidence is None else f", confidence {spec.confidence:.0%}"

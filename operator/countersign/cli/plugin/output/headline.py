@@ -13,7 +13,7 @@ from countersign.view.offers import Permissions, offers
 
 
 def headline_lines(request: ApprovalRequest, headline: Headline) -> Iterator[Line]:
-    """Only the alarm is red."""
+    """Yield the state of a request with its details and advice. Only the alarm is red."""
     if request.phase in (Phase.DENIED, Phase.CANCELLED) and not headline.details:
         yield line(headline.text, hang=2)  # A command in a user's comment is not our advice.
     elif headline.alarm or headline.text or headline.caution:
@@ -26,7 +26,7 @@ def headline_lines(request: ApprovalRequest, headline: Headline) -> Iterator[Lin
 
 
 def offer_lines(request: ApprovalRequest, may: Permissions) -> Iterator[Line]:
-    """What the user can do now. The commands have their connection options."""
+    """Yield what the user can do now, with commands that have the user's connection options."""
     for offer in offers(request, may):
         command = offer.command_for(command_name(request))
         yield sentences(offer.purpose.text, command and ": ", (command, "cyan"))

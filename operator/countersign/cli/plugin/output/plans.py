@@ -23,7 +23,7 @@ def net_lines(net: NetChange) -> Iterator[Line]:
 
 
 def warning_count(view: RequestView, indent: str = "") -> Iterator[Line]:
-    """Point to the warnings, which can be several screens away."""
+    """Yield a line that counts the warnings, because they can be several screens away."""
     if count := view.warning_count:
         yield line(indent, (f"The plan has {count} warning{'s' * (count > 1)}.", "yellow"))
 
@@ -31,7 +31,7 @@ def warning_count(view: RequestView, indent: str = "") -> Iterator[Line]:
 def plan_lines(
     request: ApprovalRequest, view: RequestView, *, wide: bool = False
 ) -> Iterator[Line]:
-    """What the title and the net change leave out. With ``wide``, also what they repeat.
+    """Yield the details of a plan that its title and net change omit; with ``wide``, all.
 
     Warnings come last, so that they are still on the screen after a long diff.
     """
@@ -51,7 +51,7 @@ def plan_lines(
 
 
 def _step(step: StepView, message: str, *, has_fields: bool) -> Iterator[Line]:
-    """``message`` has been shown, and is not repeated."""
+    """Yield a step with its status, changes and waits. Errors in ``message`` are not repeated."""
     status, label = step.status, (step.label, "bold")
     state = (f" ({status.label})", TONES[status.tone]) if status and step.label else ""
     yield from (line("  ", text, hang=4) for text in step.waits_before)

@@ -114,7 +114,7 @@ class Table:
     def __init__(
         self, columns: Sequence[str] = COLUMNS, width: int | None = None, *, is_inbox: bool = False
     ) -> None:
-        """``width`` is the width of the terminal, if columns may be left out to fit it.
+        """Start a table that leaves out columns to fit ``width``, unless that is None.
 
         An inbox shows the title and the dangers of a request instead of its summary.
         """

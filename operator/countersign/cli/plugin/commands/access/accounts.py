@@ -90,7 +90,10 @@ async def record_operations(
 
 
 def _resource_role(namespace: str, grant: ResourceGrant, subject: JsonObject) -> list[JsonObject]:
-    """A ClusterRole and its binding. A protected namespace would not accept a Role."""
+    """Return the ClusterRole and the binding that grant access to a kind or an object.
+
+    A protected namespace would not accept a Role.
+    """
     name = grant.cluster_role(namespace)
     metadata = {"name": name, "labels": labels_of("grant")}
     role = {"apiVersion": f"{_RBAC}/v1", "kind": "ClusterRole", "metadata": metadata}
@@ -139,7 +142,7 @@ def _subject(namespace: str, account: str) -> JsonObject:
 
 
 def _binding(metadata: JsonObject, role: str, subject: JsonObject) -> JsonObject:
-    """Bind a ClusterRole: in a namespace if ``metadata`` has one."""
+    """Return a binding to a ClusterRole; it is cluster-wide if ``metadata`` has no namespace."""
     return {
         "apiVersion": f"{_RBAC}/v1",
         "kind": "RoleBinding" if "namespace" in metadata else "ClusterRoleBinding",
@@ -162,7 +165,7 @@ def executor_path(namespace: str) -> ObjectPath:
 
 
 async def existing(client: Client, path: ObjectPath) -> JsonObject | None:
-    """The object, if there is one."""
+    """Read an object; None if it does not exist."""
     from countersign.cluster.connection import Call
 
     try:

@@ -30,7 +30,10 @@ INCOMPLETE = (
 
 @dataclass(frozen=True)
 class Granted:
-    """``cluster_roles`` are those that were created for the namespace's kinds and objects."""
+    """What a namespace's executor service account has been granted.
+
+    ``cluster_roles`` are those that were created for the namespace's kinds and objects.
+    """
 
     namespace: str
     account: JsonObject | None
@@ -72,7 +75,11 @@ def role_of(binding: JsonObject) -> str:
 
 
 async def read_granted(client: Client) -> Granted:
-    """Raises ``ApiError``, but not for a missing permission outside the namespace."""
+    """Read the executor service account of a namespace, its bindings and its granted roles.
+
+    Raises ``ApiError``. If the user may not list cluster-wide bindings or roles, the result is only
+    marked as incomplete.
+    """
     namespace = client.namespace
     account, bindings = await gather(
         accounts.existing(client, accounts.executor_path(namespace)),

@@ -21,7 +21,7 @@ from countersign.operations.objects.managed_fields import entries_of
 
 @dataclass(frozen=True)
 class Revocation:
-    """``annotated`` has objects with their new annotations, and ``deleted`` the ones to delete."""
+    """The changes that revoke a grant: objects with their new annotations, and those to delete."""
 
     annotated: tuple[tuple[JsonObject, dict[str, str]], ...]
     deleted: tuple[JsonObject, ...]
@@ -60,7 +60,11 @@ def revocation(granted: Granted, names: Collection[str], resources: Collection[s
 def _annotated(
     granted: Granted, revoked: set[str], unbound: set[str]
 ) -> Iterator[tuple[JsonObject, dict[str, str]]]:
-    """An operation on any kind stays while it was granted by name, or any kind is granted."""
+    """Yield each object whose list of operations gets shorter, with its new annotations.
+
+    An operation on any kind stays while it was granted by name, or any kind is granted. Raises
+    ``ClientError`` if a revoked operation would stay allowed.
+    """
     on_any_kind = {operation.__name__ for operation in operations_on_any_kind()}
     by_name = [name for name in granted.operations_of(OBJECTS) if name not in revoked]
     removed = revoked

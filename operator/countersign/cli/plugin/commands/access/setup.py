@@ -229,7 +229,7 @@ async def _prepare(
 
 
 def _notes(namespace: str, grants: Grants, account: JsonObject | None) -> list[str]:
-    """What the grants let a requester do, and where to keep them if the chart has the others."""
+    """Return notes on what the grants allow, and on the chart's values if Helm has the account."""
     from countersign.operations.grants.grants import is_managed_by_helm
 
     chart = [grants.chart_advice(namespace)] if is_managed_by_helm(account) else []
@@ -319,7 +319,7 @@ async def _is_index_restricted(client: Client) -> bool:
 
 
 def _allowed(namespace: str, account: JsonObject, when: str) -> str:
-    """What the account allows, which includes earlier operations."""
+    """Return a sentence with all operations that the account allows, including earlier ones."""
     names = allowed_operations(account)
     if names is None:
         return f"Allowed in namespace {namespace} {when}: all that the account's roles permit."
