@@ -291,7 +291,7 @@ async def connect(
 
 
 def add_groups(user: str | None, groups: Collection[str]) -> str:
-    """Advice for an impersonated user who is rejected; empty if no groups are missing."""
+    """Return the advice to add ``--as-group`` for an impersonated user without groups."""
     # The API server itself adds those of service accounts.
     if not user or groups or user.startswith("system:serviceaccount:"):
         return ""

@@ -16,7 +16,7 @@ from countersign.schema.resources import API_VERSION
 
 
 class PermittedReader:
-    """``unseen`` has a sentence for each thing that the user may not read."""
+    """Reads objects, and adds a sentence to ``unseen`` for each that the user may not read."""
 
     def __init__(self, client: Client) -> None:
         self.client = client

@@ -103,7 +103,7 @@ async def followed_up(
 
 
 def counted(request: ApprovalRequest, signed: ApprovalRequest) -> Condition | None:
-    """The condition Approved if it includes the signatures of ``signed``, an earlier version."""
+    """Return the condition Approved once it counts the signatures of the earlier ``signed``."""
     approved = request.status.condition(ConditionType.APPROVED)
     if approved is None or (approved.observed_generation or 0) < signed.metadata.generation:
         return None

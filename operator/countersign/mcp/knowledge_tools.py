@@ -24,7 +24,7 @@ _ENTRIES = 5
 
 
 class KnowledgeTools(Tools):
-    """Agents read the docstrings."""
+    """The tools that read incidents, playbooks and past changes. Agents see their docstrings."""
 
     async def search_knowledge(
         self,

@@ -102,7 +102,7 @@ def _applies(notice: Notice, request: ApprovalRequest) -> bool:
 
 
 def _unhealthy(request: ApprovalRequest, plan: Plan, language: Language) -> Iterator[Phrase]:
-    """Why workloads were unhealthy. Once the request has started, its status has their health."""
+    """Yield why workloads were unhealthy when planned, unless the request has started."""
     if not is_only_planned(request) or not (workloads := plan.unhealthy):
         return
     for workload in workloads[:_NAMED_WORKLOADS]:

@@ -203,7 +203,7 @@ def _limits(plan: Plan, indexes: set[int]) -> Iterator[tuple[int, Phrase]]:
 
 
 def _after(request: ApprovalRequest, failure: Failure, progress: ExecutionProgress) -> Phrase:
-    """The state of the rollback after a failure. The result of the request has the reasons."""
+    """Describe the state of the rollback after a failure, without the reasons for it."""
     if outcome := request.phase.terminal and progress.rollback_outcome:
         return _OUTCOMES[outcome]
     if not progress.possibly_applied:

@@ -39,7 +39,7 @@ def sections_of(request: ApprovalRequest, language: Language) -> tuple[Section, 
 
 
 def relayed_section(request: ApprovalRequest, language: Language) -> Section:
-    """Each relayed entry with its plan and its relay. It has no lines if there is none."""
+    """List the approvals and denials from chat, each with its plan and its relay."""
     lines = (
         Phrase("{name}: plan {digest}, recorded by {relay}").of(
             name=each.signer,

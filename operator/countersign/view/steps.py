@@ -86,9 +86,8 @@ def step_status(
 ) -> StepStatus | None:
     """Return how far a step has come; None until the execution has started.
 
-    ``has_failed`` is whether the request has failed.
-
-    An action on several objects has one verdict for all of them.
+    ``has_failed`` is whether the request has failed. An action on several objects has one
+    verdict for all of them.
     """
     if step.state is None:
         return None

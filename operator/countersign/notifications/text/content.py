@@ -281,7 +281,7 @@ def _signers(message: Notification, language: Language) -> str:
 
 
 def _action(message: Notification) -> str:
-    """The action, or nothing if it is an operation that has no command."""
+    """Return the text of the action; empty if it is an operation that has no command."""
     spec = message.approval_request.spec
     has_command = any(
         each.action is not None or (each.operation and each.operation.command)

@@ -293,10 +293,7 @@ def setting_rank(name: str, before: str | None, after: str) -> Rank:
 
 
 def _image_rank(before: str, after: str) -> Rank:
-    """Rank a new image. A later version with the same first number is routine.
-
-    A downgrade or ``latest`` is not.
-    """
+    """Rank a new image. Only a later version with the same first number is routine."""
     old, new = ([*map(int, re.findall(r"\d{1,15}", tag_of(image)))] for image in (before, after))
     return Rank.ADDITION if old[:1] == new[:1] and old < new else Rank.BEHAVIOR
 
