@@ -6,7 +6,7 @@ from collections.abc import AsyncIterator
 from http import HTTPStatus
 
 from countersign.client.api import Client
-from countersign.cluster.connection import Call
+from countersign.cluster.connection import Call, pages
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import listed, part, strings
 from countersign.errors import ApiError
@@ -35,24 +35,26 @@ class PermittedReader:
         except ApiError as error:
             if error.not_found:
                 return {}
-            if error.code != HTTPStatus.FORBIDDEN:
-                raise
+            self._note_forbidden(error, unseen)
+            return None
+
+    async def items(self, path: ObjectPath, unseen: str, **query: str) -> AsyncIterator[JsonObject]:
+        """The objects of a collection, read page by page; none if the user may not list them."""
+        call = Call("GET", path.url, query=tuple(query.items()))
+        try:
+            async for page in pages(self.client.connection, call):
+                for each in listed(page, "items"):
+                    yield each
+        except ApiError as error:
+            if not error.not_found:
+                self._note_forbidden(error, unseen)
+
+    def _note_forbidden(self, error: ApiError, unseen: str) -> None:
+        """Record a missing permission, and raise any other error."""
+        if error.code != HTTPStatus.FORBIDDEN:
+            raise error
         if unseen:
             self.unseen.append(f"You may not read {unseen}.")
-        return None
-
-    async def items(
-        self, path: ObjectPath, unseen: str, accept: str = "application/json", **query: str
-    ) -> AsyncIterator[JsonObject]:
-        """The objects of a collection, read page by page; none if the user may not list them."""
-        query["limit"] = "500"
-        while True:
-            page = await self.get(path, unseen, accept, **query)
-            for each in listed(page, "items"):
-                yield each
-            if not (token := part(page, "metadata").get("continue")):
-                return
-            query["continue"] = str(token)
 
     async def policies(self) -> tuple[ParsedPolicy, ...]:
         path = ObjectPath(API_VERSION, POLICY_PLURAL, None)

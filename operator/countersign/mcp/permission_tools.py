@@ -2,17 +2,14 @@
 
 from __future__ import annotations
 
-from http import HTTPStatus
-
 from mcp.server.mcpserver import Context
 from pydantic import Field
 
 from countersign.client.api import Client
+from countersign.client.permitted import PermittedReader
 from countersign.client.policies import policies_in
-from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import allowed_operations
-from countersign.errors import ApiError
 from countersign.mcp.answers import Answer
 from countersign.mcp.server import Namespace, Tools
 from countersign.operations.model.operation import OPERATIONS
@@ -69,14 +66,11 @@ class PermissionTools(Tools):
 async def _operations(client: Client, namespace: str) -> tuple[list[str] | None, str]:
     """The allowed operations, or None if they are unknown, and a message about them."""
     path = ObjectPath("v1", "serviceaccounts", namespace, EXECUTOR)
-    try:
-        account = await client.connection.request(Call("GET", path.url))
-    except ApiError as error:
-        if error.not_found:
-            return [], f"None: the namespace has no service account {EXECUTOR}. {_NEXT}"
-        if error.code != HTTPStatus.FORBIDDEN:
-            raise
+    account = await PermittedReader(client).get(path)
+    if account is None:
         return None, f"Unknown: you may not read service account {EXECUTOR}. {_NEXT}"
+    if not account:
+        return [], f"None: the namespace has no service account {EXECUTOR}. {_NEXT}"
     listed = allowed_operations(account)
     # Only known names, so that the annotation cannot carry text to the agent.
     names = [name for name in sorted(OPERATIONS) if listed is None or name in listed]

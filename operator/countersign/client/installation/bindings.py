@@ -4,15 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from http import HTTPStatus
 
 from countersign.client.api import Client, Tier, gather
 from countersign.client.approvers import APPROVER_ROLE
 from countersign.client.permitted import PermittedReader
-from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import listed, part
-from countersign.errors import ApiError
 from countersign.operations.model.risk import Risk
 from countersign.schema.resources import DEFAULT_NAMESPACE, INDEX_READER
 
@@ -74,11 +71,9 @@ async def index_readers(client: Client) -> list[JsonObject] | None:
     """
     for plural in ("rolebindings", "roles"):
         path = ObjectPath(_RBAC, plural, DEFAULT_NAMESPACE, INDEX_READER)
-        try:
-            return list(listed(await client.connection.request(Call("GET", path.url)), "subjects"))
-        except ApiError as error:
-            if error.code == HTTPStatus.FORBIDDEN:
-                return None
-            if not error.not_found:
-                raise
+        found = await PermittedReader(client).get(path)
+        if found is None:
+            return None
+        if found:
+            return listed(found, "subjects")
     return None

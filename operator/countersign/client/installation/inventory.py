@@ -251,7 +251,7 @@ class _InventoryReader(PermittedReader):
         """The version of the CRDs."""
         crd = ObjectPath("apiextensions.k8s.io/v1", "customresourcedefinitions", None, _CRD)
         found = await self.get(crd, "CRDs, which have the version of the manifests", METADATA_ONLY)
-        return _labels(found).get("app.kubernetes.io/version")
+        return strings(found, "metadata", "labels").get("app.kubernetes.io/version")
 
     async def accounts(self) -> Accounts | None:
         path = ObjectPath("v1", "serviceaccounts", self.scope)
@@ -297,10 +297,6 @@ def _failed_writes(requests: Sequence[JsonObject]) -> Iterator[tuple[str, str]]:
         task, metadata = part(each, "status", "effects", KNOWLEDGE), part(each, "metadata")
         if task.get("state") == TaskState.PENDING and task.get("message"):
             yield f"{metadata.get('namespace')}/{metadata.get('name')}", str(task["message"])
-
-
-def _labels(item: JsonObject | None) -> dict[str, str]:
-    return strings(item, "metadata", "labels")
 
 
 def _namespaces(found: JsonObject | None) -> tuple[str, ...]:
