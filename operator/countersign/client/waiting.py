@@ -72,34 +72,38 @@ async def reaction(client: Client, signed: ApprovalRequest) -> ApprovalRequest:
     If that was the last one, wait until the execution has begun: only then does the operator
     find out that the target has changed. Returns after ``PATIENCE`` in any case.
     """
-    latest = signed
-    with suppress(TimeoutError, ApiError):
-        async with (
-            asyncio.timeout(PATIENCE.total_seconds()),
-            aclosing(versions(client, signed)) as all_versions,
-        ):
-            async for latest in all_versions:
-                plan = latest.current_plan
-                is_planned = latest.phase is Phase.PENDING and plan is not None
-                has_advanced = latest.phase not in (Phase.PENDING, Phase.APPROVED)
-                waits = latest.status.next_attempt_at or (plan and plan.steps[0].waits_before)
-                if counted(latest, signed) and (is_planned or has_advanced or waits):
-                    break
-    return latest
+
+    def has_reacted(latest: ApprovalRequest) -> bool:
+        plan = latest.current_plan
+        is_planned = latest.phase is Phase.PENDING and plan is not None
+        has_advanced = latest.phase not in (Phase.PENDING, Phase.APPROVED)
+        waits = latest.status.next_attempt_at or (plan and plan.steps[0].waits_before)
+        return bool(counted(latest, signed) and (is_planned or has_advanced or waits))
+
+    return await wait_until(client, signed, has_reacted, PATIENCE.total_seconds())
 
 
 async def followed_up(
     client: Client, request: ApprovalRequest, task: str, seconds: float = _TASK_SECONDS
 ) -> None:
     """Wait some seconds for a follow-up task that is pending."""
+    await wait_until(client, request, lambda new: task not in pending(new.status.tasks), seconds)
+
+
+async def wait_until(
+    client: Client,
+    request: ApprovalRequest,
+    is_done: Callable[[ApprovalRequest], bool],
+    seconds: float,
+) -> ApprovalRequest:
+    """Wait for a version that ``is_done``. After a timeout or ``ApiError``, return the latest."""
+    latest = request
     with suppress(TimeoutError, ApiError):
-        async with (
-            asyncio.timeout(seconds),
-            aclosing(versions(client, request)) as all_versions,
-        ):
+        async with asyncio.timeout(seconds), aclosing(versions(client, request)) as all_versions:
             async for latest in all_versions:
-                if task not in pending(latest.status.tasks):
-                    return
+                if is_done(latest):
+                    break
+    return latest
 
 
 def counted(request: ApprovalRequest, signed: ApprovalRequest) -> Condition | None:

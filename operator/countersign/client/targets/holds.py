@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Mapping
-from contextlib import aclosing, suppress
 from dataclasses import dataclass
 from http import HTTPStatus
 
@@ -13,7 +12,7 @@ from countersign.api.approval_request_status import COMPLETED_ON
 from countersign.client.api import Client
 from countersign.client.errors import ClientError
 from countersign.client.transport.decoding import read, read_or_none
-from countersign.client.waiting import versions
+from countersign.client.waiting import wait_until
 from countersign.cluster.connection import Call
 from countersign.cluster.discovery import served
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
@@ -143,10 +142,8 @@ async def end_hold(client: Client, name: str) -> JsonObject:
 
 async def after_release(client: Client, item: JsonObject) -> ApprovalRequest:
     """Wait some seconds until a hold has ended or its release has failed; return the request."""
-    request = read(item)
-    with suppress(TimeoutError, ApiError):
-        async with asyncio.timeout(_END_SECONDS), aclosing(versions(client, request)) as latest:
-            async for request in latest:
-                if not (request.may_hold and request.phase.terminal) or request.hold_error:
-                    break
-    return request
+
+    def is_settled(request: ApprovalRequest) -> bool:
+        return not (request.may_hold and request.phase.terminal) or bool(request.hold_error)
+
+    return await wait_until(client, read(item), is_settled, _END_SECONDS)
