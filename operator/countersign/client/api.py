@@ -6,7 +6,7 @@ The models are imported when they are needed, because that takes longer than mos
 from __future__ import annotations
 
 from collections.abc import AsyncIterator, Callable, Collection, Iterable, Sequence
-from contextlib import AbstractAsyncContextManager, asynccontextmanager, suppress
+from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from contextvars import ContextVar
 from datetime import UTC, datetime
 from functools import partial
@@ -25,7 +25,7 @@ from countersign.client.errors import (
 )
 from countersign.client.person import Person, Tier
 from countersign.client.transport import listing
-from countersign.client.transport.decoding import Found, read, read_as, read_or_none
+from countersign.client.transport.decoding import Found, read, read_as, read_or_none, readable
 from countersign.client.transport.gather import gather
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
@@ -216,11 +216,7 @@ class Client:
         """The wanted objects that this version can read."""
         call = Call("GET", ObjectPath(API_VERSION, plural, namespace).url)
         items = await listing.newest(listing.pages(self.connection, call), wanted, newest)
-        found = []
-        for each in reversed(items):
-            with suppress(ClientError):
-                found.append(read_as(model, each))
-        return found
+        return readable(model, reversed(items))
 
     async def _get(self, plural: str, namespace: str, name: str) -> JsonObject:
         url = ObjectPath(API_VERSION, plural, namespace, name).url

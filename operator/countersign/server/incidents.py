@@ -9,12 +9,11 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.incident import Incident, IncidentPhase
 from countersign.api.playbook import Playbook
 from countersign.client.api import gather, read, read_or_none
-from countersign.client.errors import ClientError
 from countersign.client.namespaces import read_permitted
 from countersign.client.playbooks import Repair, fits, incident_of, repair_body
 from countersign.client.proposals import propose_once
 from countersign.client.transport import listing
-from countersign.client.transport.decoding import Found, read_as
+from countersign.client.transport.decoding import Found, readable
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.schema.resources import (
@@ -94,17 +93,7 @@ async def _read(user: User, plural: str, model: type[Found]) -> list[Found]:
         return [item async for page in listing.pages(user.client.connection, call) for item in page]
 
     permitted = await read_permitted(user.client, read_in, user.permissions, plural)
-    return list(_readable(listing.oldest_first(permitted.results.values()), model))
-
-
-def _readable(items: Sequence[JsonObject], model: type[Found]) -> Sequence[Found]:
-    found = []
-    for each in reversed(items):
-        try:
-            found.append(read_as(model, each))
-        except ClientError:  # Another version has written it.
-            continue
-    return found
+    return readable(model, reversed(listing.oldest_first(permitted.results.values())))
 
 
 async def propose(user: User, namespace: str, incident: str, form: Mapping[str, str]) -> str:

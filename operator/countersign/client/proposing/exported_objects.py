@@ -7,10 +7,9 @@ from collections.abc import Sequence
 from countersign.client.api import Client
 from countersign.client.errors import ClientError
 from countersign.client.proposing.manifests import ManifestFile
-from countersign.cluster import discovery
+from countersign.client.targets.live_objects import resource_of
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject
-from countersign.cluster.kinds import built_in
 from countersign.cluster.objects import part
 from countersign.errors import ApiError, RejectedError
 from countersign.operations.bases.stamp import object_path
@@ -42,9 +41,7 @@ async def check_current(client: Client, files: Sequence[ManifestFile], namespace
 
 
 async def _live(client: Client, manifest: JsonObject, namespace: str) -> JsonObject:
-    kind, api_version, metadata = manifest["kind"], manifest["apiVersion"], manifest["metadata"]
-    resource = built_in(kind, api_version) or discovery.find(
-        kind, api_version, await discovery.served(client.connection)
-    )
+    resource = await resource_of(client, manifest["kind"], manifest["apiVersion"])
+    metadata = manifest["metadata"]
     path = object_path(resource, metadata.get("namespace") or namespace, metadata["name"])
     return await client.connection.request(Call("GET", path.url))

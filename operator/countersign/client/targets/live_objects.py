@@ -6,7 +6,7 @@ from countersign.client.api import Client
 from countersign.cluster import discovery
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
-from countersign.cluster.kinds import built_in
+from countersign.cluster.kinds import Resource, built_in
 from countersign.errors import ApiError, RejectedError
 from countersign.operations.model.target import ObjectReference
 
@@ -14,11 +14,16 @@ from countersign.operations.model.target import ObjectReference
 async def read(client: Client, target: ObjectReference) -> JsonObject | None:
     """The object that has the target's name now; None if it is missing or may not be read."""
     try:
-        resource = built_in(target.kind, target.api_version) or discovery.find(
-            target.kind, target.api_version, await discovery.served(client.connection)
-        )
+        resource = await resource_of(client, target.kind, target.api_version)
         path = ObjectPath(resource.api_version, resource.plural, target.namespace, target.name)
         live: JsonObject = await client.connection.request(Call("GET", path.url))
     except (ApiError, RejectedError):
         return None
     return live
+
+
+async def resource_of(client: Client, kind: str, api_version: str | None) -> Resource:
+    """Find a kind, with discovery unless it is built in. Raises ``RejectedError``, ``ApiError``."""
+    return built_in(kind, api_version) or discovery.find(
+        kind, api_version, await discovery.served(client.connection)
+    )

@@ -5,6 +5,8 @@ The models are imported when they are needed, because that takes longer than mos
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+from contextlib import suppress
 from typing import TYPE_CHECKING, TypeVar
 
 from countersign.client.errors import ClientError
@@ -30,6 +32,15 @@ def read_or_none(item: JsonObject) -> ApprovalRequest | None:
         return read(item)
     except ClientError:
         return None
+
+
+def readable(model: type[Found], items: Iterable[JsonObject]) -> list[Found]:
+    """The models of the objects that this version can read."""
+    found = []
+    for item in items:
+        with suppress(ClientError):
+            found.append(read_as(model, item))
+    return found
 
 
 def read_as(model: type[Found], item: JsonObject) -> Found:

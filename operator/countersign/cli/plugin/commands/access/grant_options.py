@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from countersign.client.errors import ClientError
-from countersign.cluster.kinds import Resource, built_in
+from countersign.cluster.kinds import Resource
 from countersign.errors import RejectedError
 
 if TYPE_CHECKING:
@@ -126,15 +126,13 @@ def _why_unfit(resource: Resource, name: str | None) -> str | None:
 
 async def find_resource(client: Client, word: str) -> Resource:
     """The resource with any name that kubectl accepts. Raises ``RejectedError``."""
-    from countersign.cluster import discovery
+    from countersign.client.targets.live_objects import resource_of
     from countersign.parsing.kinds import find_kind
 
     kind = find_kind(word)
     if kind is None:
         raise RejectedError("Invalid", "name one kind, without wildcards or a subresource.")
-    return built_in(kind.name, kind.api_version) or discovery.find(
-        kind.name, kind.api_version, await discovery.served(client.connection)
-    )
+    return await resource_of(client, kind.name, kind.api_version)
 
 
 def words_of(values: Iterable[str]) -> list[str]:
