@@ -49,7 +49,7 @@ def run() -> None:
 
     gc.freeze()
     gc.enable()
-    settings = read_settings(Settings, "docs/reference/settings.md")
+    settings = read_settings(Settings)
     with _exits_with_2(ConfigError, StoreError):
         raise typer.Exit(run_operator(settings))
 
@@ -63,7 +63,7 @@ def server() -> None:
     from countersign.server.cluster import run as run_server
     from countersign.server.settings import ServerSettings
 
-    settings = read_settings(ServerSettings, "docs/reference/settings.md")
+    settings = read_settings(ServerSettings)
     with _exits_with_2(ConfigError, ApiError):
         run_server(settings)
 
@@ -76,7 +76,7 @@ def relay() -> None:
     """
     from countersign.relay.process import run as run_relay
 
-    settings = read_settings(Settings, "docs/reference/settings.md")
+    settings = read_settings(Settings)
     with _exits_with_2(ConfigError):
         asyncio.run(run_relay(settings))
 
@@ -98,7 +98,7 @@ async def try_chat(
     """
     from countersign.relay.trial import try_bots
 
-    settings, failed = read_settings(Settings, "docs/reference/settings.md"), False
+    settings, failed = read_settings(Settings), False
     with _exits_with_2(ConfigError):
         async for works, sentence in try_bots(settings, clicks=clicks):
             Screen().print(sentence)
@@ -120,7 +120,7 @@ async def search(wanted: knowledge.SearchOptions) -> None:
     """
     from countersign.reconciler.bootstrap import opened_store
 
-    settings = read_settings(Settings, "docs/reference/settings.md")
+    settings = read_settings(Settings)
     with _exits_with_2(CountersignError):
         async with opened_store(settings) as store:
             await knowledge.answer(Screen(), store, wanted)
@@ -133,7 +133,7 @@ def migrate() -> None:
     Requires a database account that can change tables. The operator runs the same migration before
     its first write.
     """
-    settings = read_settings(Settings, "docs/reference/settings.md")
+    settings = read_settings(Settings)
     if settings.store != "sql" or settings.store_url is None:
         print("Nothing to migrate: COUNTERSIGN_STORE is not sql.", file=sys.stderr)
         return
@@ -178,7 +178,7 @@ async def archive(
     """
     from countersign.cli.archive import archive_requests
 
-    settings = read_settings(Settings, "docs/reference/settings.md")
+    settings = read_settings(Settings)
     with _exits_with_2(CountersignError):
         await archive_requests(Screen(), settings, older_than, to)
 
@@ -200,7 +200,7 @@ def crds() -> None:
 S = TypeVar("S", bound=EnvironmentSettings)
 
 
-def read_settings(kind: type[S], documentation: str) -> S:
+def read_settings(kind: type[S]) -> S:
     """Read the environment variables. If they are invalid, print why and exit with status 2."""
     prefix = kind.model_config["env_prefix"]
     for each in _misspelt(kind, prefix):
@@ -218,7 +218,7 @@ def read_settings(kind: type[S], documentation: str) -> S:
             print(each, file=sys.stderr)
         return settings
     for each in problems:
-        print(f"{each}. See {documentation} for all settings.", file=sys.stderr)
+        print(f"{each}. See docs/reference/settings.md for all settings.", file=sys.stderr)
     raise typer.Exit(2)
 
 

@@ -157,12 +157,17 @@ class TimeoutOptions:
     @property
     def seconds(self) -> float | None:
         """The timeout in seconds; None for no limit. Raises ``ClientError``."""
-        from countersign.api.duration import parse_duration
+        return read_duration(self.timeout, "--timeout").total_seconds() or None
 
-        try:
-            return parse_duration(self.timeout).total_seconds() or None
-        except ValueError as error:
-            raise ClientError(f"--timeout: {error}.") from error
+
+def read_duration(text: str, option: str) -> timedelta:
+    """Parse the value of an option as a Go duration. Raises ``ClientError``."""
+    from countersign.api.duration import parse_duration
+
+    try:
+        return parse_duration(text)
+    except ValueError as error:
+        raise ClientError(f"{option}: {error}.") from error
 
 
 def age_limit(text: str, option: str = "--since", or_else: str = "7d or 1w") -> timedelta:

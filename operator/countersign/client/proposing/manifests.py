@@ -11,6 +11,7 @@ from typing import Any
 import yaml
 
 from countersign.client.errors import ClientError
+from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.operations.bases.manifest import objects_in
 from countersign.operations.bases.stamp import STAMP
@@ -71,11 +72,7 @@ def _checked(manifest: Any, file: ManifestFile) -> Any:
         return manifest
     if manifest.get("kind") == "Kustomization" and "kustomize.config" in compact(manifest):
         raise kustomization_error(file.name)
-    metadata = part(manifest, "metadata")
-    for key in SET_BY_SERVER:
-        metadata.pop(key, None)
-    for key in (STAMP, LAST_APPLIED):
-        part(metadata, "annotations").pop(key, None)
+    remove_live_metadata(manifest)
     if manifest.get("kind") != "Secret" and (field := secret_field(manifest)):
         raise ClientError(
             f"Nothing was sent: {field} in {file.name} looks like a password or token, which "
@@ -83,6 +80,15 @@ def _checked(manifest: Any, file: ManifestFile) -> Any:
             'secret, change other fields with: kubectl countersign propose "kubectl patch …".'
         )
     return manifest
+
+
+def remove_live_metadata(manifest: JsonObject) -> None:
+    """Remove the metadata that the API server, kubectl and Countersign add to an object."""
+    metadata = part(manifest, "metadata")
+    for key in SET_BY_SERVER:
+        metadata.pop(key, None)
+    for key in (STAMP, LAST_APPLIED):
+        part(metadata, "annotations").pop(key, None)
 
 
 def kustomization_error(name: str) -> ClientError:

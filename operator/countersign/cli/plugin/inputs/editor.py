@@ -26,15 +26,13 @@ from countersign.cli.plugin.inputs.earlier_steps import NamedObjects
 from countersign.cli.plugin.inputs.manifest_files import read_files
 from countersign.client import actions
 from countersign.client.errors import ClientError
+from countersign.client.proposing.manifests import remove_live_metadata
 from countersign.client.steps import ProposedStep
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
-from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.operation import OPERATIONS
 from countersign.operations.model.parameters import MANIFEST_LIMIT
 from countersign.operations.model.target import Target
-from countersign.operations.objects.differences import LAST_APPLIED
-from countersign.operations.objects.fields import SET_BY_SERVER
 from countersign.parsing.arguments import Arguments, reject_other_flags
 from countersign.parsing.kinds import render_kind
 from countersign.parsing.secret_data import NO_SECRETS
@@ -154,10 +152,7 @@ class _Dumper(yaml.SafeDumper):
 def editable(live: JsonObject) -> JsonObject:
     """Return a copy of an object without the fields that a patch must not change."""
     copy = deepcopy({key: value for key, value in live.items() if key != "status"})
-    for key in SET_BY_SERVER:
-        copy["metadata"].pop(key, None)
-    for key in (STAMP, LAST_APPLIED):
-        part(copy, "metadata", "annotations").pop(key, None)
+    remove_live_metadata(copy)
     return copy
 
 

@@ -9,7 +9,7 @@ from typing import Annotated, Any
 import typer
 
 from countersign.cli.plugin.names import incident_names
-from countersign.cli.plugin.options import TimeoutOptions
+from countersign.cli.plugin.options import TimeoutOptions, read_duration
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
 from countersign.client.goal import Goal
@@ -220,23 +220,13 @@ def point_in_time(text: str, now: datetime, option: str) -> str:
 
 def _observation(text: str) -> str:
     """Check and return an observation period. Raises ``ClientError`` if invalid or too long."""
-    from countersign.api.duration import parse_duration
-
-    try:
-        if parse_duration(text) <= timedelta(hours=1):
-            return text
-    except ValueError as error:
-        raise ClientError(f"--observe-for: {error}.") from error
-    raise ClientError("--observe-for: the duration must be at most 1h.")
+    if read_duration(text, "--observe-for") > timedelta(hours=1):
+        raise ClientError("--observe-for: the duration must be at most 1h.")
+    return text
 
 
 def positive_duration(text: str, option: str) -> str:
     """Check and return a duration. Raises ``ClientError`` if it is invalid or zero."""
-    from countersign.api.duration import parse_duration
-
-    try:
-        if parse_duration(text) > timedelta(0):
-            return text
-    except ValueError as error:
-        raise ClientError(f"{option}: {error}.") from error
-    raise ClientError(f"{option}: the duration must be greater than zero.")
+    if read_duration(text, option) <= timedelta(0):
+        raise ClientError(f"{option}: the duration must be greater than zero.")
+    return text
