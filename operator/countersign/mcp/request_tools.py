@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import time
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Sequence
 from datetime import UTC, datetime
 from itertools import count
 from typing import Annotated, Any, Literal
@@ -89,8 +89,16 @@ def _safeguards(observe_seconds: int | None, *, rollback: bool) -> JsonObject:
     return {"rollbackOnFailure": True, "observeFor": f"{observe_seconds}s"}
 
 
-def _verification(seconds: int | None) -> JsonObject | None:
-    return None if seconds is None else {"timeout": f"{seconds}s"}
+def _common_fields(
+    reason: str, links: Sequence[Link], verify_seconds: int | None, hold_minutes: int | None
+) -> JsonObject:
+    """Return the spec's fields for the arguments that actions and playbooks have in common."""
+    return {
+        "description": one_line(reason),
+        "links": [each.to_json() for each in links] or None,
+        "hold": hold_minutes and f"{hold_minutes}m",
+        "verify": None if verify_seconds is None else {"timeout": f"{verify_seconds}s"},
+    }
 
 
 async def _after(
@@ -182,14 +190,8 @@ class RequestTools(Tools):
         Propose all steps of a repair together: they share one approval and run in order, and a
         failure stops the rest.
         """
-        spec: dict[str, Any] = {
-            "description": one_line(reason),
-            "links": [each.to_json() for each in links] or None,
-            "incident": incident.lower(),
-            "confidence": confidence,
-            "hold": hold_minutes and f"{hold_minutes}m",
-            "verify": _verification(verify_timeout_seconds),
-        }
+        spec = _common_fields(reason, links, verify_timeout_seconds, hold_minutes)
+        spec |= {"incident": incident.lower(), "confidence": confidence}
         async with self.client(context) as client:
             spec |= _safeguards(observe_seconds, rollback=rollback_on_failure)
             proposed = steps.read_steps(action if isinstance(action, list) else [action])
@@ -229,10 +231,7 @@ class RequestTools(Tools):
         async with self.client(context) as client:
             there = client.within(namespace)
             spec = _safeguards(observe_seconds, rollback=rollback_on_failure)
-            spec["description"] = one_line(reason)
-            spec["links"] = [each.to_json() for each in links] or None
-            spec["verify"] = _verification(verify_timeout_seconds)
-            spec["hold"] = hold_minutes and f"{hold_minutes}m"
+            spec |= _common_fields(reason, links, verify_timeout_seconds, hold_minutes)
             body = await playbooks.repair_body(there, repair, spec)
             proposal = await proposals.propose_once(there, body)
             return await self._planned(there, proposal, brief=brief)

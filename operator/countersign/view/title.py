@@ -91,7 +91,7 @@ def _plan_title(plan: Plan, language: Language) -> str:
     steps, titled = _changing(plan), titled_steps(plan)
     first = titled[0]
     if _are_alike(plan, steps):
-        names = _first_names([step.target.name for step in steps], language)
+        names = some([step.target.name for step in steps], language, _NAMED)
         return language.word(first.operation.title(first.planned).of(name=names))
     count = len(steps) - len(titled)
     text = language.word(_own_title(first)) if count else step_title(first, language)
@@ -106,15 +106,6 @@ def _plan_title(plan: Plan, language: Language) -> str:
     return language.word(more.of(title=text, count=count)) if count else text
 
 
-def _first_names(names: Sequence[str], language: Language) -> str:
-    """Join the first names and count the others, which the steps name anyway."""
-    names = list(dict.fromkeys(names))
-    if len(names) <= _NAMED + 1:
-        return joined(names, language)
-    more = Phrase("{names} and {count} more")
-    return language.word(more.of(names=language.listed(names[:_NAMED]), count=len(names) - _NAMED))
-
-
 def joined(names: Sequence[str], language: Language) -> str:
     """Join names as ``a, b and c``, with each name once."""
     *others, last = dict.fromkeys(names)
@@ -126,10 +117,10 @@ def _lowered(text: str) -> str:
     return text[0].lower() + text[1:]
 
 
-def some(names: list[str], language: Language) -> str:
-    """Return one or two names, or the first one and the number of the others."""
+def some(names: Sequence[str], language: Language, first: int = MOST_NAMES - 1) -> str:
+    """Join the ``first`` names and count the others, unless there is only one other."""
     names = list(dict.fromkeys(names))
-    if len(names) <= MOST_NAMES:
+    if len(names) <= first + 1:
         return joined(names, language)
     more = Phrase("{names} and {count} more")
-    return language.word(more.of(names=names[0], count=len(names) - 1))
+    return language.word(more.of(names=language.listed(names[:first]), count=len(names) - first))

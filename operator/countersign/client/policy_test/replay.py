@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from datetime import datetime, timedelta
 from functools import reduce
 from http import HTTPStatus
@@ -286,15 +286,8 @@ class _Ending:
     message: str
 
     def replayed(self) -> ReplayedRequest:
-        return ReplayedRequest(
-            request=self.request,
-            summary=self.summary,
-            ended_at=self.ended_at,
-            phase=self.phase,
-            reverted=self.reverted,
-            ended_badly=self.reverted or self.phase in (Phase.DENIED, Phase.FAILED),
-            message=self.message,
-        )
+        ended_badly = self.reverted or self.phase in (Phase.DENIED, Phase.FAILED)
+        return ReplayedRequest(**asdict(self), ended_badly=ended_badly)
 
     def with_difference(self, difference: ReplayDifference) -> ReplayedRequest:
         fields = {
