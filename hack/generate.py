@@ -44,6 +44,7 @@ _NAME_THE_VERSION = (
     "Dockerfile",
     "agent-plugin/plugin.json",
     "charts/countersign/Chart.yaml",
+    "docs/getting-started/first-repair.md",
     "docs/getting-started/install.md",
     "manifests/operator/kustomization.yaml",
     "manifests/relay/kustomization.yaml",
