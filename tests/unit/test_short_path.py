@@ -1,0 +1,27 @@
+"""The pages for newcomers and for approvers on call stay short."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+DOCS = Path(__file__).parents[2] / "docs"
+FIRST_REPAIR = (DOCS / "getting-started/first-repair.md").read_text("utf-8")
+
+
+def test_the_first_repair_takes_at_most_3500_words() -> None:
+    assert len(FIRST_REPAIR.split()) <= 3_500
+
+
+def test_the_first_repair_uses_at_most_15_terms_of_the_glossary() -> None:
+    """Commands and their comments count too, because a newcomer has to read them."""
+    glossary = (DOCS / "reference/glossary.md").read_text("utf-8")
+    _heading, *terms = re.findall(r"^\| (.+?) \|", glossary, re.MULTILINE)
+    assert "Request" in terms
+    text = " ".join(FIRST_REPAIR.split())
+    used = [term for term in terms if re.search(rf"(?i)\b(?:{term.replace(', ', '|')})s?\b", text)]
+    assert len(used) <= 15, used
+
+
+def test_the_page_for_approvers_on_call_has_at_most_450_words() -> None:
+    assert len((DOCS / "guides/on-call.md").read_text("utf-8").split()) <= 450
