@@ -16,7 +16,7 @@ from playwright.sync_api import sync_playwright
 from devcluster import Cluster
 from devcluster.demo.cluster import demo_cluster
 from devcluster.demo.commands import check, run_command
-from devcluster.demo.steps import PROPOSE_RIGHT_FIX, STORY, WAIT_FOR_RIGHT_FIX
+from devcluster.demo.steps import PROPOSE_RIGHT_FIX, STORY, WAIT_FOR_RIGHT_FIX, WAIT_FOR_WRONG_FIX
 from devcluster.demo.story import Action, Run, Say
 from devcluster.demo.terminal import Terminal
 from devcluster.system.signals import raise_on_signals
@@ -24,12 +24,16 @@ from devcluster.system.waiting import wait_until
 
 TOUR = Path(__file__).parents[1] / "docs/getting-started/tour.md"
 _FIRST, _LAST = "## The cluster", "## What's next"
-_PICTURES = {PROPOSE_RIGHT_FIX: "repair-pending", WAIT_FOR_RIGHT_FIX: "repair-outcome"}
-"""The picture to take after a command."""
+_PICTURES = {
+    WAIT_FOR_WRONG_FIX: ("old-release", "repair-rolled-back"),
+    PROPOSE_RIGHT_FIX: ("more-memory", "repair-pending"),
+    WAIT_FOR_RIGHT_FIX: ("more-memory", "repair-outcome"),
+}
+"""After which command to take a picture: the request that it shows, and the name of its files."""
 
 
-def _take_picture(cluster: Cluster, name: str) -> None:
-    """Save the page of the right fix as Alice sees it on a phone, in both themes."""
+def _take_picture(cluster: Cluster, request: str, name: str) -> None:
+    """Save the page of a request as Alice sees it on a phone, in both themes."""
     command = ["kubectl", "countersign", "ui", "--context=alice", "--no-browser"]
     ui = cluster.process(name, command, env=cluster.env)
     ui.start()
@@ -39,7 +43,7 @@ def _take_picture(cluster: Cluster, name: str) -> None:
         browser = playwright.chromium.launch(executable_path=shutil.which("chromium"))
         page = browser.new_page(viewport={"width": 390, "height": 610}, device_scale_factor=2)
         page.goto(link)
-        page.goto(f"{address}/requests/shop/more-memory")
+        page.goto(f"{address}/requests/shop/{request}")
         for theme in ("light", "dark"):
             page.emulate_media(color_scheme=theme)
             page.screenshot(path=TOUR.parents[1] / f"images/{name}-{theme}.png")
@@ -50,7 +54,7 @@ def _transcript(cluster: Cluster, run: Run) -> str:
     result = run_command(cluster, run.command)
     check(run, result)
     if run in _PICTURES:
-        _take_picture(cluster, _PICTURES[run])
+        _take_picture(cluster, *_PICTURES[run])
     lines = [f"$ {run.command}", *result.output.strip("\n").splitlines()]
     return "\n".join(line.rstrip() for line in lines)
 
