@@ -1796,8 +1796,8 @@ spec:
               rollbackOnFailure:
                 type: boolean
                 description: If true, the plan includes the undo of each step that has one. A failed step
-                  or check, or a restart or lost availability during the observation period, runs them
-                  in reverse order without another approval. Requires steps.
+                  or check, or a workload that is worse than before or keeps restarting, runs them in
+                  reverse order without another approval. Requires steps.
                 x-kubernetes-validations:
                 - message: spec.rollbackOnFailure cannot be changed after creation; create a new request.
                   rule: self == oldSelf
@@ -4379,7 +4379,7 @@ spec:
                         minimum: 0
                       checks:
                         type: array
-                        description: The checks on metrics that policies require.
+                        description: The metric checks that policies require.
                         maxItems: 64
                         items:
                           type: object
@@ -4388,7 +4388,7 @@ spec:
                           properties:
                             name:
                               type: string
-                              description: The name of the check in its policy.
+                              description: The metric check's name in its policy.
                               maxLength: 63
                             target:
                               type: string
@@ -4681,7 +4681,7 @@ spec:
                       maxLength: 253
                   checks:
                     type: array
-                    description: The measurements of each check, in the order of plan.safeguards.checks.
+                    description: The measurements of each metric check, as in plan.safeguards.checks.
                     maxItems: 64
                     items:
                       type: object

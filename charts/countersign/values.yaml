@@ -10,7 +10,7 @@ crds:
   # Install and upgrade the CustomResourceDefinitions.
   enabled: true
 
-# Shown in notifications and in the web UI, for example prod-eu.
+# Shown in notifications and in the web UI that this chart runs, for example prod-eu.
 clusterName: ""
 
 image:
@@ -94,7 +94,7 @@ server:
     hostnames: []
     annotations: {}
 
-# The Prometheus that the operator queries for checks on metrics (docs/guides/policies.md).
+# The Prometheus that the operator queries for metric checks (docs/guides/policies.md).
 checks:
   # For example http://prometheus-operated.monitoring:9090.
   prometheusUrl: ""

@@ -137,7 +137,10 @@ def test_the_manual_stays_short() -> None:
     """To add a page or a section beyond this limit, remove what it replaces."""
     generated = {"api", "chart-values", "commands", "labels", "operations"}
     pages = [page for page in DOCS.rglob("*.md") if page.stem not in generated]
-    assert sum(len(page.read_text("utf-8").split()) for page in pages) <= 55_700
+    words = {page: len(page.read_text("utf-8").split()) for page in pages}
+    for_contributors = sum(words[page] for page in DOCS.glob("contributing/**/*.md"))
+    assert sum(words.values()) - for_contributors <= 48_000
+    assert for_contributors <= 7_000
 
 
 def _without_code(page: Path) -> str:

@@ -2297,9 +2297,9 @@ spec:
                 type: boolean
               rollbackOnFailure:
                 description: If true, the plan includes the undo of each step that
-                  has one. A failed step or check, or a restart or lost availability
-                  during the observation period, runs them in reverse order without
-                  another approval. Requires steps.
+                  has one. A failed step or check, or a workload that is worse than
+                  before or keeps restarting, runs them in reverse order without another
+                  approval. Requires steps.
                 type: boolean
                 x-kubernetes-validations:
                 - message: spec.rollbackOnFailure cannot be changed after creation;
@@ -4077,7 +4077,7 @@ spec:
                     description: What is approved in addition to the steps.
                     properties:
                       checks:
-                        description: The checks on metrics that policies require.
+                        description: The metric checks that policies require.
                         items:
                           description: A PromQL query whose values must stay within
                             a threshold after the last step.
@@ -4103,7 +4103,7 @@ spec:
                               minimum: 1
                               type: integer
                             name:
-                              description: The name of the check in its policy.
+                              description: The metric check's name in its policy.
                               maxLength: 63
                               type: string
                             query:
@@ -6018,7 +6018,7 @@ spec:
                   each step, of the observation and of the rollback.'
                 properties:
                   checks:
-                    description: The measurements of each check, in the order of plan.safeguards.checks.
+                    description: The measurements of each metric check, as in plan.safeguards.checks.
                     items:
                       description: The measurements of a check. Values are strings,
                         because they can be infinite.

@@ -285,7 +285,7 @@ class ApprovalRequestSpec(Model):
     rollback_on_failure: bool | None = Field(
         default=None,
         description="If true, the plan includes the undo of each step that has one. A failed step "
-        "or check, or a restart or lost availability during the observation period, runs them in "
+        "or check, or a workload that is worse than before or keeps restarting, runs them in "
         "reverse order without another approval. Requires steps.",
     )
     observe_for: Duration | None = Field(

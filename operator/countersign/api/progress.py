@@ -207,7 +207,7 @@ class ExecutionProgress(Model):
     )
     checks: tuple[CheckProgress, ...] = Field(
         default=(),
-        description="The measurements of each check, in the order of plan.safeguards.checks.",
+        description="The measurements of each metric check, as in plan.safeguards.checks.",
         max_length=MAX_CHECKS,
     )
     failure: Failure | None = Field(default=None, description="The first failure.")

@@ -110,7 +110,7 @@ class PlanAnswer(Answer):
     unknown: tuple[str, ...] = Field(default=(), description="What the plan does not know.")
     risk_reasons: tuple[str, ...] = ()
     steps: tuple[StepAnswer, ...] = Field(default=(), description="The steps, in order.")
-    checks: tuple[CheckReport, ...] = Field(default=(), description="The checks on metrics.")
+    checks: tuple[CheckReport, ...] = Field(default=(), description="The metric checks.")
     sections: dict[str, tuple[str, ...]] = Field(
         default_factory=dict, description="More facts by subject, such as the rollback."
     )

@@ -52,7 +52,7 @@ Observation = Annotated[
     Field(
         ge=0,
         le=3600,
-        description="With rollback_on_failure: how long to watch for restarts and lost "
+        description="With rollback_on_failure: how long to watch for crash loops and lost "
         "availability after the last step. Defaults to 120.",
     ),
 ]

@@ -23,7 +23,7 @@ from countersign.text.untrusted import visible
 
 _LANGUAGES = {each: Language(each) for each in Locale}
 _language: ContextVar[Locale] = ContextVar("language", default=Locale.EN)
-_PREFERENCE = re.compile(r"\s*([A-Za-z-]+)\s*(?:;\s*q=([0-9.]+))?\s*")
+_PREFERENCE = re.compile(r"\s*([A-Za-z-]+)\s*(?:;\s*q=([01](?:\.[0-9]*)?))?\s*")
 _TRADITIONAL = ("zh-tw", "zh-hk", "zh-mo", "zh-hant")
 _TIME = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z")
 _LEAST_FOLDED = 40
@@ -40,9 +40,7 @@ def choose(accepted: str) -> None:
     wanted: list[tuple[float, int, str]] = []
     for each in accepted.split(","):
         if found := _PREFERENCE.fullmatch(each):
-            wanted.append(
-                (-float((found[2] or "1").strip(".") or 0), len(wanted), found[1].lower())
-            )
+            wanted.append((-float(found[2] or "1"), len(wanted), found[1].lower()))
     known = (_known(tag) for _, _, tag in sorted(wanted))
     _language.set(next((each for each in known if each is not None), Locale.EN))
 

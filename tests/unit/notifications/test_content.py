@@ -67,7 +67,7 @@ def test_a_request_for_approval_reads_as_a_message() -> None:
         "Requested by agent: “It sends spam.”",
         f"⚠️ {HPA}",
         f"❓ {view.unknown[0]}",
-        f"Affects: Deployment shop/web (3 pods, {view.impact[0].note})",
+        f"Impact: Deployment shop/web (3 pods, {view.impact[0].note})",
         f"👤 {view.missing[0]} {view.missing[1]}",
         "Deployment shop/web",
         "  spec.replicas:",

@@ -243,9 +243,10 @@ async def test_what_is_wrong_in_an_address_is_ignored(address: str, shown: str) 
         assert f'data-page="{shown}"' in await (await client.get(address)).text()
 
 
-async def test_a_page_has_the_language_of_the_browser() -> None:
+@for_each("accepted", ["zh-TW", "en;q=0.5, zh-TW;q=0.9", "en;q=0.1.2, zh-TW"])
+async def test_a_page_has_the_language_of_the_browser(accepted: str) -> None:
     async with TestClient(TestServer(create_app(LoggedIn(Server(*NOTHING))))) as client:
-        answer = await client.get("/", headers={"Accept-Language": "zh-TW"})
+        answer = await client.get("/", headers={"Accept-Language": accepted})
         assert '<html lang="zh-TW">' in await answer.text()
 
 

@@ -90,7 +90,7 @@ def plan_lines(message: Notification, view: RequestView, language: Language) -> 
     if others := len(view.states[_STATES:]):
         yield ChatLine(omitted(others, language), Priority.CONTEXT)
     yield from lines(Phrase("Risk: {text}"), view.risk_reasons)
-    yield from lines(Phrase("Affects: {text}"), [_impact(view, language)])
+    yield from lines(Phrase("Impact: {text}"), [_impact(view, language)])
     yield from conditions(message, language)
     if view.missing:
         yield ChatLine(f"👤 {language.sentences(_approvals(message, view, language))}")

@@ -17,7 +17,7 @@ QUERY_LIMIT = 8192
 class PlannedCheck(Model):
     """A PromQL query whose values must stay within a threshold after the last step."""
 
-    name: str = Field(description="The name of the check in its policy.", max_length=63)
+    name: str = Field(description="The metric check's name in its policy.", max_length=63)
     target: str | None = Field(
         default=None,
         description="The object whose name or namespace is in the query, for example Deployment "

@@ -46,7 +46,7 @@ class Safeguards(LeanModel):
     )
     checks: tuple[PlannedCheck, ...] = Field(
         default=(),
-        description="The checks on metrics that policies require.",
+        description="The metric checks that policies require.",
         json_schema_extra={"maxItems": MAX_CHECKS},  # See ``ensure_fits``.
     )
 

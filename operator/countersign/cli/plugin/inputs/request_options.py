@@ -108,7 +108,7 @@ class RequestFields:
         str | None,
         typer.Option(
             metavar="DURATION",
-            help="With --rollback-on-failure: how long to watch for restarts and lost "
+            help="With --rollback-on-failure: how long to watch for crash loops and lost "
             "availability after the last step. Defaults to 2m; at most 1h.",
         ),
     ] = None
