@@ -117,7 +117,7 @@ class Verify(Model):
         return max(self.timeout, timedelta(seconds=step.timeout_seconds or 0))
 
     def under(self, safeguards: Safeguards) -> Verify:
-        """It is enabled if a policy requires that."""
+        """These settings, with verification enabled if the safeguards of a policy require it."""
         return self.model_copy(update={"enabled": True}) if safeguards.verify else self
 
 

@@ -325,7 +325,7 @@ class ExecutionProgress(Model):
 
     @property
     def rollback_outcome(self) -> RollbackOutcome | None:
-        """For a request that has ended; None if no rollback was started.
+        """How the rollback of a request that has ended went; None if none was started.
 
         It is "rolled back" only if no step is still applied, or may be, and no rollback failed.
         A workload that is worse than before the request counts as such a failure.

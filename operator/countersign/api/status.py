@@ -59,7 +59,7 @@ class MissingSignatures(LeanModel):
 
     @property
     def described(self) -> str:
-        """Like ``1 for SRE (group sre)``."""
+        """The missing signatures as text, like ``1 for SRE (group sre)``."""
         groups = f"group{'s' if len(self.groups) > 1 else ''} {', '.join(self.groups)}"
         who = (", ".join(self.users), groups if self.groups else "")
         return f"{self.count} for {self.what} ({' or '.join(filter(None, who))})"
@@ -102,7 +102,7 @@ class Approvers(LeanModel):
 
     @property
     def described(self) -> tuple[str, ...]:
-        """Each like ``group sre`` or ``user dave``."""
+        """The groups and users as texts, like ``group sre`` or ``user dave``."""
         return (
             *(f"group {each}" for each in self.groups),
             *(f"user {each}" for each in self.users),

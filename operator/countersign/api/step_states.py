@@ -61,7 +61,7 @@ class Step:
 
     @property
     def number(self) -> int:
-        """What users call it, in the plan and in the result."""
+        """The step's number as users see it in the plan and in the result, from 1."""
         return self.index + 1
 
     @property
@@ -74,7 +74,7 @@ class Step:
 
 
 def steps_of(status: ApprovalRequestStatus) -> tuple[Step, ...]:
-    """One for each step of the plan; empty without a plan."""
+    """Return each step of the plan with its state; empty without a plan."""
     planned, progress = status.plan.steps if status.plan else (), progress_of(status)
     if progress is None:
         return tuple(Step(index, step) for index, step in enumerate(planned))

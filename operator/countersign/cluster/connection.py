@@ -104,7 +104,7 @@ class Connection(ABC):
         groups: Sequence[str] = (),
         is_leading: Callable[[], bool] = lambda: True,
     ) -> None:
-        """Requests may take ``timeout`` seconds; watches may stay open.
+        """Set up a connection. Requests may take ``timeout`` seconds; watches may stay open.
 
         ``patience`` is how many seconds a request waits in all while the API server cannot take it
         yet; none for callers that repeat requests themselves.

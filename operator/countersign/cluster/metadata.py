@@ -25,7 +25,7 @@ class Workload(NamedTuple):
 
     @property
     def described(self) -> str:
-        """In a sentence: ``Deployment shop/web``."""
+        """Its kind and name for a sentence: ``Deployment shop/web``."""
         return f"{self.kind} {self.namespace}/{self.name}"
 
 

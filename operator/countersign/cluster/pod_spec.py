@@ -87,7 +87,10 @@ def references(spec: JsonObject, kind: str) -> set[str]:
 
 
 def _references(value: Any, kind: str, field: str) -> Iterator[str]:
-    """``field`` contains the value, or the ``name`` or ``claimName`` that is the value."""
+    """Yield the strings in a value whose field has ``kind`` in its name, in lowercase.
+
+    ``field`` is the key of ``value``. A ``name`` or ``claimName`` counts as the field around it.
+    """
     if isinstance(value, dict):
         for key, inner in value.items():
             yield from _references(inner, kind, field if key in ("name", "claimName") else key)

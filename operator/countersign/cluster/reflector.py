@@ -27,19 +27,19 @@ class EventHandler(Protocol):
     """Receives the objects and their changes."""
 
     def replaced(self, items: list[JsonObject]) -> None:
-        """All objects have been listed."""
+        """Receive the complete list of objects."""
         ...
 
     def changed(self, item: JsonObject) -> None:
-        """An object was created or changed."""
+        """Receive an object that was created or changed."""
         ...
 
     def gone(self, item: JsonObject) -> None:
-        """An object was deleted."""
+        """Receive an object that was deleted."""
         ...
 
     def lost(self, error: ApiError) -> None:
-        """The watch is broken: the objects may be out of date until ``replaced`` is called."""
+        """Handle a broken watch. The objects may be out of date until ``replaced`` is called."""
         ...
 
 
@@ -47,7 +47,7 @@ class Reflector:
     """Lists and watches one collection as the operator's own account."""
 
     def __init__(self, connection: Connection, path: ObjectPath, *, fields: str = "") -> None:
-        """``fields`` is a field selector."""
+        """Prepare to watch the objects at ``path`` that match the field selector ``fields``."""
         self._connection = connection
         self._url = path.url
         self._selector = (("fieldSelector", fields),) if fields else ()

@@ -72,7 +72,7 @@ class Snapshot:
         return [p for p in self.serving if pod_state.has_been_ready_for(p, duration, self.now)]
 
     def ready_for(self, duration: timedelta) -> int:
-        """Count those pods. If no pod is listed, the status of the workload has the number."""
+        """Count the pods that have served this long; without pods, use the workload's status."""
         if self.live is not None and not self.all_pods:
             return available_pods(self.live)
         return len(self.serving_for(duration))
@@ -108,7 +108,7 @@ class Snapshot:
         return {name: fault for name, fault in sorted(faults.items()) if fault}
 
     def _fault_of(self, pod: Pod) -> str | None:
-        """Without earlier polls, a pod that has just become ready again may be flapping."""
+        """Return a pod's fault, if any. Without earlier polls, one just ready again may flap."""
         may_flap = self.began is None and pod_state.has_just_flapped(pod, self.now)
         fault = pod_state.fault_of(pod, self.crashes.get(pod.name), self.now)
         return fault or (_UNSTEADY if may_flap else None)

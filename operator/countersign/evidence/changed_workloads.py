@@ -294,7 +294,7 @@ def _changes_content(step: PlanStep) -> bool:
 
 
 def _of_older_plan(plan: Plan, step: PlanStep) -> Iterator[Affected]:
-    """Plans of 0.4.0 and earlier have only one list for all steps, in their blast radius."""
+    """Yield the workloads that a step affects. Plans up to 0.4.0 list them only for all steps."""
     listed = plan.blast_radius.affected if plan.blast_radius else ()
     workloads = [w for w in (Workload.parse(a.name) for a in listed) if w.kind in WORKLOADS]
     is_used = step.target.kind in USED_BY_PODS and step.target.api_version == "v1"

@@ -83,7 +83,7 @@ class IndirectEffects:
         return removal_of(own_pods, period.began, is_needed=is_needed, is_stop=is_stop)
 
     async def _taint(self) -> Progress | None:
-        """Kubernetes evicts pods some time after a taint, depending on their tolerations."""
+        """Return the progress while a taint still evicts pods, which tolerations can delay."""
         index, operation = self.position.index, self.step.operation
         if index is None or operation.empties_node or operation.is_deletion:
             return None

@@ -129,7 +129,10 @@ class Evidence:
         request_uid: str,
         written: Mapping[int, JsonObject | None] | None = None,
     ) -> None:
-        """``written`` has the API server's responses to the steps, as far as you have them."""
+        """Read the target of each step, and record whether the step is in effect.
+
+        ``written`` has the API server's responses to the steps, as far as you have them.
+        """
         for index, step in steps.items():
             try:
                 live = await self._read(await path_of(self.api, step.target))
@@ -207,7 +210,10 @@ class Evidence:
     async def _workload(
         self, workload: Workload, entries: Sequence[Affected], now: datetime
     ) -> Snapshot | None:
-        """An account that only removes pods cannot read their workload, so the pods have to do."""
+        """Read a workload and its pods; None if it is gone.
+
+        An account that only removes pods cannot read their workload, so the pods have to do.
+        """
         live, is_gone, is_target = None, False, any(entry.how == "Spec" for entry in entries)
         if workload.kind in WORKLOADS and not any(entry.unobserved for entry in entries):
             try:

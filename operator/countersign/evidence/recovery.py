@@ -61,7 +61,7 @@ def _rollout(snapshot: Snapshot) -> Progress:
 
 
 def service_recovery(snapshot: ServiceSnapshot, baseline: Baseline | None) -> Progress:
-    """A Service has recovered once it has ready pods, and none is failing."""
+    """Judge whether a Service has recovered: it has ready pods, and none is failing."""
     state = snapshot.state
     if state.ready and not state.fault:
         doubt = snapshot.doubt if any(pod.spec.known_ports for pod in snapshot.pods) else ""

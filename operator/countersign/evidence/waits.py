@@ -110,7 +110,10 @@ def _why_not_deleted(target: Target, live: JsonObject, steps: StartedSteps) -> s
 
 
 def _why_not_reached(wait: Wait, target: Target, live: JsonObject) -> str | None:
-    """The message has only what the requester wrote, who may be unable to read the object."""
+    """Return why an object is not in the awaited state; None if it is.
+
+    The message has only what the requester wrote, who may be unable to read the object.
+    """
     if wait.condition is None:
         is_done = rollout_progress(target.kind, live).state == "done"
         return None if is_done else f"{awaited(target)} is not rolled out"

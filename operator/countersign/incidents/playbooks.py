@@ -205,7 +205,7 @@ def _steps(learned: str, plan: Plan | None) -> tuple[PlaybookStep, ...]:
 
 
 def _step(operation: Operation) -> PlaybookStep:
-    """The API server rejects an Apply with a target, because its manifest names the objects."""
+    """Make a playbook step. An Apply loses its target, which the API server would reject."""
     bare = operation if operation.needs_target else operation.model_copy(update={"target": None})
     return PlaybookStep(operation=bare)
 

@@ -51,7 +51,7 @@ _Writable = TypeVar("_Writable", ApprovalRequest, Incident, Playbook)
 
 
 class IncidentRepository:
-    """Each method makes at most one request, and raises ``ApiError``.
+    """Reads and writes Incidents and Playbooks, one request at most per call. Raises ``ApiError``.
 
     Methods that read return None if an object does not exist or is invalid. Methods that write
     change only the fields that differ, and raise a 409 if the object has changed since it was read.

@@ -29,7 +29,7 @@ class KubernetesStatusWriter:
     """Writes the status of requests and policies, and Events."""
 
     def __init__(self, connection: Connection, clock: Clock, *, instance: str) -> None:
-        """``instance`` names this replica in Events."""
+        """Set up the writer. ``instance`` names this replica in Events."""
         self._connection = connection
         self._clock = clock
         self._instance = instance

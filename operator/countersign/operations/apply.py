@@ -154,7 +154,7 @@ class Apply(DryRunOperation):
 
     @property
     def _is_client_side(self) -> bool:
-        """Never for a Secret: its manifest cannot contain data, so all data would be removed."""
+        """Whether to apply client-side. Never a Secret: its manifest would remove all data."""
         return bool(self.parameters.client_side) and self.one.kind != "Secret"
 
     async def _write(
@@ -194,7 +194,7 @@ class Apply(DryRunOperation):
         )
 
     def forces(self, live: JsonObject | None) -> bool:
-        """Only on request, and never a creation, which has no precondition."""
+        """Whether to force conflicts: on request, unless it creates, which has no precondition."""
         return live is not None and self.parameters.force_conflicts
 
     @classmethod

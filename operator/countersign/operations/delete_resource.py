@@ -152,7 +152,7 @@ class DeleteResource(DeleteOperation):
         return self._changes(live, _state(self.one.kind, live))
 
     def check_as_planned(self, planned: PlannedChange, live: JsonObject) -> None:
-        """Plans of 0.2.0 and earlier have the object's version where newer ones have its spec."""
+        """Raise ``StaleError`` if the object changed. Plans up to 0.2.0 have version, not spec."""
         is_older = self.one.kind in _WITH_STATUS and "generation" not in live["metadata"]
         if not (is_older and planned.is_signed(self._changes(live, _version(live)))):
             super().check_as_planned(planned, live)

@@ -68,7 +68,7 @@ class EvictPod(PodOperation):
     ) -> JsonObject | None:
         """Evict the pod. The API server's answer does not contain it, so it is returned as read.
 
-        A dry run succeeds even if a disruption budget prevents the eviction: the blast radius names
+        A dry run succeeds even if a disruption budget prevents the eviction: the impact names
         the budget, and it may allow the eviction by the time the request is approved.
         """
         try:

@@ -173,7 +173,7 @@ class Exec(Operation):
         return _DONE
 
     def title(self, planned: PlannedChange) -> Phrase:
-        """The whole command or none of it, because its beginning can look harmless."""
+        """Return a title with the whole command or none of it: its beginning can look harmless."""
         command = one_line(shlex.join(self.parameters.command))
         if len(command) > _TITLE_LIMIT or contains_secret(list(self.parameters.command)):
             return self.headline

@@ -112,7 +112,7 @@ class _MetadataOperation(PatchOperation):
     """``label`` or ``annotation``."""
 
     def risk(self, live: JsonObject | None) -> Reason:
-        """The risk depends on the kind, because controllers act on some annotations."""
+        """Return the risk for the target's kind, because controllers act on some annotations."""
         reason = f"controllers may act on the metadata of a {self.one.kind}"
         return sensitivity(self.one).mark, reason
 
@@ -249,7 +249,7 @@ class Label(_MetadataOperation):
     what = "label"
 
     def risk(self, live: JsonObject | None) -> Reason:
-        """A pod without its labels may get no traffic, and a controller may release an object."""
+        """Return the risk: a Service may stop selecting a pod, and a controller its object."""
         if self.one.kind == "Pod":
             return Risk.MEDIUM, "a Service may no longer select the pod"
         own = super().risk(live)
@@ -258,7 +258,7 @@ class Label(_MetadataOperation):
         return highest(own, (Risk.MEDIUM, "its controller may no longer select it"))
 
     def affected_pods(self, changes: Sequence[Change], live: JsonObject) -> AffectedPods:
-        """A pod is only affected if it loses a label, because a selector may need that."""
+        """Return the target if it is a pod that loses a label, because a selector may need that."""
         if self.one.kind != "Pod":
             return NO_PODS
         has, parameters = labels_of(live), self.parameters

@@ -132,7 +132,7 @@ class Patch(DryRunOperation):
         return _with_stamp(steps, self.one.kind, part(live, "metadata"), stamp)
 
     def changes(self, live: JsonObject | None, after: JsonObject) -> tuple[Change, ...]:
-        """Saved values are hidden. Their edits have conditions, so they need no version."""
+        """Return the changes, hiding saved values, whose conditional edits need no version."""
         changes = super().changes(live, after)
         if self.parameters.values_from is None:
             return changes

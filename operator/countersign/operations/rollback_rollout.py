@@ -195,7 +195,7 @@ class RollbackRollout(PatchOperation):
         return Phrase("Roll back {name} to revision {revision}").of(revision=revision)
 
     def is_generated(self, change: Change) -> bool:
-        """A later restart replaces the timestamp in an annotation of the restored template."""
+        """Whether a change is a timestamp in an annotation, which a later restart replaces."""
         return is_time(change.after) and "annotations" in keys_of(change.field)
 
     def in_words(self, change: Change) -> bool:

@@ -67,7 +67,7 @@ class SetBounds(PatchOperation):
     needs_live = False
 
     def risk(self, live: JsonObject | None) -> Reason:
-        """The same as that of scaling the workload to the minimum."""
+        """Return the same risk as for scaling the workload to the minimum."""
         if part(live, "spec", "scaleTargetRef").get("kind") == "StatefulSet":
             return Risk.HIGH, "it scales a StatefulSet"
         if self.parameters.min_replicas == 0:

@@ -65,7 +65,7 @@ class RequestController:
         *,
         sweep: float,
     ) -> None:
-        """A request is read again if an expected event has not come after ``sweep`` seconds."""
+        """Set up the controller. It rereads a request whose event is ``sweep`` seconds late."""
         self._reconciler = reconciler
         self._status_writer = status_writer
         self._outbox = outbox

@@ -90,7 +90,7 @@ def kopf_settings(settings: Settings) -> kopf.OperatorSettings:
 
 
 class _NoDiffBase(kopf.DiffBaseStorage):
-    """Saves time: Kopf would compare objects at each event, for handlers that we do not have."""
+    """Stores no earlier state, so that Kopf wastes no time on diffs that no handler needs."""
 
     def build(
         self, *, body: kopf.Body, extra_fields: Iterable[Any] | None = None

@@ -41,7 +41,7 @@ class PolicyWatch:
         *,
         namespaces: Sequence[str] = (),
     ) -> None:
-        """After a change, ``requeue`` gets the affected requests.
+        """Set up the watch. After a change, ``requeue`` gets the affected requests.
 
         Requests are read in ``namespaces``, or in all namespaces if it is empty.
         """

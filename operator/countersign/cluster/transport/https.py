@@ -115,7 +115,7 @@ class HttpsConnection(Connection):
     """A connection pool for the API server."""
 
     def __init__(self, configuration: Configuration, **options: Any) -> None:
-        """``options`` are those of ``Connection``."""
+        """Create the pool for a configuration. ``options`` are those of ``Connection``."""
         super().__init__(**options)
         self.server = str(configuration.host)
         self._configuration = configuration

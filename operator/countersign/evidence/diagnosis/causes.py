@@ -138,7 +138,7 @@ async def _diagnose_drain(api: Api, search: PodSearch) -> list[str]:
 
 
 async def _diagnose_deletion(api: Api, step: PlanStep) -> list[str]:
-    """Finalizers, and for a namespace what is left in it."""
+    """Return what delays a deletion: finalizers, and for a namespace what is left in it."""
     target = step.target
     resource = await api.resource(target.kind, target.api_version)
     namespace = target.namespace if resource.namespaced else None

@@ -81,7 +81,7 @@ def event_draft(
 def planned(
     request: ApprovalRequest, plan: Plan, risk: Risk, context: PolicyContext, now: datetime
 ) -> ApprovalRequestStatus:
-    """The request has a plan that can be approved."""
+    """Return the status of a request with a new plan that can be approved."""
     draft = StatusDraft(request, now)
     found = assess(request, plan, context, now, risk)
     # Signatures are counted in the next step.
@@ -125,7 +125,7 @@ def planned(
 
 
 def deciding(planned: ApprovalRequest, plan: Plan, now: datetime) -> ApprovalRequestStatus:
-    """The request has a plan and may need no manual approval, which is decided next."""
+    """Return the status of a planned request until it is decided if it needs manual approval."""
     draft = StatusDraft(planned, now)
     message = "Evaluating policies."
     draft.set(ConditionType.APPROVED, "False", DECIDING, message)
@@ -135,7 +135,7 @@ def deciding(planned: ApprovalRequest, plan: Plan, now: datetime) -> ApprovalReq
 def rejected(
     request: ApprovalRequest, reason: str, message: str, operation: Operation | None, now: datetime
 ) -> ApprovalRequestStatus:
-    """The request cannot be planned. ``operation`` is None if it could not be parsed."""
+    """Return the status of a request that cannot be planned; ``operation`` is None if unparsed."""
     draft = StatusDraft(request, now)
     if operation is not None:
         draft.fields["operation"] = operation.type
@@ -159,7 +159,7 @@ def planning_later(
     *,
     reason: str = "Retrying",
 ) -> ApprovalRequestStatus:
-    """Planning met a transient error, and is tried again after ``delay``."""
+    """Return the status after a transient error in planning, which is retried after ``delay``."""
     draft = StatusDraft(request, now)
     text = f"Planning failed, retrying at {format_seconds(now + delay)}: {message}"
     draft.set(ConditionType.PLANNED, "Unknown", reason, text)
@@ -168,7 +168,7 @@ def planning_later(
 
 
 def _target_column(*targets: Target) -> str | None:
-    """For ``kubectl get``: ``Deployment/web``, or ``Deployment/web, db``."""
+    """Name the targets for ``kubectl get``: ``Deployment/web``, or ``Deployment/web, db``."""
     if not targets:
         return None
     first, *others = targets
@@ -183,7 +183,7 @@ def _target_column(*targets: Target) -> str | None:
 def waiting(
     request: ApprovalRequest, wait: Wait, now: datetime, approvers: Approvers | None = None
 ) -> ApprovalRequestStatus | None:
-    """The request waits, for example for signatures. None if its status is up to date.
+    """Return the status of a request that waits, such as for approvals; None if it is up to date.
 
     ``observedGeneration`` of the condition shows which signatures have been counted.
     """
@@ -238,7 +238,7 @@ def _assessed_fields(assessment: Assessment) -> dict[str, Any]:
 
 
 def approved(request: ApprovalRequest, approve: Approve, now: datetime) -> ApprovalRequestStatus:
-    """The request is approved. The replica that writes this status executes it."""
+    """Return the status of an approved request. The replica that writes it executes the request."""
     draft = StatusDraft(request, now)
     approval = approve.approval
     signers = ", ".join(approval.signers)
@@ -274,7 +274,7 @@ def approved(request: ApprovalRequest, approve: Approve, now: datetime) -> Appro
 def ended_unapproved(
     request: ApprovalRequest, decision: Deny | Expire | Cancel | FinishDryRun, now: datetime
 ) -> ApprovalRequestStatus:
-    """The request has ended without an approval."""
+    """Return the status of a request that has ended without an approval."""
     draft = StatusDraft(request, now)
     actor: dict[str, Any] = {}
     match decision:
@@ -311,7 +311,7 @@ def ended_unapproved(
 
 
 def stale(request: ApprovalRequest, message: str, now: datetime) -> ApprovalRequestStatus:
-    """The target has changed since planning, so the request needs a new plan and approval.
+    """Return the status of a request whose target has changed: it needs a new plan and approval.
 
     If that happens often, planning backs off. A webhook that writes the time into the target would
     otherwise cause an endless loop for automatically approved requests.
@@ -339,7 +339,7 @@ def _plan_delay(plan: Plan | None) -> timedelta:
 
 
 def set_by_hand(request: ApprovalRequest, now: datetime) -> ApprovalRequestStatus:
-    """Another client set the phase to Approved. The request returns to Pending."""
+    """Return the status that resets a request to Pending after another client set Approved."""
     draft = StatusDraft(request, now)
     name = request.metadata
     text = (
@@ -354,7 +354,7 @@ def set_by_hand(request: ApprovalRequest, now: datetime) -> ApprovalRequestStatu
 def held_back(
     request: ApprovalRequest, decision: Wait | Deny, now: datetime
 ) -> ApprovalRequestStatus:
-    """Policies became stricter before the execution: it waits again. Signatures stay valid."""
+    """Return the status of an approved request that stricter policies stop; signatures stay."""
     draft = StatusDraft(request, now)
     if isinstance(decision, Wait):
         reason, message = decision.reason, decision.message

@@ -93,7 +93,7 @@ class Look:
             yield index, failure.advised(with_advice(self.journal.plan, progress).advice)
 
     def record_evidence(self) -> list[Finding]:
-        """A step is verified only while the evidence lasts. Returns what was found."""
+        """Record which steps the evidence still verifies, and return the findings."""
         journal, changed = self.journal, self.changed
         unverified = set(changed)
         for change, comparison in self.evidence.comparisons.items():
@@ -164,7 +164,10 @@ async def recheck(execution: Execution, *, is_final: bool) -> None:
 
 
 async def _after_last_step(execution: Execution) -> None:
-    """The pods are judged as in a verification, because no observation period was approved."""
+    """Judge the earlier steps once the last one has ended, and record a failure or the evidence.
+
+    The pods are judged as in a verification, because no observation period was approved.
+    """
     journal, since = execution.journal, execution.clock.now()
     changes = changed_workloads(journal.plan, journal.progress.in_effect)
     earlier = [c for c in changes if c.writes and c.indexes[0] < len(journal.plan.steps) - 1]
@@ -187,7 +190,10 @@ async def _after_last_step(execution: Execution) -> None:
 
 
 async def _after_suspension(execution: Execution) -> None:
-    """A target that cannot be read is skipped: without the suspension, it would not be read."""
+    """Judge the applied steps after a suspension, and record those that were overwritten.
+
+    A target that cannot be read is skipped: without the suspension, it would not be read.
+    """
     journal = execution.journal
     seen = await look(execution, "watch", (), execution.clock.now())
     if execution.stop.is_set():  # The request ends because it was canceled.

@@ -47,7 +47,7 @@ class Measuring:
     prometheus: Prometheus | None
 
     async def run(self) -> Failure | None:
-        """Returns None if all checks have passed. Raises ``TakenOverError``."""
+        """Run the checks; return their failure, or None if all pass. Raises ``TakenOverError``."""
         if self.prometheus is None:
             await self._note(
                 done.given_up(_NOT_CONFIGURED) if done.state == "Running" else done

@@ -99,7 +99,7 @@ def starting_message(plan: Plan, ref: StepRef, step: PlanStep) -> str:
 
 
 def verifying_message(plan: Plan, ref: StepRef, seen: str) -> str:
-    """``seen`` is the state of the target; empty if it is not known yet."""
+    """Return the message while a step is verified. ``seen`` is its target's state, or empty."""
     title = _title(plan, ref)
     return f"{f'{title}: applied' if title else 'Applied'}; {seen or 'verifying the result'}."
 
@@ -127,7 +127,7 @@ def suspended_message(progress: ExecutionProgress, index: int, reason: str) -> s
 
 
 def _title(plan: Plan, ref: StepRef) -> str:
-    """Empty for the only step of a plan."""
+    """Return a title such as ``Step 2 of 3``; empty for the only step of a plan."""
     number, count = ref.index + 1, len(plan.steps)
     if ref.is_rollback:
         return f"Rolling back step {number} of {count}"

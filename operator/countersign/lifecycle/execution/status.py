@@ -49,7 +49,7 @@ class Ending:
 
 
 def outcome_unknown(summary: str, why: str, now: datetime) -> Ending:
-    """An execution was interrupted, and no attempt can find out what it has done."""
+    """Return the ending of an interrupted execution whose effect no attempt can find out."""
     message = clip_before(f"{summary}: {why}", f". {unknown_advice(has_printed=False)}")
     return _interrupted(OUTCOME_UNKNOWN, message, now)
 
@@ -69,7 +69,7 @@ def unknown_advice(*, has_printed: bool) -> str:
 
 
 def broken(error: Exception, now: datetime) -> Ending:
-    """The operator itself has a bug."""
+    """Return the ending of an execution that a bug in the operator has interrupted."""
     advice = (
         "). The change may have been applied: look for this request's UID in the target's "
         "annotation countersign.dev/executed."
@@ -98,7 +98,7 @@ def retry_delay(error: Exception, number: int, retry: Retry) -> timedelta | None
 def running(
     request: ApprovalRequest, plan: Plan, progress: ExecutionProgress, message: str, now: datetime
 ) -> ApprovalRequestStatus:
-    """The request is executing. ``Executed`` is true as soon as all steps are applied."""
+    """Return the status of an executing request. ``Executed`` is true once all is applied."""
     draft = StatusDraft(request, now)
     if progress.has_applied(len(plan.steps)):
         reason = "Verifying" if progress.observed_since is None else OBSERVING
@@ -125,7 +125,7 @@ def retrying(
     *,
     has_started: bool = True,
 ) -> ApprovalRequestStatus:
-    """An attempt met a transient error; the next one, named ``retry``, follows after ``delay``.
+    """Return the status after a transient error; the attempt ``retry`` follows after ``delay``.
 
     Unless the step has started, the phase stays Approved, so that the approval is checked again.
     """
@@ -142,7 +142,7 @@ def retrying(
 def suspended(
     request: ApprovalRequest, reason: str, message: str, now: datetime
 ) -> ApprovalRequestStatus:
-    """A request that has begun waits before its next step. ``reason`` names the policy."""
+    """Return the status of a request paused before its next step. ``reason`` names the policy."""
     draft = StatusDraft(request, now)
     _set_unfinished(draft, SUSPENDED, reason)
     draft.add_event("exec", "warning", SUSPENDED, message, role="policy")

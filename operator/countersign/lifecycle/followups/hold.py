@@ -63,7 +63,7 @@ def next_look(request: ApprovalRequest, now: datetime, interval: timedelta) -> d
 
 
 def as_deleted(request: ApprovalRequest) -> ApprovalRequest:
-    """No one could see or end the hold of a deleted request, so it ends too."""
+    """Return a deleted request with its hold ended, because no one could see or end that hold."""
     return request.model_copy(update={"spec": request.spec.model_copy(update={"hold_ended": True})})
 
 
@@ -118,7 +118,10 @@ def _has_marked(request: ApprovalRequest, step: PlanStep) -> bool:
 
 
 def _reported(index: int, record: HoldRecord, earlier: HeldObject | None) -> HeldObject:
-    """Anyone who can edit the object can write its record, so only known causes are copied."""
+    """Convert an object's hold record to its entry in the status, and count the losses.
+
+    Anyone who can edit the object can write its record, so only known causes are copied.
+    """
     held = HeldObject(
         step=index,
         state=cast("HoldState", record.state),
@@ -170,7 +173,7 @@ async def _read_held_object(
 
 
 def _as_undone(record: HoldRecord) -> HoldRecord:
-    """An edit by an undo is no loss. The fields that it has not restored stay held."""
+    """Return the record after an undo, whose edit is no loss. Fields not restored stay held."""
     if record.state == "Held":
         return HoldRecord("Held", held_paths=record.held_paths)
     return HoldRecord("Ended", HoldCause.UNDONE)

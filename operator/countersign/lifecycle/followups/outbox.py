@@ -71,7 +71,7 @@ class Outbox:
         revert_check_delay: timedelta = timedelta(minutes=5),
         check_helped: bool = False,
     ) -> None:
-        """Without ``check_helped``, only changes that a controller may overwrite are checked."""
+        """Set up the outbox. Without ``check_helped``, check only what controllers may revert."""
         self._check_helped = check_helped
         self._backends = backends
         self._clock = backends.clock

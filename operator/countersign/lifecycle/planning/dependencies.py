@@ -66,7 +66,11 @@ def unavailable_workloads(drafts: Sequence[Drafted]) -> set[str]:
 
 
 def _is_part_of_repair(step: Drafted, later_step: Drafted) -> bool:
-    """Scaling to zero completes however broken the pods are, and later steps may rely on it."""
+    """Whether a step changes a spec, and a later one changes that target or an object it uses.
+
+    Scaling to zero does not count: it completes however broken the pods are, and later steps may
+    rely on it.
+    """
     (operation, draft), (_, later) = step, later_step
     stops = draft.replicas is not None and draft.replicas.after == 0
     changes_spec = any(change.field.startswith("spec.") for change in draft.changes)

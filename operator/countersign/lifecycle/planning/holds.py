@@ -139,7 +139,7 @@ async def with_hold(
 
 
 def _silenced(cautions: list[Caution], objects: Sequence[ChangedObject]) -> list[Caution]:
-    """The controller is still named, so that the operator watches whether the change stays."""
+    """Drop the warnings that these objects are reverted. The cautions stay, so that is watched."""
     names = {changed.target.described for changed in objects}
     return [replace(c, notice=None, steps=None) if c.reverts in names else c for c in cautions]
 

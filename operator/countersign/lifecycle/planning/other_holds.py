@@ -33,7 +33,7 @@ _Identity = tuple[str, str, str]
 
 @dataclass(frozen=True)
 class OtherHolds:
-    """It knows the requests in the namespaces of a plan and of the objects that it changes."""
+    """Finds other holds, among the requests in the namespaces of a plan and of its targets."""
 
     cluster: Cluster
     repository: RequestReader
@@ -45,7 +45,7 @@ class OtherHolds:
         drafts: Sequence[Drafted],
         now: datetime,
     ) -> list[Notice]:
-        """Raises ``ApiError``."""
+        """Warn of the holds that a plan ends, takes over or is defeated by. Raises ``ApiError``."""
         taken = list(_taken(request, objects, now))
         affected = [*_ended(request, objects, now), *_deleted(drafts, now), *taken]
         namespaces = {target.namespace or "" for _, target, _ in affected}
@@ -105,7 +105,7 @@ class OtherHolds:
     async def _held_steps(
         self, holding: ApprovalRequest, among: set[_Identity], now: datetime
     ) -> AsyncIterator[PlanStep]:
-        """The status can be out of date, so the objects are read as for following the hold."""
+        """Yield a request's held steps on these objects, read anew: its status can be stale."""
         for step in holding.holdable_steps.values():
             if (step.target.namespace, step.target.kind, step.target.name) in among:
                 api = self.cluster.acting_as(holding.account_for(step))

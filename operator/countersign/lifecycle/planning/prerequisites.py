@@ -33,7 +33,7 @@ class Anticipating:
         self.assumed: str | None = None
 
     def __getattr__(self, name: str) -> Any:
-        """All other methods are those of the API."""
+        """Delegate all other methods to the API."""
         return getattr(self._api, name)
 
     async def create(

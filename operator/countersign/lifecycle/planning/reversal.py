@@ -70,7 +70,7 @@ async def plan_restart(api: Api, restart: Operation) -> PlanStep | None:
 
 
 async def _dry_run(api: Api, undo: Operation) -> Draft | None:
-    """None if it deletes an object that is gone."""
+    """Make a dry run of an undo; None if it deletes an object that is gone."""
     try:
         return await undo.plan(api)
     except ApiError as error:

@@ -32,7 +32,7 @@ _NEW = (None, FUTURE_UID)
 
 @dataclass
 class StepRollback:
-    """``draft`` has the step's undo. ``assessed`` is what its rollback adds to the risk."""
+    """The planned rollback of a step. ``draft`` has its undo; ``assessed`` adds to the risk."""
 
     draft: Draft
     assessed: list[Drafted] = field(default_factory=list)
@@ -46,7 +46,7 @@ class StepRollback:
 
 @dataclass(frozen=True)
 class RollbackPlanner:
-    """Reads the cluster as it is, which is also how a rollback leaves it.
+    """Plans the rollback of steps on the cluster as it is, which is how a rollback leaves it.
 
     Unless the rollback ``is_wanted``, it plans only what a later undo needs.
     """
@@ -59,7 +59,10 @@ class RollbackPlanner:
     async def plan(
         self, earlier: Sequence[Drafted], operation: Operation, draft: Draft, workload: str | None
     ) -> StepRollback:
-        """``workload`` replaces the pod that the step deletes. Raises ``RejectedError``."""
+        """Plan the rollback of a step. Raises ``RejectedError``.
+
+        ``workload`` replaces the pod that the step deletes.
+        """
         planned = StepRollback(draft)
         if not draft.changes:
             return planned
@@ -113,7 +116,7 @@ class RollbackPlanner:
         return self.cluster.acting_as(self.request.service_account)
 
     async def _plan_deletion(self, planned: StepRollback, earlier: Sequence[Drafted]) -> None:
-        """Removing what the request has created does not count toward the risk."""
+        """Plan the undo of a step on an object that the request creates. It adds no risk."""
         draft, number = planned.draft, len(earlier) + 1
         if same := changing(earlier, draft):
             # If the first step has deleted the object, deleting it again would not bring it back.
@@ -171,7 +174,7 @@ class RollbackPlanner:
         operation: Operation,
         workload: str | None,
     ) -> None:
-        """Pods that the step or its reverse starts can read what earlier steps changed."""
+        """Plan a restart if the step or its reverse starts pods that can read earlier changes."""
         draft = planned.draft
         name = workload or draft.target.described
         starts_pods = workload or draft.replicas or replaced_pods(operation, draft)

@@ -228,7 +228,7 @@ class DryRunOperation(Operation):
     async def _body(
         self, api: Api, live: JsonObject | None, stamp: str
     ) -> JsonObject | list[JsonObject]:
-        """``body``, unless the operation has to read more than its target."""
+        """Return ``body``. An operation that has to read more than its target overrides this."""
         return self.body(live, stamp)
 
     async def _write(
@@ -279,7 +279,10 @@ async def _read(api: Api, path: ObjectPath, *, may_be_absent: bool) -> JsonObjec
 def _at_planned_version(
     live: JsonObject | None, planned: PlannedChange, context: StepContext
 ) -> JsonObject | None:
-    """A plan has the object's version in place of hidden values, and earlier steps change that."""
+    """Return the object with its planned version if an earlier step of the request has written it.
+
+    A plan has the object's version in place of hidden values, and earlier steps change that.
+    """
     is_later_step = 0 < (context.position or 0) < MAX_STEPS
     if not (live and is_later_step and stamps_on(live)[0].startswith(context.request_uid)):
         return live

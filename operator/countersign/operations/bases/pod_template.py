@@ -120,6 +120,6 @@ def containers_patch(kind: str, parts: Iterable[tuple[Container, JsonObject]]) -
 
 
 def scope_described(operation: Operation, container: str | None) -> str:
-    """For sentences: ``container web of Deployment shop/web``."""
+    """Name the containers for a sentence: ``container web of Deployment shop/web``."""
     which = "all containers" if container in (None, ALL) else f"container {container}"
     return f"{which} of {operation.one.described}"

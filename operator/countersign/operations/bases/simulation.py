@@ -205,7 +205,7 @@ class Simulation:
         return _as_successor(before, {**result, "metadata": result["metadata"] | kept})
 
     async def _check_can_patch(self, path: ObjectPath, form: PatchType) -> None:
-        """The API server checks permissions and the type of a patch before it reads the object."""
+        """Check permissions and the patch type, which the API server does before any read."""
         try:
             await self._api.patch(path, {}, form=form, dry_run=True)
         except ApiError as error:
@@ -229,7 +229,10 @@ class Simulation:
         return answer
 
     async def _create(self, path: ObjectPath, body: JsonObject) -> JsonObject:
-        """A name that an earlier step frees is still taken. That is reported after validation."""
+        """Dry-run a creation, also under a name that an earlier step frees.
+
+        Such a name is still taken, but the API server reports that only after validation.
+        """
         own = replace(path, name=part(body, "metadata").get("name", ""))
         try:
             return await self._api.create(path, body, dry_run=True)
@@ -256,7 +259,7 @@ class Simulation:
         return answer
 
     async def _delete_created(self, path: ObjectPath, created: JsonObject) -> JsonObject:
-        """The API server checks permissions before it reads the object."""
+        """Simulate deleting a step's new object. Permissions are checked although it is missing."""
         try:
             await self._api.delete(path, {}, dry_run=True)
         except ApiError as error:
@@ -267,7 +270,7 @@ class Simulation:
         return created
 
     def _record_deletion(self, path: ObjectPath) -> None:
-        """A controller may create another object with the same name, as a StatefulSet does."""
+        """Record a deletion. A controller, such as a StatefulSet, may reuse the object's name."""
         is_owned = controller_of(self._read.get(path, {})) is not None
         why = "an earlier step deletes the object" if is_owned else ""
         self._deleted[path] = self._as_left(path, self._read.get(path, {}))

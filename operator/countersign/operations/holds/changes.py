@@ -84,7 +84,7 @@ def _changes(before: Any, after: Any, keys: Keys) -> Iterator[FieldChange]:
 
 
 def _removal(before: JsonObject, keys: Keys) -> FieldChange:
-    """Everything within the map is compared, so that any other version of it in Git arrives."""
+    """Describe the removal of a map. All of it is compared, so any other version in Git arrives."""
     if keys[-2:-1] == ("volumes",):
         return FieldChange(keys, obstacle="a later commit may mount the volume")
     contents = dict(_descendants(before, keys))

@@ -27,7 +27,7 @@ _CORRUPTED = f'"annotations":{{"{HOLD}":"",}}'
 
 @dataclass(frozen=True)
 class HeldField:
-    """``until`` is in RFC 3339, and ``request`` is a UID."""
+    """A field that a request holds. ``until`` is in RFC 3339, and ``request`` is a UID."""
 
     path: str
     in_git: str
@@ -46,7 +46,7 @@ class HeldField:
 
 @dataclass(frozen=True)
 class Partner:
-    """A sync that changes ``path`` can end the hold on the fields at or below ``held``."""
+    """A field, ``path``, whose change by a sync can end the hold at or below ``held``."""
 
     path: str
     held: str
@@ -62,7 +62,7 @@ class Marks:
 
     @classmethod
     def on(cls, live: JsonObject) -> Marks:
-        """Lines that were copied from another object do not count."""
+        """Read the marks of an object. Lines that were copied from another object do not count."""
         if strings(live, "metadata", "labels").get(HELD, "") != part(live, "metadata").get("uid"):
             return cls()
         text = strings(live, "metadata", "annotations").get(HOLD, "")
@@ -103,7 +103,7 @@ class Marks:
         }
 
     def metadata(self, live: JsonObject) -> Metadata:
-        """What leaves an object with these marks. Raises ``RejectedError`` if they do not fit."""
+        """Return the metadata patch for these marks. Raises ``RejectedError`` if too large."""
         rows = (*map(astuple, self.fields), *map(astuple, self.partners)) if self.fields else ()
         text = "\n".join("\t".join(row) for row in rows)
         if len(self.fields) > MAX_FIELDS or len(text.encode()) > _MAX_BYTES:
@@ -159,7 +159,7 @@ def record_on(live: JsonObject, request: str) -> HoldRecord | None:
 
 
 def ending(live: JsonObject, request: str, record: HoldRecord) -> Metadata:
-    """What ends the hold of a request, and records how."""
+    """Return the metadata patch that ends the hold of a request, and records how."""
     metadata = Marks.on(live).without(request).metadata(live)
     cause = [f"{request}={record.cause}:{_storable(record.path)}"] if record.cause else []
     outcomes = [f"{request}={record.state}", *cause, *_outcomes(live)][:_MAX_OUTCOMES]
@@ -172,7 +172,7 @@ def _storable(path: str) -> str:
 
 
 def repairs(live: JsonObject) -> Metadata:
-    """What removes a label without lines, and corrects what 0.3.0 has corrupted."""
+    """Return the metadata patch that removes a label without lines, and fixes damage by 0.3.0."""
     metadata: Metadata = {}
     if HELD in strings(live, "metadata", "labels") and not Marks.on(live).fields:
         metadata = Marks().metadata(live)
@@ -189,7 +189,7 @@ def _outcomes(live: JsonObject) -> list[str]:
 
 
 def _is_after(until: str, now: datetime) -> bool:
-    """The policy keeps nothing for a deadline that it cannot read."""
+    """Whether a deadline is after ``now``. For an unreadable one, the policy keeps nothing."""
     try:
         return datetime.fromisoformat(until) > now
     except (ValueError, TypeError):

@@ -13,7 +13,7 @@ from countersign.operations.objects.argo_rollout import API_VERSION, ArgoRollout
 
 
 def replaced(rollout: ArgoRollout, count: int) -> Disruption:
-    """``count`` pods are replaced by those of another revision."""
+    """Return the disruption when ``count`` pods are replaced by those of another revision."""
     namespace, name = name_of(rollout.live)
     labels = strings(rollout.live, "spec", "selector", "matchLabels")
     labels = {**labels, **strings(rollout.live, "spec", "template", "metadata", "labels")}
@@ -21,7 +21,7 @@ def replaced(rollout: ArgoRollout, count: int) -> Disruption:
 
 
 def restarted(rollout: ArgoRollout) -> Disruption:
-    """All pods are evicted, at least one at a time, before their replacements start."""
+    """Return the disruption of a restart, which evicts each pod before its replacement starts."""
     disruption = replaced(rollout, number(rollout.status, "replicas"))
     at_once, ready = _evicted_at_once(rollout), number(rollout.status, "readyReplicas")
     stops_all = at_once is None or at_once >= max(rollout.replicas, disruption.pods)
@@ -38,7 +38,7 @@ def is_restart_blocked(rollout: ArgoRollout) -> bool:
 
 
 def _evicted_at_once(rollout: ArgoRollout) -> int | None:
-    """None if ``maxUnavailable`` is not valid."""
+    """Return how many pods a restart evicts at once, at least 1; None if the limit is not valid."""
     limit = rollout.strategy.get("maxUnavailable", "25%")
     count = int_or_percent(limit, rollout.replicas, up=False)
     return None if count is None else max(1, count)

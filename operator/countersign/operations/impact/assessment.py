@@ -45,7 +45,7 @@ class Assessment(NamedTuple):
 class Assessor:
     """Assesses the drafts of one plan.
 
-    ``radius`` is the plan's measured blast radius, and ``using`` are the pods that use an object
+    ``radius`` is the plan's measured impact, and ``using`` are the pods that use an object
     that it changes. ``writers`` are the service accounts that can write to a protected namespace.
     """
 

@@ -1,4 +1,4 @@
-"""The blast radius of an action: the affected pods, their Services and disruption budgets.
+"""The impact of an action: the affected pods, their Services and disruption budgets.
 
 It is measured as the executor service account and with few requests: Services and budgets are
 listed once for each namespace with affected pods, and pods only if the object itself does not tell
@@ -115,7 +115,7 @@ class _Namespace:
 
 
 class Impact(NamedTuple):
-    """The blast radius of a plan, and the pods that use an object that it changes or deletes.
+    """The impact of a plan, and the pods that use an object that it changes or deletes.
 
     ``of_steps`` has the pods that were found for each step. ``has_all_pods`` is false if the
     account may not list some of them.
@@ -132,7 +132,7 @@ async def measure(
     drafts: Sequence[tuple[Operation, Draft]],
     combined: Iterable[tuple[Operation, Draft]] = (),
 ) -> Impact:
-    """Measure the blast radius of several operations together.
+    """Measure the impact of several operations together.
 
     ``combined`` are the later steps on an object, each as one change from its present state.
     Raises ``ApiError`` if a retry may help.
@@ -177,7 +177,7 @@ def _affected(drafts: Iterable[tuple[Operation, Draft]]) -> list[AffectedPods]:
 
 
 def _per_workload(wholes: list[Disruption], single_pods: list[Disruption]) -> list[Disruption]:
-    """Steps on the same workload affect the same replicas, so its worst state counts."""
+    """Merge disruptions to the worst for each workload, whose steps affect the same replicas."""
     worst: dict[str, Disruption] = {}
     for whole in (disruption for disruption in wholes if disruption.pods):
         worst[whole.workload] = worst.get(whole.workload, whole).combined(whole)

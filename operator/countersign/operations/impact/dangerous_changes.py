@@ -48,7 +48,7 @@ class DangerousChange:
 
     @property
     def severity(self) -> int:
-        """Higher for a more dangerous change, and 0 for one that has no headline."""
+        """A rank that is higher for a more dangerous change, and 0 for one without a headline."""
         return _SEVERITY.get(self.rule.reason, 0)
 
 

@@ -71,7 +71,10 @@ async def cautions(api: Api, drafts: Sequence[tuple[Operation, Draft]]) -> list[
 def _with_owner_step(
     caution: Caution, index: int, drafts: Sequence[tuple[Operation, Draft]]
 ) -> Caution:
-    """A runbook can pause an owner, change its object, and resume the owner to take it back."""
+    """Return the caution with another warning if a later step changes the object's owner.
+
+    A runbook can pause an owner, change its object, and resume the owner to take it back.
+    """
     if (owner := caution.owner) is None:
         return caution
     for at, (operation, later) in enumerate(drafts[index + 1 :], index + 1):
@@ -122,7 +125,7 @@ def _is_disabled(autoscaler: JsonObject, replicas: int) -> bool:
 
 
 def _autoscaler(autoscaler: JsonObject, wanted: int, changed: set[str]) -> str:
-    """It gives no advice if the plan has ``changed`` the bounds to include these replicas."""
+    """Warn of an autoscaler, without advice if the plan has ``changed`` its bounds to fit."""
     spec, name = part(autoscaler, "spec"), "/".join(name_of(autoscaler))
     least, most = number(spec, "minReplicas"), number(spec, "maxReplicas")
     owner = controller_of(autoscaler)  # A ScaledObject of KEDA, for example.

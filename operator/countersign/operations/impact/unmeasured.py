@@ -1,4 +1,4 @@
-"""What a blast radius cannot show about an action.
+"""What the measured impact cannot show about an action.
 
 Patch, Apply, Label, Annotate and DeleteResource work on any kind. Their impact is unknown unless
 this module lists the kind and the change as measured.

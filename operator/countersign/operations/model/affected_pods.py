@@ -125,7 +125,7 @@ def loses_label(changes: Sequence[Change]) -> bool:
 
 
 def of_unknown_kind(target: Target) -> AffectedPods:
-    """The answer for a custom kind, whose controller may do anything."""
+    """Report the affected pods of a custom kind as unknown: its controller may do anything."""
     what = target.described
     return AffectedPods(
         unknown=f"the effect on the pods of {what}, which depends on its controller"
@@ -173,7 +173,7 @@ def on_node(live: JsonObject, matches: Callable[[Pod], bool], labels: str = "") 
 
 
 def rollout(kind: str, live: JsonObject, *, strategy_changes: bool = False) -> Disruption:
-    """All replicas are replaced according to the workload's rollout strategy.
+    """Return the disruption when the workload's rollout strategy replaces its replicas.
 
     With ``strategy_changes``, the new strategy is not known and the worst one is assumed.
     """
@@ -213,7 +213,7 @@ def _with_setting(parent: JsonObject, keys: Sequence[str], text: str | None) -> 
 
 
 def scaled(kind: str, live: JsonObject, wanted: int) -> Disruption:
-    """The workload is scaled to ``wanted`` replicas, and surplus pods are removed."""
+    """Return the disruption when a workload is scaled to ``wanted`` replicas: its surplus pods."""
     replicas, ready = _count_replicas(kind, live)
     removed = max(0, replicas - wanted)
     # A StatefulSet removes the highest ordinals, other workloads the pods that are not ready.
@@ -228,7 +228,7 @@ def scaled(kind: str, live: JsonObject, wanted: int) -> Disruption:
 
 
 def deleted(kind: str, live: JsonObject) -> Disruption:
-    """The workload is deleted with all its pods."""
+    """Return the disruption when a workload is deleted with all its pods."""
     replicas, ready = _count_replicas(kind, live)
     nothing = _no_disruption(kind, live)
     return replace(nothing, pods=replicas, unavailable=ready, all_replicas=ready > 0)

@@ -76,7 +76,7 @@ class Safeguards(LeanModel):
         return f"; checks metrics ({', '.join(shown)})" if names else ""
 
     def ensure_fits(self) -> None:
-        """Raises ``RejectedError`` if a plan cannot hold the checks."""
+        """Check that a plan can hold the metric checks. Raises ``RejectedError``."""
         if len(self.checks) > MAX_CHECKS:
             raise RejectedError(
                 "Invalid",

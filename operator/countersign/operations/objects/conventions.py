@@ -59,7 +59,7 @@ def job_progress(live: JsonObject) -> Progress:
 
 
 def _pod(planned: PlannedChange, pod: Pod) -> Progress:
-    """A new pod has to be ready. After a change of images, the new ones have to run as well."""
+    """Judge a pod: a new one has to be ready, and one with changed images has to run them too."""
     containers = [container for container in pod.containers if not container.is_init]
     if planned.target.uid is not None:
         images = [each for each in planned.changes if each.field.endswith("].image")]
@@ -78,7 +78,7 @@ def _pod(planned: PlannedChange, pod: Pod) -> Progress:
 
 
 def _image(change: Change, containers: list[Container]) -> Progress | None:
-    """None if the container of a change has the new image."""
+    """Return the progress of an image change; None if its container has the new image."""
     for container in containers:
         name = container.name
         if change.field != f"spec.containers[{name}].image":
@@ -92,7 +92,7 @@ def _image(change: Change, containers: list[Container]) -> Progress | None:
 
 
 def _has_image(container: Container, image: str) -> bool:
-    """Runtimes add the default registry and tag to the name of an image."""
+    """Whether a container has an image, to whose name runtimes add the default registry and tag."""
     name, _, digest = image.partition("@")
     if digest:
         return container.image_id.endswith(digest) or container.image.endswith(digest)
@@ -116,7 +116,7 @@ def _claim(live: JsonObject) -> Progress:
 
 
 def _reconciled(live: JsonObject, *, is_new: bool) -> Progress:
-    """By ``observedGeneration`` and ``Ready``. Without the first, the second may be outdated."""
+    """Judge an object by ``Ready``, which is only trusted with an ``observedGeneration``."""
     spec, ready = part(live, "spec"), _condition(live, "Ready")
     seen = max(number(each, "observedGeneration") for each in (part(live, "status"), ready))
     if seen < 1 or spec.get("suspend") or spec.get("paused"):
@@ -131,8 +131,9 @@ def _reconciled(live: JsonObject, *, is_new: bool) -> Progress:
 
 
 def _readiness(live: JsonObject, ready: JsonObject, *, is_new: bool) -> Progress:
-    """A change can be meant to end the readiness, for example by stopping a virtual machine.
+    """Judge an object by its ``Ready`` condition, and by those that report work or errors.
 
+    A change can be meant to end the readiness, for example by stopping a virtual machine.
     So it fails only if the controller also reports an error, or that it is still at work.
     """
     unfinished = [

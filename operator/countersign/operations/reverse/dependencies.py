@@ -121,7 +121,7 @@ def names_object(changes: Iterable[Change], target: ObjectReference) -> bool:
 def _possible_references(
     changes: Iterable[Change], target: ObjectReference
 ) -> dict[_Keys, str | None]:
-    """Only these values can be part of a reference, and a plan can have thousands of others."""
+    """Return the new values that can be part of a reference; a plan can have thousands more."""
     return {
         keys_of(change.field): change.after
         for change in changes

@@ -46,7 +46,7 @@ class SavedValues:
         return cls(undo.values_from, undo.one.namespace, undo.edits)
 
     async def check_can_save(self, api: Api, live: JsonObject, name: str, uid: str) -> None:
-        """Make a dry run, for the request with this name and UID."""
+        """Check with a dry run that the request with this name and UID can save and read a copy."""
         try:
             await api.create(replace(self.path, name=""), self._copy(live, name, uid), dry_run=True)
             await api.get(self.path)
@@ -106,7 +106,7 @@ class SavedValues:
                 raise
 
     async def _created(self, api: Api, wanted: JsonObject) -> JsonObject:
-        """It is read first, because a quota that the copy has filled would reject its creation."""
+        """Read the copy, or else create it. A quota that it has filled would reject a creation."""
         try:
             return await api.get(self.path)
         except ApiError as error:

@@ -89,7 +89,7 @@ class Objection:
 
 
 class Repetition(Objection):
-    """The policies allow it, but the same may have been done since the request was proposed."""
+    """An objection despite the policies: the same may have been done since it was proposed."""
 
 
 class AutoApprove(Requirement):
