@@ -51,10 +51,11 @@ Result = Literal["worse", "down", "partial", "whole", "stopped", "untried", "rel
 
 @dataclass(frozen=True)
 class Period:
-    """The times and the rollback settings that a comparison depends on.
+    """The timing of a request and its rollback settings, as far as a comparison needs them.
 
-    ``began`` is the start of the request, and ``since`` the end of its steps, unless it
-    ``is_running`` them. ``starts`` has the start of each step, and ``limit`` is their timeout.
+    ``began`` is the start of the request, and ``since`` the start of the present wait.
+    ``is_running`` is whether steps are still to be completed. ``starts`` has the start of each
+    step, and ``limit`` is the verification timeout.
     """
 
     began: datetime
@@ -181,7 +182,7 @@ class _Count:
 
     @cached_property
     def repeated(self) -> dict[str, Crash]:
-        """The crashes that make a pod failing. After any other, it counts as starting again.
+        """The last crash of each pod that keeps crashing, and so counts as failing.
 
         One crash can have any cause, and a second one during the rollout can be due to the order in
         which programs start.
@@ -203,7 +204,10 @@ class _Count:
         }
 
     def _allowance(self, pod: Pod) -> timedelta:
-        """Return how long a pod may start. If a rollback can end an outage, that time is short."""
+        """Return how long a pod may take to become ready before it counts as failing.
+
+        During an outage that a rollback could end, that time is shorter.
+        """
         period, has_fault = self.period, pod.name in self.snapshot.faults
         if has_fault and not has_started_since(pod, period.began):
             return timedelta()  # The request has not given it a new start.
@@ -237,7 +241,7 @@ class _Count:
 
     @cached_property
     def changed(self) -> dict[str, Pod]:
-        """The pods that have the change. The others are the control group."""
+        """The pods that run with the request's change, by name."""
         return {pod.name: pod for pod in self.snapshot.pods if self._has_change(pod)}
 
     def _has_change(self, pod: Pod) -> bool:
@@ -251,11 +255,11 @@ class _Count:
 
     @property
     def _readable(self) -> datetime:
-        """From when a container that restarts certainly gets the changed configuration."""
+        """The time from which a restarted container is sure to see the changed ConfigMap."""
         return self._configured + (timedelta() if self.change.needs_restart else MOUNT_DELAY)
 
     def _may_still_read(self, pod: Pod) -> bool:
-        """Whether a failing pod has yet to fail with a changed configuration, and will get it."""
+        """Whether a failing pod may still recover, because it has yet to try the new ConfigMap."""
         if not self.change.configuration or is_created_since(pod, self._configured):
             return False
         if crash := self.snapshot.crashes.get(pod.name):
@@ -280,9 +284,9 @@ class _Count:
 
     @cached_property
     def expected(self) -> int:
-        """How many pods should serve. Fewer desired pods lower the number, no matter who set them.
+        """How many pods should serve: as many as in the baseline, or fewer after a scale-down.
 
-        If a policy requires the rollback, restarting or stopping pods beforehand does not.
+        For a required rollback, pods that were restarted or stopped beforehand are expected too.
         """
         desired, baseline, period = self.snapshot.desired, self.baseline, self.period
         if baseline is None or (baseline.was_stopped and period.is_required):
@@ -310,7 +314,7 @@ class _Count:
 
     @cached_property
     def is_short(self) -> bool:
-        """Whether too few pods are available. Lost pods without the change count as available."""
+        """Whether too few pods are available, not counting losses unrelated to the change."""
         others = {*self.changed, *(self.baseline.failing_pods if self.baseline else ())}
         control = (pod for name, pod in self.failing.items() if name not in others)
         lost = sum(is_after(pod.readiness_changed, self.period.began) for pod in control)
@@ -338,7 +342,7 @@ class _Count:
 
     @cached_property
     def new_pods(self) -> list[Pod]:
-        """The pods that the request has started, and that it is expected to keep from failing.
+        """The pods that the request has started, and whose crashes therefore count against it.
 
         A workload that was failing and only shares a ConfigMap or a node has no such pods.
         """
@@ -352,7 +356,7 @@ class _Count:
 
     @property
     def trouble(self) -> str | None:
-        """The first sign that the request may fail."""
+        """A sentence with an early sign that the request may fail, such as a failing new pod."""
         for pod in self.new_pods:
             fault = self.snapshot.faults.get(pod.name)
             if fault and (fault != NOT_READY or pod.name in self.failing):
@@ -363,9 +367,10 @@ class _Count:
 
     @property
     def stay_up(self) -> timedelta:
-        """How long pods must stay ready to count as repaired, judged by their earlier crashes.
+        """How long pods must stay ready to count as repaired: longer than between earlier crashes.
 
-        The timeout limits it, but a short one cannot weaken a required rollback.
+        It is at most the verification timeout, or five minutes if that is longer and a policy
+        requires the rollback.
         """
         limit = max(self.period.limit, DEFAULT_TIMEOUT * self.period.is_required)
         return stay_up_time(self.baseline, limit)
@@ -380,7 +385,7 @@ class _Count:
 
     @property
     def gain(self) -> Gain | None:
-        """The gain over the baseline, if any, in pods that have outlasted the failing ones."""
+        """The improvement, if more pods than at the baseline now serve steadily; otherwise None."""
         snapshot, baseline = self.snapshot, self.baseline
         steady = snapshot.serving_for(max(STEADY, self.stay_up))
         if baseline is None or not self._is_more(len(steady)):

@@ -104,9 +104,9 @@ def verifies(comparison: Comparison) -> bool:
 
 
 def nothing_serves(comparisons: Comparisons) -> Comparisons:
-    """Return the comparisons if every workload is down, which fails the request; otherwise none.
+    """Return the workloads without a serving pod, but only if that is true of all of them.
 
-    One of several can be down for a reason of its own. Drains and Services do not count.
+    The request then fails. Workloads that were only drained, and Services, are left out.
     """
     judged = {
         change: comparison
@@ -117,7 +117,10 @@ def nothing_serves(comparisons: Comparisons) -> Comparisons:
 
 
 def progress_of(effect: Effect, stage: Stage) -> Progress | None:
-    """Return a step's result if another writer has touched its target; otherwise None."""
+    """Decide how a step ends if another writer has changed its target; None if none has.
+
+    ``effect`` is what that writer did, and ``stage`` how far the request had come.
+    """
     if (row := _EFFECTS.get(effect.state)) is None:
         return None
     if row.result == "unverified" or stage not in row.applies:
@@ -169,7 +172,7 @@ def changed_later(message: str) -> Finding:
 
 
 def conclusion(findings: Sequence[Finding]) -> Finding:
-    """Choose the decisive finding. Harm outranks an unknown; a later change outranks alerts."""
+    """Choose which of several findings answers whether a request has helped: the worst one."""
 
     def rank(finding: Finding) -> tuple[bool, ...]:
         return (

@@ -66,7 +66,10 @@ class Reconciled:
     unwritten: Unwritten | None = None
 
     def seconds_until_next(self, now: datetime, sweep: float) -> float | None:
-        """Return when to reconcile again: after ``sweep`` seconds if a write was tried."""
+        """Return the seconds until the request has to be reconciled again; None if never.
+
+        A status write causes a watch event. ``sweep`` is the delay in case that event is lost.
+        """
         if self.saved is not None or self.unwritten is not None:
             return sweep
         return (self.requeue_at - now).total_seconds() if self.requeue_at else None
@@ -136,7 +139,7 @@ class Reconciler:
             return await self._advance(request, stop)
 
     async def _advance(self, request: ApprovalRequest, stop: Stop | None) -> Reconciled:
-        """Make one transition, write the status, and then post its Events."""
+        """Compute the next status of a request, write it, and post the Events that go with it."""
         self._outbox.messages.send(request)
         request = await self._ready_for_kubectl(request)
         try:
@@ -185,7 +188,10 @@ class Reconciler:
     # --- Transitions --------------------------------------------------------------------------
 
     async def _ready_for_kubectl(self, request: ApprovalRequest) -> ApprovalRequest:
-        """Let approvers use server-side apply on a request from client-side apply."""
+        """Fix the field managers of a request that was created with ``kubectl apply``.
+
+        Otherwise, an approver's server-side apply would try to remove the rest of its spec.
+        """
         if request.phase is Phase.PENDING and request.metadata.client_side_appliers:
             try:
                 return await self._status_writer.disown_last_applied(request)
@@ -194,7 +200,11 @@ class Reconciler:
         return request
 
     async def _next_transition(self, request: ApprovalRequest, stop: Stop | None) -> Transition:
-        """Compute the next status. The request is executed only if a ``stop`` is given."""
+        """Compute the next status of a request.
+
+        An approved request is executed only if the caller passes a ``stop``, or if it was canceled
+        or deleted and has to be wound up.
+        """
         if request.is_restored and not request.phase.terminal:
             return await self._approval.step(request, _RESTORED)
         if request.phase in MOVING and phase_of(request.status.conditions) is Phase.PENDING:

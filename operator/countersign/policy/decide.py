@@ -69,7 +69,7 @@ def reconsider(
 def suspension(request: ApprovalRequest, context: PolicyContext, now: datetime) -> str | None:
     """Return the message of a policy that suspends the request; None if none does.
 
-    Nothing else that policies require interrupts a request that has begun.
+    Other requirements of policies no longer apply once a request has begun.
     """
     plan = request.status.plan
     blockers = assess(request, plan, context, now).blockers if plan is not None else ()
@@ -142,7 +142,10 @@ def _decide_planned(assessment: Assessment, expires: datetime | None) -> Wait | 
 
 
 def _wait_for_approvers(assessment: Assessment, expires: datetime | None) -> Wait:
-    """Wait for signatures, or until all objections to automatic approval may have ended."""
+    """Return the decision to wait for approvers.
+
+    If an automatic approval may become possible later, the decision has the time to check again.
+    """
     times = [each.until for each in assessment.objections if each.until is not None]
     retry_at = max(times) if len(times) == len(assessment.objections) else None
     message = f"{assessment.quorum.message} {assessment.ineffective_break_glass}".strip()
@@ -157,7 +160,10 @@ def _wait_for_approvers(assessment: Assessment, expires: datetime | None) -> Wai
 
 
 def delay_notice(assessment: Assessment, expires: datetime | None) -> str:
-    """Return a warning if a freeze or the expiry would follow an approval; otherwise empty."""
+    """Return a sentence that warns approvers if the request would not run right away.
+
+    The causes are a freeze or a time window, or a delay that lasts until the request has expired.
+    """
     warning = _expiry_warning(assessment, expires)
     delays = [delay for delay in assessment.delays if warning or delay.block]
     if not delays:
@@ -177,7 +183,7 @@ def _expiry_warning(assessment: Assessment, expires: datetime | None) -> str:
 
 
 def waits_for_approvers(decision: PolicyDecision) -> bool:
-    """Whether a request waits for approvers, and no trust could approve it automatically."""
+    """Whether a decision means that the request waits for nothing but manual approval."""
     return (
         isinstance(decision, Wait)
         and decision.reason == SIGNATURES_MISSING

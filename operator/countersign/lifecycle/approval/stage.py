@@ -58,7 +58,7 @@ Invalid actions get none, because they may contain a password.
 
 
 class HeldBackError(CountersignError):
-    """Policies have become stricter since the approval, and nothing has been done yet."""
+    """Raised if policies have become stricter between the approval and the first change."""
 
     def __init__(self, decision: Wait | Deny) -> None:
         self.decision = decision
@@ -139,7 +139,10 @@ class ApprovalStage:
     async def _permitted_plan(
         self, request: ApprovalRequest, wanted: list[Wanted], revision: int, now: datetime
     ) -> tuple[Plan, Risk, PolicyContext]:
-        """Make a plan; raise ``RejectedError`` if it lacks permissions or changes the rules."""
+        """Make a plan. Raise ``RejectedError`` if the executor service account lacks permissions.
+
+        A plan that would change Countersign's own role bindings or policy scope is rejected too.
+        """
         try:
             plan, risk, context = await self._safeguarded_plan(request, wanted, revision, now)
         except RejectedError as error:
@@ -170,10 +173,7 @@ class ApprovalStage:
             safeguards = found.safeguards
 
     async def _wait(self, request: ApprovalRequest, wait: Wait, now: datetime) -> Transition:
-        """Report what the request waits for and, if that has changed, who can approve it.
-
-        If no approver is known, the lookup is repeated later.
-        """
+        """Return the status of a pending request, with what it waits for and who can approve it."""
         approvers = request.status.approvers
         if (
             _lacks_approvers(approvers)
@@ -210,7 +210,7 @@ class ApprovalStage:
         return Transition(status, events=(event_draft("end", reason, status, well=well),))
 
     def _approve(self, request: ApprovalRequest, approve: Approve, now: datetime) -> Transition:
-        """Approve the request, with an Event unless it only waited for manual approval."""
+        """Return the status Approved. Unusual approvals, such as automatic ones, get an Event."""
         self._meter.decided("Approved")
         status = transitions.approved(request, approve, now)
         self._decider.policies.approved(request, status)
@@ -227,12 +227,11 @@ class ApprovalStage:
     async def check(
         self, request: ApprovalRequest, plan: Plan, has_begun: Callable[[], Awaitable[bool]]
     ) -> None:
-        """Check an approved request that has not begun.
+        """Raise an error if an approved request must no longer start.
 
-        Raises ``HeldBackError`` if the policies have become stricter. Raises ``StaleError`` if the
-        risk has increased, because that may require other approvers, or if a Namespace would now
-        leave or join a policy. ``has_begun`` is called only then, to find out whether an earlier
-        process has made a change without recording it.
+        ``HeldBackError`` means that the policies have become stricter. ``StaleError`` means that
+        the risk has risen, or that a Namespace would now leave or join a policy. Neither is raised
+        if ``has_begun`` finds that an interrupted attempt has already made a change.
         """
         decision = await self._decider.reconsider(request)
         if decision is not None and not await has_begun():
@@ -264,9 +263,9 @@ class ApprovalStage:
 
 
 def _check_meaning(before: Plan | None, plan: Plan) -> None:
-    """Raise ``RejectedError`` if the operation means something else than in the plan before.
+    """Raise ``RejectedError`` if a new plan of ``rollout undo`` would go to another revision.
 
-    A rollback to the previous revision would restore what another user has rolled back.
+    After another user's rollback, it would restore the revision that they have just removed.
     """
     for old, new in zip(before.steps if before is not None else (), plan.steps, strict=False):
         if not new.operation.depends_on_present:

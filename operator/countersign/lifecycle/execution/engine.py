@@ -142,7 +142,7 @@ class Engine:
         return await self.finish(request, replace(ending, results=journal.step_results()))
 
     async def _defeating_holds(self, execution: Execution) -> list[Notice]:
-        """Return a warning for each hold that has kept a sync from changing some values."""
+        """Warn if the request has synced objects on which another request holds fields."""
         journal = execution.journal
         steps = [(journal.operation(ref), made.live) for ref, made in execution.outcomes.items()]
         try:
@@ -244,10 +244,7 @@ class Engine:
     # --- Attempts that end without an outcome -------------------------------------------------
 
     async def _must_wait(self, request: ApprovalRequest, stop: Stop) -> bool:
-        """Whether the retry in the status is not due yet, or its suspension still applies.
-
-        Kopf calls again when the retry is due, and so does a change of the policies.
-        """
+        """Whether it is too early for an attempt: its retry is not due, or it is suspended."""
         due, stop = request.status.next_attempt_at, _stop_of(request.progress, stop)
         if due is not None and due - self._clock.now() > _TIMER_TOLERANCE:
             return not stop.is_set()
@@ -315,10 +312,10 @@ def _starts_rollback(journal: Journal, stop: Stop) -> bool:
 
 
 def interruption(request: ApprovalRequest, stop: Stop | None = None) -> Stop | None:
-    """Return a stop that is set if the request was canceled or deleted; otherwise None.
+    """Return a ``Stop`` signal if the request was canceled or deleted; otherwise None.
 
-    Unless it rolls back, an attempt with this stop only records what earlier ones have done. That
-    needs no daemon: Kopf's may be waiting for a retry, and it starts none for a deleted object.
+    ``stop`` is the signal of a running attempt, which is set instead of a new one. The reconciler
+    uses the result to end the request itself, because Kopf's daemon may be asleep or gone.
     """
     stop, spec = stop or Stop(), request.spec
     is_deleted = request.metadata.deletion_timestamp is not None

@@ -50,7 +50,7 @@ class GoneError(TakenOverError):
 
 
 class Journal(ABC):
-    """The record as one attempt sees it. The next status write is based on ``request``."""
+    """Tracks the progress of each step during one attempt, and writes it to the status."""
 
     is_stored: ClassVar[bool]
     """Whether the start of each step is written before its change is made."""
@@ -88,7 +88,7 @@ class Journal(ABC):
 
     @property
     def has_begun(self) -> bool:
-        """Whether this attempt or an earlier one is known to have made a change."""
+        """Whether a step has made a change, or has got past its start in another way."""
         return any(
             entry.changed or (entry.state != "Started" and self.plan.steps[entry.step].changes)
             for entry in self.progress.steps
@@ -133,7 +133,7 @@ class Journal(ABC):
     @property
     @abstractmethod
     def recorded(self) -> ApprovalRequest:
-        """The request, with the parts of the journal that its status keeps."""
+        """A copy of the request whose status has the journal's present state."""
 
     @abstractmethod
     def step_results(self) -> tuple[StepResult, ...]:
@@ -185,17 +185,14 @@ class Journal(ABC):
 
     @abstractmethod
     async def record_start(self, step: PlanStep, message: str) -> None:
-        """Write that a step starts, if the next attempt could not find that out by itself."""
+        """Record that a step is about to make its change, so that a later attempt knows."""
 
     @abstractmethod
     async def checkpoint(self, message: str) -> None:
         """Write the journal to ``status.progress``, unless it is kept only in memory."""
 
     async def report(self, message: str) -> bool:
-        """Report what the request waits for, and how its workloads are doing.
-
-        Returns whether that was written.
-        """
+        """Write a status message with the workloads' pod counts. Returns whether that succeeded."""
         async with self._reporting:
             workloads = self.workloads
             is_written = await self._report(with_health(message, workloads))
@@ -203,7 +200,7 @@ class Journal(ABC):
             return is_written
 
     async def announce(self, message: str) -> None:
-        """Write a status message. A request that is still Approved keeps that phase."""
+        """Write a status message while a check runs, without moving the request to Executing."""
         if self.request.phase is not Phase.APPROVED:
             return await self.checkpoint(message)
         waiting = StatusDraft(self.request, self.clock.now()).done(message)
@@ -214,12 +211,12 @@ class Journal(ABC):
         return None
 
     async def report_health(self) -> None:
-        """Repeat the last report if the health of a workload has changed since."""
+        """Write the last status message again if a workload's pod counts have changed since."""
         if self._reported is not None and self._reported[1] != self.workloads:
             await self.report(self._reported[0])
 
     def end_reports(self) -> None:
-        """Forget the last report, because the request no longer waits for that."""
+        """Keep ``report_health`` from repeating the last status message, which is now outdated."""
         self._reported = None
 
     @abstractmethod
@@ -322,8 +319,7 @@ class MemoryJournal(Journal):
     async def _report(self, message: str) -> bool:
         """Write the message and the phase, and return whether that succeeded.
 
-        ``request`` is not updated, so each write has the phase. The API server then rejects a late
-        one, because no phase can follow a final one.
+        Every such write includes the phase, so the API server rejects it if the request has ended.
         """
         is_approved = self.request.phase is Phase.APPROVED
         if is_approved and not self.has_begun and len(self.plan.steps) > 1:
@@ -350,9 +346,9 @@ def journal_of(
 
 
 def awaits_first_record(request: ApprovalRequest) -> bool:
-    """Whether a request that stores its progress seems not to have started.
+    """Whether a request will store its journal in the status, but has not done so yet.
 
-    Another operator may have started it since. Its changes must not be taken for a stale plan.
+    Its status then needs a precondition, because another replica may have started it since.
     """
     return _stores_progress(request) and request.status.progress is None
 

@@ -92,7 +92,7 @@ def _has_open_metric_checks(plan: Plan, progress: ExecutionProgress) -> bool:
 
 
 def _check_before(action: Action, plan: Plan, progress: ExecutionProgress) -> Check | None:
-    """Return the waits to check again before a step starts; None if there are none."""
+    """Return the runbook's checks that must pass again before a step starts; None if none."""
     if not isinstance(action, Apply):
         return None
     index, entry = action.step.index, action.step.entry_in(progress)

@@ -1,4 +1,4 @@
-"""Chooses the order of a rollback, which restores all that it can before it waits for anything.
+"""Chooses the order of a rollback. With few exceptions, it restores everything before it waits.
 
 1. The reverse of each step, which is the change that undoes it, last step first.
 2. The restart of workloads whose pods have read a ConfigMap that is now restored.
@@ -57,7 +57,7 @@ def next_of_rollback(plan: Plan, progress: ExecutionProgress, *, is_stopped: boo
 
 
 def still_to_roll_back(plan: Plan, progress: ExecutionProgress) -> list[StepRef]:
-    """Return the reverses and restarts that have not ended. A failed one blocks no other."""
+    """Return the steps whose rollback has not ended yet, in the order in which to do them."""
     if progress.failure is None or not progress.failure.roll_back:
         return []
     applied = progress.possibly_applied
@@ -98,7 +98,7 @@ def recovering(plan: Plan, progress: ExecutionProgress) -> list[Workload]:
 
 
 def is_verified(plan: Plan, progress: ExecutionProgress, ref: StepRef) -> bool:
-    """Whether the rollback of a step is verified on its own.
+    """Whether the operator waits for the effect of this step's rollback by itself.
 
     Otherwise, the wait for its workload or for the next rollback on the same object covers it.
     """

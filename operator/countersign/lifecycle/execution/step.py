@@ -59,7 +59,10 @@ _ROLLBACK_RETRY = Retry(delay=timedelta(seconds=10))
 
 
 class RetryError(CountersignError):
-    """Ends the attempt after a transient ``error``. Retry ``title`` follows after ``delay``."""
+    """Raised after a transient ``error``, to end the attempt and retry after ``delay``.
+
+    ``title`` is for the timeline, as in ``Retry 1/2``. ``has_started`` is whether a step has begun.
+    """
 
     def __init__(
         self, error: Exception, delay: timedelta, title: str, *, has_started: bool
@@ -76,7 +79,7 @@ class SuspendedError(CountersignError):
 
 @dataclass
 class Execution:
-    """The state that the steps of one attempt share. ``slots`` limit all requests' changes."""
+    """What the steps of one attempt share. ``slots`` limits concurrent changes of all requests."""
 
     cluster: Cluster
     clock: Clock
@@ -106,8 +109,8 @@ class StepRunner:
     async def apply(self) -> None:
         """Check the policies, record the start of the step, and make its change.
 
-        The policies are checked after the wait for a slot, which can be long. Raises
-        ``SuspendedError``, and while nothing is done, ``HeldBackError`` and ``StaleError``.
+        Raises ``SuspendedError``. Before the request's first change, it also raises
+        ``HeldBackError`` and ``StaleError``.
         """
         entry = self._entry
         if entry is not None and not self._operation.repeatable:
@@ -166,7 +169,7 @@ class StepRunner:
 
     @asynccontextmanager
     async def _replacing_stuck_pods(self) -> AsyncIterator[None]:
-        """Delete pods that block a StatefulSet meanwhile, unless the request is stopped."""
+        """While the ``with`` block runs, keep deleting pods that block a StatefulSet's rollout."""
         execution, journal, stop = self._execution, self._journal, self._stop
 
         async def may_write() -> bool:
@@ -210,7 +213,7 @@ class StepRunner:
     # --- Applying -----------------------------------------------------------------------------
 
     async def _check_policies(self) -> None:
-        """Raise an error if policies forbid the step. After a change, only suspensions do."""
+        """Raise an error if a policy forbids the step. A running request is only suspended."""
         approval, journal = self._execution.approval, self._journal
         if self._can_return_to_pending:
             await approval.check(journal.request, journal.plan, self._traces.has_begun)
@@ -237,7 +240,7 @@ class StepRunner:
         return True
 
     async def _start(self) -> PlanStep | None:
-        """Record that the step starts, and return what it does; None if that is nothing."""
+        """Record the start, and return the step to run; None for a rollback with no work left."""
         journal = self._journal
         if (step := self._step) is None:
             step = await self._plan_rollback()
@@ -265,7 +268,7 @@ class StepRunner:
             raise
 
     async def _save_old_values(self, live: JsonObject) -> None:
-        """Copy what only the rollback of the step will need, and record the copy's UID."""
+        """Save the ConfigMap values that a step replaces, so that a rollback can restore them."""
         journal, saved = self._journal, SavedValues.of(self._planned.undo)
         if saved is None:
             return
@@ -305,7 +308,7 @@ class StepRunner:
             raise ApiError(f"it was {self._stop.reason}") from error
 
     def _conclude(self, outcome: Outcome, progress: Progress | None) -> None:
-        """Record the end of a step that was applied. ``progress`` is None if it is not verified."""
+        """Record how an applied step has ended. ``progress`` is its verification, if any."""
         index = self._ref.index
         if self._ref.is_restart and self._journal.plan.steps[index].operation.is_restart:
             # Repeating a restart is its rollback.
@@ -376,7 +379,7 @@ class StepRunner:
         return None if is_over else retry_delay(error, 1, _ROLLBACK_RETRY)
 
     async def _fail(self, reason: str, message: str) -> None:
-        """Fail, and record what was changed in spite of the error."""
+        """Record that the step has failed, and whether it has changed its target nevertheless."""
         if self._ref.is_rollback or self._journal.may_have_started(self._ref):
             changed = await self._traces.has_changed(self._ref, self._step)
             self._note(changed=changed or (None if reason == OUTCOME_UNKNOWN else changed))

@@ -87,7 +87,7 @@ class Planner:
         *,
         is_sequence: bool = False,
     ) -> tuple[Plan, Risk]:
-        """Make a plan and assess its risk. With ``is_sequence``, an action is planned as a step.
+        """Make a plan and assess its risk. ``is_sequence`` forces a plan that stores its progress.
 
         Raises ``RejectedError`` if the request has to be changed, ``ApiError`` if a retry may help.
         """
@@ -216,7 +216,7 @@ class Planner:
         builder: PlanBuilder,
         waits: WaitPlanner,
     ) -> None:
-        """Make a dry run of each action. ``wanted`` has those that change something."""
+        """Add each command of a request to the plan: as a step, a check, or a note."""
         for action in parse_actions(request):
             first = len(builder.drafts)
             with in_action(request, action.entry + 1):
@@ -237,7 +237,7 @@ class Planner:
     async def _draft_existing(
         self, request: ApprovalRequest, wanted: Wanted, builder: PlanBuilder
     ) -> list[str]:
-        """Add the deletion of each object that exists. Returns a note for each other one."""
+        """Plan a ``delete --ignore-not-found``. Returns a note for each object that is missing."""
         (operation, undone), notes = wanted, []
         for target in operation.all_targets:
             try:
@@ -269,7 +269,7 @@ class Planner:
             builder.verify_together(first)
 
     async def _assessor(self, builder: PlanBuilder, impact: Impact) -> Assessor:
-        """Create the object that rates the risk, with the accounts that may bypass protection."""
+        """Create the ``Assessor``, which rates the risk of the planned steps."""
         accounts = filter(None, {account_of_new_code(*drafted) for drafted in builder.assessed})
         writers = [sa for sa in accounts if self._is_writer and await self._is_writer(sa)]
         return Assessor(impact.radius, impact.using, writers, impact.has_all_pods)
@@ -330,7 +330,7 @@ def _of_limited_size(plan: Plan) -> Plan:
 
 
 def _shortened(step: PlanStep) -> PlanStep:
-    """Return a step without its full texts, and with one field for each kind of danger."""
+    """Return a smaller copy of a step, without the full values of its changes."""
     dangers = tuple({danger.reason: danger for danger in step.dangers or ()}.values())
     return step.model_copy(update={"all_changes": (), "dangers": dangers})
 

@@ -1,9 +1,9 @@
 """Operations that make one patch, exactly once.
 
 The patch contains the change and the stamp, with the target's UID and resourceVersion as
-preconditions. The first attempt uses the version that the plan was made for. If the API server
-accepts it, the target is exactly what was approved, and no earlier attempt has changed it, because
-that would have changed the version.
+preconditions. The version is the one that was just read and compared with the plan. An operation
+that needs no read uses the version that the plan was made for. Either way, the API server accepts
+the patch only if no one has changed the target since, which includes an earlier attempt.
 
 If the API server answers 409, the target is read again. With the stamp of this request, the step is
 done. If the plan would be different now, it is stale. Otherwise something irrelevant has changed,
@@ -137,10 +137,9 @@ class PatchOperation(Operation):
         return replace(draft, changes=changes, after=after, summary=clip_before(draft.summary, end))
 
     def _as_admitted(self, requested: tuple[Change, ...], after: JsonObject) -> tuple[Change, ...]:
-        """Return the changes with the values of a dry run, which a webhook may have rewritten.
+        """Return the requested changes, with any values that a webhook rewrote in the dry run.
 
-        The digest covers the requested values, which clients and older operators can compute
-        without a dry run.
+        The digest stays that of the requested values, which clients can compute without a dry run.
         """
         admitted = self.unmet(requested, after) or {}
         return tuple(
@@ -206,9 +205,9 @@ class PatchOperation(Operation):
         planned.check_same_changes(self.changes(live))
 
     def unmet(self, planned: Sequence[Change], live: JsonObject) -> dict[str, str | None] | None:
-        """Return the fields that lack their planned value, with the value that they have.
+        """Return each planned field that does not have its planned value, with its present value.
 
-        Returns None if the plan describes a change in words, which cannot be compared.
+        Returns None if the plan has no values to compare, as for a restart.
         """
         if not planned or any(self.in_words(c) or c.after == APPROVAL_TIME for c in planned):
             return None
