@@ -1,7 +1,7 @@
 """Compares a workload with its baseline, by the number of its serving pods.
 
-The baseline is that number just before the first step. Pods do not show why they fail, so no single
-pod decides. ``verdicts.py`` has the consequences.
+The baseline is that number just before the first step. Pods do not show why they fail, so a single
+pod decides only if it is new and keeps crashing. ``verdicts.py`` has the consequences.
 """
 
 from __future__ import annotations
@@ -51,11 +51,11 @@ Result = Literal["worse", "down", "partial", "whole", "stopped", "untried", "rel
 
 @dataclass(frozen=True)
 class Period:
-    """The timing of a request and its rollback settings, as far as a comparison needs them.
+    """The times of a request that a comparison needs, and whether it can be rolled back.
 
-    ``began`` is the start of the request, and ``since`` the start of the present wait.
-    ``is_running`` is whether steps are still to be completed. ``starts`` has the start of each
-    step, and ``limit`` is the verification timeout.
+    ``began`` is the approval. ``since`` is the end of the last step, or while steps are still
+    running (``is_running``), the start of the present wait for one. ``starts`` has the start of
+    each step, and ``limit`` is the verification timeout.
     """
 
     began: datetime
@@ -332,11 +332,9 @@ class _Count:
         return self.is_short or is_in_doubt or flapping > self.expected // 10
 
     def is_worse(self, record: WorkloadRecord) -> bool:
-        """Whether the workload lacks pods now, and has lacked them for 30 seconds in total.
-
-        A pod that has crashed again has been failing since its previous crash.
-        """
+        """Whether the workload lacks pods now, and has lacked them for 30 seconds in total."""
         now, own = self.period.now, (c for n, c in self.repeated.items() if n in self.changed)
+        # A pod that has crashed again has been failing since its previous crash.
         has_lasted = any(crash.number and now - crash.started >= STEADY for crash in own)
         return self.is_short and (has_lasted or record.short_for(now) >= STEADY)
 
@@ -376,7 +374,11 @@ class _Count:
         return stay_up_time(self.baseline, limit)
 
     def _is_more(self, pods: int) -> bool:
-        """Whether that many pods would be more than the baseline, and thanks to the change."""
+        """Whether this number of serving pods would count as an improvement.
+
+        It must exceed the baseline without pods that an autoscaler has added, and the pods that
+        lack the change must not have recovered too.
+        """
         if (baseline := self.baseline) is None:
             return False
         planned = self.snapshot.desired if self.change.resizes else baseline.desired

@@ -44,10 +44,10 @@ _NOTHING = Finding("Unknown", "NotObservable", "There is no evidence of whether 
 
 
 class _Row(NamedTuple):
-    """What follows if another writer has touched the target.
+    """One row of the table of what follows if another writer has changed the target.
 
     The step gets ``result`` in the stages ``applies``, and is rolled back in ``rolls_back``. In
-    other stages, it is only left unverified. ``answer`` is that of the later check.
+    other stages, it is only left unverified. ``answer`` is whether the request has helped.
     """
 
     result: Literal["reverted", "degraded", "superseded", "unverified"]
@@ -80,7 +80,7 @@ _CLAUSES: dict[State, str] = {
 
 
 class _Consequence(NamedTuple):
-    """Whether the steps on a workload stay verified, and the answer of the later check."""
+    """What a comparison's result means: whether the step is verified, and whether it helped."""
 
     verifies: bool
     answer: Answer
@@ -104,9 +104,9 @@ def verifies(comparison: Comparison) -> bool:
 
 
 def nothing_serves(comparisons: Comparisons) -> Comparisons:
-    """Return the workloads without a serving pod, but only if that is true of all of them.
+    """Return the comparisons of all workloads if none has a serving pod; otherwise nothing.
 
-    The request then fails. Workloads that were only drained, and Services, are left out.
+    The request then fails. Services and workloads that were only drained are ignored entirely.
     """
     judged = {
         change: comparison

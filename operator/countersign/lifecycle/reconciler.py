@@ -2,7 +2,7 @@
 
 A request is planned, approved, executed and verified; then its follow-up tasks are done. Each call
 of ``reconcile`` makes one transition and writes the status, until there is nothing to do. Only
-``execute`` runs the action. ``policy/decide.py`` chooses the transition, and
+``execute`` starts steps. ``policy/decide.py`` chooses the transition, and
 ``approval/transitions.py`` computes its status.
 """
 

@@ -230,8 +230,8 @@ class ApprovalStage:
         """Raise an error if an approved request must no longer start.
 
         ``HeldBackError`` means that the policies have become stricter. ``StaleError`` means that
-        the risk has risen, or that a Namespace would now leave or join a policy. Neither is raised
-        if ``has_begun`` finds that an interrupted attempt has already made a change.
+        the risk has risen, or that a Namespace would now leave or join a policy. These reasons are
+        ignored if ``has_begun`` finds that an interrupted attempt has already made a change.
         """
         decision = await self._decider.reconsider(request)
         if decision is not None and not await has_begun():
@@ -251,7 +251,7 @@ class ApprovalStage:
     async def suspension(self, request: ApprovalRequest, stop: Stop) -> str | None:
         """Return why a policy holds back the next step of a request; None if none does.
 
-        It waits until the policies are known, and also returns None if ``stop`` is set before.
+        It waits until the policies are loaded. A cancellation ends that wait, and returns None.
         """
         try:
             context = await unless_stopped(self._decider.policies.context(request), stop)
@@ -285,5 +285,5 @@ def _present_revision(step: PlanStep) -> str | None:
 
 
 def _lacks_approvers(approvers: Approvers | None) -> bool:
-    """Whether the approvers are unknown, or too few of them have the permission."""
+    """Whether no users or groups are known who could give all the missing approvals."""
     return approvers is None or bool(approvers.without_right)

@@ -294,7 +294,7 @@ def _stop_of(progress: ExecutionProgress | None, stop: Stop) -> Stop:
 
 
 def _starts_rollback(journal: Journal, stop: Stop) -> bool:
-    """Record a failure if the user has canceled with a rollback. Returns whether it did.
+    """Prepare the rollback if the user has canceled with one. Returns whether it did.
 
     This applies however the steps have ended, and also to changes that would have been kept.
     """

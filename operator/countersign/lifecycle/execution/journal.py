@@ -42,7 +42,7 @@ _RETRY_SECONDS = 2.0
 
 
 class TakenOverError(CountersignError):
-    """The journal cannot be written: another attempt has changed it, or the request is gone."""
+    """Raised if the journal cannot be written, usually because another attempt has changed it."""
 
 
 class GoneError(TakenOverError):
@@ -185,7 +185,7 @@ class Journal(ABC):
 
     @abstractmethod
     async def record_start(self, step: PlanStep, message: str) -> None:
-        """Record that a step is about to make its change, so that a later attempt knows."""
+        """Record that a step is about to start, unless its stamp will tell a later attempt."""
 
     @abstractmethod
     async def checkpoint(self, message: str) -> None:
@@ -288,7 +288,7 @@ class StoredJournal(Journal):
 
 
 class MemoryJournal(Journal):
-    """Keeps the journal of a single action in memory, and writes only phases and messages."""
+    """Keeps the journal of a single action in memory, which saves a status write per step."""
 
     is_stored = False
     _first_report: datetime | None = None

@@ -108,7 +108,7 @@ def _periods_to_observe(
     revert_watch: timedelta,
     stay_up: timedelta,
 ) -> Observe:
-    """Return how long to observe after the last step; zero if that is done or not needed."""
+    """Return the ``Observe`` action, whose durations are zero if nothing is left to observe."""
     if progress.observation is not None or not progress.in_effect:
         return Observe(timedelta(), timedelta())
     is_watched = (

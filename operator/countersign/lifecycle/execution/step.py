@@ -96,8 +96,8 @@ class Execution:
 class StepRunner:
     """Runs a step or its rollback as the executor service account.
 
-    Its methods raise ``RetryError`` and ``TakenOverError``. Other errors become the step's failure,
-    except for those that ``apply`` lists.
+    Its methods raise ``RetryError`` and ``TakenOverError``. Errors of the API server and
+    rejections become the step's failure, except for those that ``apply`` lists.
     """
 
     def __init__(self, execution: Execution, ref: StepRef) -> None:

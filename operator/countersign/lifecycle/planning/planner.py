@@ -168,9 +168,9 @@ class Planner:
                 )
 
     async def why_stale(self, request: ApprovalRequest, plan: Plan, now: datetime) -> str | None:
-        """Return why a plan needs a new approval: its risk has risen, or it deletes more data.
+        """Return why a plan needs a new approval, such as a higher risk; None if it does not.
 
-        Returns None if neither applies. Raises ``ApiError`` and ``StaleError``.
+        A fresh plan for a single action is not checked. Raises ``ApiError`` and ``StaleError``.
         """
         planned = request.status.risk_level
         # A later step that has become stale must be found before the first one runs.
@@ -188,9 +188,9 @@ class Planner:
     async def _present_risk(
         self, request: ApprovalRequest, plan: Plan
     ) -> tuple[Reason, tuple[str, ...]]:
-        """Plan the steps again, and return their risk and any further data that they would delete.
+        """Plan the steps again. Return the risk, and the names of newly deleted data, if any.
 
-        Raises as ``plan`` does, and ``StaleError`` if one of several steps would do something else.
+        Raises as ``plan`` does, and ``StaleError`` if a step's changes differ from the plan.
         """
         api = self._cluster.acting_as(request.service_account)
         rollbacks = self._rollbacks(request, plan.safeguards)

@@ -23,7 +23,7 @@ _MAX_LENGTH = 512
 
 
 def stamps_on(live: JsonObject) -> list[str]:
-    """Return the UIDs of the last requests that were executed on an object, latest first."""
+    """Return an object's stamps, latest first: a request's UID, and possibly a step's position."""
     return strings(live, "metadata", "annotations").get(STAMP, "").split(",")
 
 
@@ -80,7 +80,10 @@ def reference(path: ObjectPath, kind: str, live: JsonObject | None) -> ObjectRef
 
 
 async def find_stamp(api: Api, planned: PlannedChange, context: StepContext) -> Trace:
-    """Find out by the stamp whether a step was executed. Raises ``ApiError``."""
+    """Read a step's target: ``DONE`` with its stamp, ``GONE`` if deleted, otherwise ``NONE``.
+
+    Raises ``ApiError``.
+    """
     path = await path_of(api, planned.target)
     try:
         live = await api.get(path)
@@ -96,7 +99,7 @@ async def find_stamp(api: Api, planned: PlannedChange, context: StepContext) -> 
 def check_not_reverted(
     planned: PlannedChange, context: StepContext, live: JsonObject | None
 ) -> None:
-    """Raise ``StaleError`` if the journal has the step as applied, but its stamp is missing.
+    """For a target without the stamp, raise ``StaleError`` if the journal has the step as applied.
 
     Another writer has then reverted the change, and it must not be made a second time.
     """
