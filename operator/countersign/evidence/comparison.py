@@ -99,8 +99,9 @@ def compare(
     record: WorkloadRecord | None,
     pod_spec: str | None,
 ) -> Comparison:
-    """Add a poll to the record of a workload, and compare the workload with its baseline.
+    """Compare the pods of a workload, as ``snapshot`` shows them now, with its baseline.
 
+    ``record`` has the baseline and earlier polls, if any; the result has an updated copy.
     ``pod_spec`` is the digest of the pod spec that the request left. Without it, pods that came
     later may belong to another release.
     """
@@ -182,10 +183,10 @@ class _Count:
 
     @cached_property
     def repeated(self) -> dict[str, Crash]:
-        """The last crash of each pod that keeps crashing, and so counts as failing.
+        """The last crash of each pod that has crashed too often to count as still starting.
 
-        One crash can have any cause, and a second one during the rollout can be due to the order in
-        which programs start.
+        A first crash is excused, because it can have any cause. So is a second one during the
+        rollout, which can be due to the order in which programs start.
         """
         return {
             name: crash
@@ -206,7 +207,8 @@ class _Count:
     def _allowance(self, pod: Pod) -> timedelta:
         """Return how long a pod may take to become ready before it counts as failing.
 
-        During an outage that a rollback could end, that time is shorter.
+        That is normally the verification timeout. If most pods are down and the plan has a
+        rollback, it is only what the pod's probes allow, or what the old pods needed.
         """
         period, has_fault = self.period, pod.name in self.snapshot.faults
         if has_fault and not has_started_since(pod, period.began):
@@ -286,7 +288,8 @@ class _Count:
     def expected(self) -> int:
         """How many pods should serve: as many as in the baseline, or fewer after a scale-down.
 
-        For a required rollback, pods that were restarted or stopped beforehand are expected too.
+        A requester could avoid a required rollback by restarting or stopping the pods just before
+        the request, which lowers the baseline. Such pods are therefore expected too.
         """
         desired, baseline, period = self.snapshot.desired, self.baseline, self.period
         if baseline is None or (baseline.was_stopped and period.is_required):
@@ -365,10 +368,10 @@ class _Count:
 
     @property
     def stay_up(self) -> timedelta:
-        """How long pods must stay ready to count as repaired: longer than between earlier crashes.
+        """How long pods must stay ready to count as repaired, if they kept crashing before.
 
-        It is at most the verification timeout, or five minutes if that is longer and a policy
-        requires the rollback.
+        The verification timeout limits it. For a required rollback, that limit is five minutes at
+        least.
         """
         limit = max(self.period.limit, DEFAULT_TIMEOUT * self.period.is_required)
         return stay_up_time(self.baseline, limit)

@@ -229,8 +229,8 @@ class ApprovalStage:
     ) -> None:
         """Raise an error if an approved request must no longer start.
 
-        ``HeldBackError`` means that the policies have become stricter. ``StaleError`` means that
-        the risk has risen, or that a Namespace would now leave or join a policy. These reasons are
+        ``HeldBackError`` means that the policies have become stricter, and ``StaleError`` that the
+        plan needs a new approval, for example because its risk has risen. These reasons are
         ignored if ``has_begun`` finds that an interrupted attempt has already made a change.
         """
         decision = await self._decider.reconsider(request)

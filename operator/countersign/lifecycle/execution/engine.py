@@ -153,7 +153,7 @@ class Engine:
 
     async def _run(self, execution: Execution) -> None:
         """Do what ``next_action`` chooses, until the journal has the outcome."""
-        journal = execution.journal
+        journal, stop = execution.journal, execution.stop
         runner = cache(partial(StepRunner, execution))
         is_resumed, is_rechecked, has_waited = journal.request.suspension is not None, False, False
         while True:
@@ -164,14 +164,14 @@ class Engine:
                 journal.progress,
                 journal.request.verification,
                 revert_watch=self._revert_watch,
-                is_stopped=_stop_of(journal.progress, execution.stop).is_set(),
+                is_stopped=_stop_of(journal.progress, stop).is_set(),
                 stay_up=stay_up_of(journal),
                 is_resumed=is_resumed,
                 is_rechecked=is_rechecked,
                 has_waited=has_waited,
             )
             is_resumed, has_waited = False, has_waited or isinstance(action, Pause | Check)
-            if isinstance(action, Finish) and not _starts_rollback(journal, execution.stop):
+            if isinstance(action, Finish) and not _start_requested_rollback(journal, stop):
                 return
             await self._perform(execution, action, runner)
             journal.end_reports()
@@ -293,10 +293,10 @@ def _stop_of(progress: ExecutionProgress | None, stop: Stop) -> Stop:
     return stop.of_rollback if progress is not None and progress.failure is not None else stop
 
 
-def _starts_rollback(journal: Journal, stop: Stop) -> bool:
-    """Prepare the rollback if the user has canceled with one. Returns whether it did.
+def _start_requested_rollback(journal: Journal, stop: Stop) -> bool:
+    """If the user has canceled with ``--roll-back``, mark the journal for the rollback.
 
-    This applies however the steps have ended, and also to changes that would have been kept.
+    Returns whether it did. This also applies to changes that would otherwise be kept.
     """
     failure, progress = journal.progress.failure, journal.progress
     if not (stop.rolls_back and journal.plan.has_rollback):

@@ -92,7 +92,10 @@ def _has_open_metric_checks(plan: Plan, progress: ExecutionProgress) -> bool:
 
 
 def _check_before(action: Action, plan: Plan, progress: ExecutionProgress) -> Check | None:
-    """Return the runbook's checks that must pass again before a step starts; None if none."""
+    """Return an action that runs the checks before a step, such as ``kubectl wait``, if any.
+
+    An earlier attempt's result may be outdated, so each attempt that starts the step runs them.
+    """
     if not isinstance(action, Apply):
         return None
     index, entry = action.step.index, action.step.entry_in(progress)

@@ -113,10 +113,10 @@ def is_verified(plan: Plan, progress: ExecutionProgress, ref: StepRef) -> bool:
 
 
 def _staying(plan: Plan, progress: ExecutionProgress) -> list[int]:
-    """Return the steps that stay applied although they could be rolled back.
+    """Return the steps whose changes remain in effect after the rollback.
 
-    They have helped, their rollback has failed, or their workload has not recovered and may still
-    run their pods.
+    They were kept because they helped, their rollback has failed, or their workload has not
+    recovered, so that pods with their change may still be running.
     """
     broken = {state.workload for state in progress.recovery or () if state.recovered is False}
     return [*progress.kept] + [

@@ -87,8 +87,9 @@ class Planner:
         *,
         is_sequence: bool = False,
     ) -> tuple[Plan, Risk]:
-        """Make a plan and assess its risk. ``is_sequence`` forces a plan that stores its progress.
+        """Make a plan for the ``wanted`` operations of a request, and assess its risk.
 
+        ``revision`` counts its plans. ``is_sequence`` forces a plan that stores its progress.
         Raises ``RejectedError`` if the request has to be changed, ``ApiError`` if a retry may help.
         """
         safeguards.ensure_fits()
@@ -225,7 +226,7 @@ class Planner:
                 elif isinstance(action.meaning, Wait):
                     await waits.add(action.meaning.in_namespace(request.metadata.namespace), action)
                 elif action.ignores_missing:
-                    waits.notes += await self._draft_existing(request, next(wanted), builder)
+                    waits.notes += await self._draft_if_found(request, next(wanted), builder)
                 else:
                     await self._draft(request, next(wanted), builder)
                 if seconds := action.own_timeout:
@@ -234,10 +235,10 @@ class Planner:
             message = "None of the objects to delete exists, so there is nothing to approve."
             raise RejectedError("TargetNotFound", message)
 
-    async def _draft_existing(
+    async def _draft_if_found(
         self, request: ApprovalRequest, wanted: Wanted, builder: PlanBuilder
     ) -> list[str]:
-        """Plan a ``delete --ignore-not-found``. Returns a note for each object that is missing."""
+        """Add a deletion step for each target that exists, and return a note for each other one."""
         (operation, undone), notes = wanted, []
         for target in operation.all_targets:
             try:
