@@ -286,10 +286,10 @@ class _Count:
 
     @cached_property
     def expected(self) -> int:
-        """How many pods should serve: as many as in the baseline, or fewer after a scale-down.
+        """How many pods should serve: those that did at the baseline, up to the desired number.
 
-        A requester could avoid a required rollback by restarting or stopping the pods just before
-        the request, which lowers the baseline. Such pods are therefore expected too.
+        For a required rollback, pods that were starting or scaled to zero at the baseline count
+        too. Otherwise, a requester could avoid the rollback by restarting or stopping them first.
         """
         desired, baseline, period = self.snapshot.desired, self.baseline, self.period
         if baseline is None or (baseline.was_stopped and period.is_required):
@@ -368,10 +368,10 @@ class _Count:
 
     @property
     def stay_up(self) -> timedelta:
-        """How long pods must stay ready to count as repaired, if they kept crashing before.
+        """How long pods must stay ready: longer than they lasted between crashes at the baseline.
 
-        The verification timeout limits it. For a required rollback, that limit is five minutes at
-        least.
+        The verification timeout caps it. For a required rollback, the cap is never below five
+        minutes.
         """
         limit = max(self.period.limit, DEFAULT_TIMEOUT * self.period.is_required)
         return stay_up_time(self.baseline, limit)

@@ -46,8 +46,9 @@ _NOTHING = Finding("Unknown", "NotObservable", "There is no evidence of whether 
 class _Row(NamedTuple):
     """One row of the table of what follows if another writer has changed the target.
 
-    The step gets ``result`` in the stages ``applies``, and is rolled back in ``rolls_back``. In
-    other stages, it is only left unverified. ``answer`` is whether the request has helped.
+    ``applies`` lists the values of ``Stage`` at which the step ends with ``result``; at others, it
+    is only unverified. ``rolls_back`` lists those at which it is also rolled back. ``answer`` is
+    whether the request has helped.
     """
 
     result: Literal["reverted", "degraded", "superseded", "unverified"]

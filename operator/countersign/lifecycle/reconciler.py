@@ -176,7 +176,10 @@ class Reconciler:
         return Reconciled(saved)
 
     def deleted(self, last: ApprovalRequest | None, unwritten: Unwritten | None) -> None:
-        """Do the follow-up tasks of a request that was deleted; ``last`` is its last version."""
+        """Do the follow-up tasks of a request that was deleted, such as its knowledge entry.
+
+        ``last`` is its last known version, and ``unwritten`` an outcome that came too late for it.
+        """
         before: ApprovalRequest | None = None
         if unwritten is not None and (last is None or not last.phase.terminal):
             before, last = unwritten.before, unwritten.after

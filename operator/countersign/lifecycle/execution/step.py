@@ -344,7 +344,7 @@ class StepRunner:
             await self._after_error(error)
 
     async def _after_error(self, error: ApiError | RejectedError) -> None:
-        """Raise ``RetryError`` if a retry is left and can help, and fail otherwise."""
+        """Raise ``RetryError`` if a retry is left and can help. Otherwise, record a failure."""
         journal, entry, request = self._journal, self._entry, self._journal.request
         may_repeat = entry is None or self._operation.repeatable
         if not may_repeat and isinstance(error, ApiError) and error.code is None:

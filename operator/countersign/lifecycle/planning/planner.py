@@ -250,7 +250,7 @@ class Planner:
         return notes
 
     async def _draft(self, request: ApprovalRequest, wanted: Wanted, builder: PlanBuilder) -> None:
-        """Add a step for each object of an operation."""
+        """Dry-run an operation on each of its targets, and add a step for each to ``builder``."""
         operation, undone = wanted
         if operation.values_from and undone is None:
             message = "Only kubectl countersign undo can restore saved values."

@@ -80,7 +80,8 @@ class PatchOperation(Operation):
     def undo(self, live: JsonObject) -> Operation | None:
         """Return the opposite operation, if one restores exactly what the patch changes.
 
-        Policies and users know an undo by its type. Without one, the undo is a ``Patch``.
+        If this returns None, planning builds a generic ``Patch`` as the undo, which is harder to
+        recognize for users and policies.
         """
         return None
 
