@@ -35,8 +35,8 @@ async def own_links(client: Client, service: str | None = None) -> list[ChatLink
         if error.code not in (HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND):
             raise
         raise ClientError(
-            "Approval in chat is turned off in this cluster, or you lack the role "
-            "countersign-chat-user. See docs/guides/chat.md."
+            "Countersign is not installed, approval in chat is turned off in this cluster, or you "
+            "lack the role countersign-chat-user. See docs/guides/chat.md."
         ) from error
     own = (link for link in links if link.spec.user == person.name)
     return [link for link in own if service in (None, link.spec.service)]
