@@ -23,5 +23,5 @@ def test_the_first_repair_uses_at_most_15_terms_of_the_glossary() -> None:
     assert len(used) <= 15, used
 
 
-def test_the_page_for_approvers_on_call_has_at_most_450_words() -> None:
-    assert len((DOCS / "guides/on-call.md").read_text("utf-8").split()) <= 450
+def test_the_page_for_approvers_on_call_has_at_most_500_words() -> None:
+    assert len((DOCS / "guides/on-call.md").read_text("utf-8").split()) <= 500

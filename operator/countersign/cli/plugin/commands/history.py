@@ -145,7 +145,7 @@ async def history(
 
     \b
       rolled back          the request failed and rolled back all its changes
-      partly rolled back   some changes could not be rolled back
+      partly rolled back   some changes were kept, or cannot be rolled back
       rollback failed      a step of the rollback failed
       change kept          the request failed, but its change helped and was not rolled back
       reverted             the change was later reverted without a request
