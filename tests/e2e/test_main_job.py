@@ -89,8 +89,8 @@ def test_a_successful_request_costs_few_requests_to_the_api_server(
     since = now()
     # Created, not applied: after kubectl apply, the operator also writes the field managers.
     team.propose("one", action=action)
-    team.planned("one")
-    team.sign("one")
+    # With the digest: an approval without one also costs the mark that identifies copies.
+    team.sign("one", plan=team.planned("one")["plan"]["digest"])
     assert team.ended("one")["phase"] == "Succeeded"
     asked = audit.for_requests_in(team.namespace, since=since)
     assert_cost(asked, requests)
@@ -108,9 +108,10 @@ def test_each_signature_below_the_quorum_costs_one_status_write(
     team.settled()
     action = "kubectl rollout restart deployment/web"
     team.propose("two", action=action, requiredSignatures=2)
-    assert team.planned("two")["signed"] == "0/2"
+    planned = team.planned("two")
+    assert planned["signed"] == "0/2"
     since = now()
-    team.sign("two", user="alice")
+    team.sign("two", user="alice", plan=planned["plan"]["digest"])
     assert condition(team.request("two")["status"], "Approved")["status"] == "False"
     half = team.when("two", lambda status: status.get("signed") == "1/2")
     assert "approved by alice" in condition(half, "Approved")["message"]
