@@ -121,6 +121,6 @@ def test_a_later_retry_by_a_user_is_not_aborted_again(
     team = teams[OVERTAKEN]
     status = team.ended(REQUEST)
     assert status["phase"] == "Failed"
-    assert "It is unknown whether the change is applied" in status["message"]
+    assert "It is unknown whether the change was applied" in status["message"]
     assert proxy.effects[team.namespace] == 2
     assert not team.get("Rollout", "web")["status"].get("abort")
