@@ -49,6 +49,7 @@ _NAMESPACES = (
     "copies",
     "checks",
     "baselines",
+    "tests",
 )
 _KINDS = (
     "ServiceAccount",
@@ -99,6 +100,7 @@ def record(release: str, folder: Path, scratch: Path) -> None:
             scenario.interrupted_waits(users)
             scenario.copies_of_config_maps(users)
             scenario.interrupted_checks(users)
+            scenario.interrupted_tests(users)
             scenario.interrupted_repairs(users)
             scenario.interrupted_steps(users)
             scenario.interrupted_executions(users)
@@ -182,6 +184,7 @@ def _objects(cluster: Cluster) -> list[JsonObject]:
         ["configmaps", "-n", NAMESPACE, "-l", "countersign.dev/store"],
         ["configmaps", "-n", NAMESPACE, "--field-selector=metadata.name=countersign-namespaces"],
         *([",".join(_KINDS), "-n", each] for each in _NAMESPACES),
+        ["pods", "-n", "tests", "-l", "run"],  # No controller creates the pod of a test again.
     ]
     found = []
     for query in queries:

@@ -21,6 +21,7 @@ from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import answers, eventually
 from tests.support.network.fault_proxy import (
     Answer,
+    Asked,
     Exchange,
     Fault,
     FaultProxy,
@@ -359,6 +360,43 @@ def interrupted_checks(users: Users) -> None:
     eventually(lambda: read.met, what="the check to read its ConfigMap")
     run("between", _scale("first"), created("between"))
     team.when("between", lambda status: "waitingSince" in str(status.get("progress")), "to wait")
+
+
+def interrupted_tests(users: Users) -> None:
+    """Plans of format 6: two that are pending, and one at each point of a test.
+
+    Each request scales its own Deployment NAME, and then runs a test in the pod NAME. The exception
+    is ``timeout``, which deletes its Deployment. The pods ``passing`` and ``failing`` keep running.
+    """
+    names = ("pending", "created", "gated", "passing", "failing", "exited")
+    team = users.namespace("tests", *names, "timeout")
+    users.run(team, "admin", "setup", "--allow", "objects,pods")
+    apply_policy(team, "two", signatures=2, match=_only("pending", "timeout"))
+    deletion = "kubectl delete deployment/timeout --timeout=1m"
+    users.propose(team, "timeout", deletion, approver="carol")
+
+    def run(name: str, image: str) -> None:
+        test = f"kubectl run {name} --rm -i --restart=Never --image={image} -- curl http://web"
+        options = ("--rollback-on-failure", "--observe-for=1s", "--verify-timeout=14m")
+        users.propose(team, name, f"{_scale(name)} && {test}", *options, approver="carol")
+
+    def run_until(name: str, method: str, path: str, happens: Happening) -> None:
+        def fits(asked: Asked) -> bool:
+            is_dry_run = "dryRun" in asked.query or b"dryRun" in asked.body
+            is_write = asked.method == method and not is_dry_run
+            return is_write and asked.path.endswith(f"/namespaces/{team.namespace}/{path}")
+
+        fault = users.proxy.inject(Fault(fits, happens))
+        run(name, "example/passes")
+        eventually(lambda: fault.met and team.find("Pod", name), what=f"{method} {path}")
+
+    run("pending", "example/passes")
+    run_until("created", "POST", "pods", _never_answered)
+    run_until("gated", "PATCH", "pods/gated", _never_sent)
+    run_until("exited", "DELETE", "pods/exited", _never_sent)
+    for name in ("passing", "failing"):
+        run(name, "example/runs")
+        team.becomes("Pod", name, lambda pod: pod["status"]["phase"] == "Running", "to run")
 
 
 def interrupted_repairs(users: Users) -> None:

@@ -29,12 +29,18 @@ from tests.support.eventually import eventually
 from tests.support.for_each import for_each
 from tests.support.objects.workloads import config_map
 from tests.support.releases.promises import missing
-from tests.support.releases.released import BEFORE_FORMAT_4, BEFORE_FORMAT_5, BEFORE_STEPS, ROOT
+from tests.support.releases.released import (
+    BEFORE_FORMAT_4,
+    BEFORE_FORMAT_5,
+    BEFORE_FORMAT_6,
+    BEFORE_STEPS,
+    ROOT,
+)
 from tests.support.releases.stored import FOLDER, RECORDED, key_of, restore, stored
 from tests.support.services import databases
 
-EXPIRING = ("held", "held-client-side", "waits", "checks")
-"""The namespaces with holds or waits."""
+EXPIRING = ("held", "held-client-side", "waits", "checks", "tests")
+"""The namespaces with holds, waits or running tests."""
 
 
 @dataclass(frozen=True)
@@ -74,7 +80,7 @@ def upgrade(request: pytest.FixtureRequest) -> Iterator[Upgrade]:
 
 
 def made_recent(objects: tuple[JsonObject, ...]) -> Iterator[JsonObject]:
-    """Holds, chat links and waits expire, so their times move as if the recording had just ended."""
+    """Move the times of objects that expire, as if the recording had just ended."""
     recorded = max(
         datetime.fromisoformat(item["metadata"]["creationTimestamp"]) for item in objects
     )
@@ -99,6 +105,9 @@ with_format_4 = pytest.mark.parametrize(
 )
 with_format_5 = pytest.mark.parametrize(
     "upgrade", [release for release in RECORDED if release not in BEFORE_FORMAT_5], indirect=True
+)
+with_format_6 = pytest.mark.parametrize(
+    "upgrade", [release for release in RECORDED if release not in BEFORE_FORMAT_6], indirect=True
 )
 
 
@@ -383,6 +392,90 @@ def test_an_interrupted_observation_keeps_the_baseline_from_before_the_repair(
     assert status["progress"]["observation"]
     assert (baselines(status), status["workloads"][0]["ready"]) == (baselines(before), 1)
     assert upgrade.changes("baselines", "observing") == 0
+
+
+# --- Tests and timeouts ---------------------------------------------------------------------------
+
+
+def ended_with_format_6(upgrade: Upgrade, name: str, phase: str) -> JsonObject:
+    """Wait until a request has ended with the plan of format 6 that the release has stored."""
+    team, before = upgrade.team("tests"), upgrade.written[f"ApprovalRequest tests/{name}"]["status"]
+    assert {step["format"] for step in planned_steps(before)} == {6}
+    assert before["phase"] not in TERMINAL
+    status = team.ended(name)
+    assert status["phase"] == phase, status["message"]
+    assert list(missing(before["plan"], status["plan"])) == []
+    assert People(team).run("alice", "show", name).status == 0
+    eventually(lambda: not team.find("Pod", name), what="the pod of the test to be gone")
+    return status
+
+
+def scheduled_pods(team: Team, name: str) -> set[str]:
+    """The UIDs of the pods with this name that were given to a node since the upgrade."""
+    events = (event for event in team.every("Event") if event["reason"] == "Scheduled")
+    return {event["regarding"]["uid"] for event in events if event["regarding"]["name"] == name}
+
+
+def give_last_approval(upgrade: Upgrade, name: str) -> None:
+    before = upgrade.written[f"ApprovalRequest tests/{name}"]["status"]
+    assert before["phase"] == "Pending"
+    upgrade.team("tests").sign(name, user="erin", plan=before["plan"]["digest"])
+
+
+@with_format_6
+def test_the_last_approval_runs_the_test_that_the_release_has_planned(upgrade: Upgrade) -> None:
+    give_last_approval(upgrade, "pending")
+    status = ended_with_format_6(upgrade, "pending", "Succeeded")
+    assert set(status["approval"]["signers"]) == {"carol", "erin"}
+    team = upgrade.team("tests")
+    assert len(eventually(lambda: scheduled_pods(team, "pending"), what="the Event")) == 1
+    assert upgrade.changes("tests", "pending") == 1
+
+
+@with_format_6
+def test_the_last_approval_executes_a_deletion_with_a_timeout(upgrade: Upgrade) -> None:
+    assert upgrade.team("tests").find("Deployment", "timeout")
+    give_last_approval(upgrade, "timeout")
+    ended_with_format_6(upgrade, "timeout", "Succeeded")
+    assert not upgrade.team("tests").find("Deployment", "timeout")
+
+
+@with_format_6
+@for_each("name", ["created", "gated"])
+def test_a_test_that_had_not_started_runs_in_the_pod_that_the_release_has_created(
+    name: str, upgrade: Upgrade
+) -> None:
+    pod = upgrade.written[f"Pod tests/{name}"]
+    assert pod["spec"]["schedulingGates"]
+    ended_with_format_6(upgrade, name, "Succeeded")
+    scheduled = eventually(lambda: scheduled_pods(upgrade.team("tests"), name), what="the Event")
+    assert scheduled == {pod["metadata"]["uid"]}
+    assert upgrade.changes("tests", name) == 0
+
+
+@with_format_6
+@for_each(
+    ("name", "image", "phase", "replicas"),
+    [("passing", "example/passes", "Succeeded", 2), ("failing", "example/fails", "Failed", 1)],
+)
+def test_the_exit_code_of_a_running_test_decides_whether_the_change_stays(
+    name: str, image: str, phase: str, replicas: int, upgrade: Upgrade
+) -> None:
+    team = upgrade.team("tests")
+    assert upgrade.written[f"Pod tests/{name}"]["status"]["phase"] == "Running"
+    assert team.request(name)["status"]["phase"] == "Executing"
+    team.kubectl("set", "image", f"pod/{name}", f"{name}={image}")  # kwok then ends the container.
+    ended_with_format_6(upgrade, name, phase)
+    assert team.get("Deployment", name)["spec"]["replicas"] == replicas
+    assert scheduled_pods(team, name) == set()
+
+
+@with_format_6
+def test_a_test_that_had_exited_does_not_run_again(upgrade: Upgrade) -> None:
+    assert upgrade.written["Pod tests/exited"]["status"]["phase"] == "Succeeded"
+    ended_with_format_6(upgrade, "exited", "Succeeded")
+    assert scheduled_pods(upgrade.team("tests"), "exited") == set()
+    assert upgrade.changes("tests", "exited") == 0
 
 
 # --- Holds and chat links -------------------------------------------------------------------------

@@ -27,6 +27,7 @@ RELEASES = {
     "0.3.0": "a811ed479cc94cf279d1e7cdd6a2c8a1723855b8",
     "0.4.0": "32c7c075ff5c30d5f59031e6450ace85119cb34a",
     "0.5.0": "f90b98265969b5f8cb91921a85092c323ff75504",
+    "0.6.0": "d0a68c30b26f8c8c54d369cf43eafebe25f03c9e",
 }
 """The commit of each release, oldest first."""
 FIRST, *_, LATEST = RELEASES
@@ -36,6 +37,8 @@ BEFORE_FORMAT_4 = (*BEFORE_STEPS, "0.3.0")
 """The releases without waits, copies of ConfigMaps and the namespace index."""
 BEFORE_FORMAT_5 = (*BEFORE_FORMAT_4, "0.4.0")
 """The releases without baselines, and without checks before the first step."""
+BEFORE_FORMAT_6 = (*BEFORE_FORMAT_5, "0.5.0")
+"""The releases without tests, and without the ``--timeout`` of a drain or deletion."""
 ROOT = Path(__file__).parents[3]
 
 
