@@ -15,10 +15,10 @@ SHOW_RECOVERY: Final = Run(_GET_PODS, shows=(r"(checkout-\S+ +1/1 +Running.*\s+)
 
 PROPOSE_WRONG_FIX: Final = Run(
     """\
-kubectl countersign propose --context=agent --name=old-release \\
+kubectl countersign propose --context=agent --name=old-release --wait \\
   --rollback-on-failure -d 'Checkout has been down since release 2.0.' \\
   'kubectl set image deployment/checkout app=example/checkout:1.9'""",
-    shows=("shop/old-release proposed",),
+    shows=("shop/old-release proposed", "2.0 → 1.9", "Rolls back on failure"),
 )
 WAIT_FOR_WRONG_FIX: Final = Run(
     "kubectl countersign wait old-release --context=agent",
@@ -30,14 +30,31 @@ SHOW_IMAGE: Final = Run(
     shows=(r"^example/checkout:2\.0$",),
 )
 
-PROPOSE_RIGHT_FIX: Final = Run(
-    """\
-kubectl countersign propose --context=agent --name=more-memory --wait \\
-  --rollback-on-failure --observe-for=10s \\
-  -d 'Checkout is down. All 3 pods are OOMKilled since release 2.0.' '
-  kubectl set resources deployment/checkout --limits=memory=512Mi
-  kubectl rollout status deployment/checkout'""",
-    shows=("256Mi → 512Mi", "Rolls back on failure"),
+SHOW_RIGHT_FIX: Final = Run(
+    "kubectl get approval more-memory --context=alice -o jsonpath='{.status.message}'",
+    shows=("memory=512Mi", "rolls back on failure", "Waiting for approval"),
+)
+PROPOSE_RIGHT_FIX: Final = (
+    Run(
+        """\
+kubectl apply --context=agent -f - <<EOF
+apiVersion: countersign.dev/v1alpha1
+kind: ApprovalRequest
+metadata: {name: more-memory}
+spec:
+  description: Checkout is down. All 3 pods are OOMKilled since release 2.0.
+  steps:
+  - action: kubectl set resources deployment/checkout --limits=memory=512Mi
+  rollbackOnFailure: true
+  observeFor: 10s
+EOF""",
+        shows=("more-memory created",),
+    ),
+    Run(
+        "kubectl wait approval/more-memory --for=condition=Planned --context=agent",
+        shows=("condition met",),
+    ),
+    SHOW_RIGHT_FIX,
 )
 WAIT_FOR_RIGHT_FIX: Final = Run(
     "kubectl countersign wait more-memory --context=agent", shows=("Succeeded",)
@@ -82,17 +99,37 @@ _STEPS: Final = (
     Step(
         "The right fix ends the outage",
         (
-            Say("The pods run out of memory, so the agent pastes the runbook for that."),
-            PROPOSE_RIGHT_FIX,
-            approve("more-memory"),
+            Say("The pods run out of memory. This time, the agent applies a manifest."),
+            *PROPOSE_RIGHT_FIX,
+            Say("Alice can approve with plain kubectl too."),
+            Run(
+                """\
+kubectl patch approval more-memory --context=alice --type=merge \\
+  -p '{"spec": {"signatures": [{"signer": "alice", "decision": "Approve"}]}}'""",
+                shows=("more-memory patched",),
+            ),
             WAIT_FOR_RIGHT_FIX,
             SHOW_RECOVERY,
+        ),
+        "Checkout is back.",
+    ),
+    Step(
+        "The result is on record",
+        (
             Run(
                 "kubectl get approvals --context=alice",
                 shows=("old-release +Failed", "more-memory +Succeeded"),
             ),
+            Run(
+                "kubectl events --for approval/more-memory --context=alice",
+                shows=("Normal +Succeeded +ApprovalRequest/more-memory +Approved by alice",),
+            ),
+            Run(
+                "kubectl countersign search --show shop/more-memory --context=alice",
+                shows=("limits=memory=512Mi", "Result.*3 of 3 replicas", "Approved by.*alice"),
+            ),
         ),
-        "Checkout is back, and both attempts are on record.",
+        "The status, an Event and the knowledge base have the result.",
     ),
 )
 
@@ -111,7 +148,7 @@ STORY: Final = Story(
     following="""\
 Next steps:
 
-  make demo FULL=1     all chapters: plain kubectl, MCP, playbooks, protection
+  make demo FULL=1     all chapters: permissions, MCP, playbooks, protection
   make demo KEEP=1     keep the cluster running afterward
   make cluster         open a shell with a new cluster and the operator""",
 )

@@ -155,8 +155,8 @@ kubectl countersign search --context=admin --show $(
         Step(
             "正確的修復讓服務恢復",
             (
-                Say("原因是記憶體不足，於是 agent 貼上對應的處理步驟。"),
-                steps.PROPOSE_RIGHT_FIX,
+                Say("原因是記憶體不足，這次 agent 直接套用 manifest。"),
+                *steps.PROPOSE_RIGHT_FIX,
                 steps.approve("more-memory"),
                 steps.WAIT_FOR_RIGHT_FIX,
                 steps.SHOW_RECOVERY,

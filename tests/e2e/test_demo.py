@@ -107,7 +107,7 @@ def test_the_demo_shows_every_step_and_runs_until_a_signal_and_leaves_nothing_be
         for number, step in enumerate(STORY.steps, 1):
             assert f"\n{number}. {step.title}\n" in printed
             assert f"\n✓ {step.conclusion}\n" in printed
-        assert printed.partition("Every step ran as expected")[0].count("\n") < 150
+        assert printed.partition("Every step ran as expected")[0].count("\n") < 180
         assert "export KUBECONFIG=" in printed
         assert demo.poll() is None
         demo.send_signal(signal.SIGTERM)
