@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   name: approvalrequests.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
 spec:
   group: countersign.dev
   scope: Namespaced
@@ -6433,7 +6433,7 @@ kind: CustomResourceDefinition
 metadata:
   name: approvalpolicies.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
 spec:
   group: countersign.dev
   scope: Cluster
@@ -7298,7 +7298,7 @@ kind: CustomResourceDefinition
 metadata:
   name: incidents.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
 spec:
   group: countersign.dev
   scope: Namespaced
@@ -7629,7 +7629,7 @@ kind: CustomResourceDefinition
 metadata:
   name: playbooks.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
 spec:
   group: countersign.dev
   scope: Namespaced

@@ -7,7 +7,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
   name: approvalpolicies.countersign.dev
 spec:
   group: countersign.dev
@@ -941,7 +941,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
   name: approvalrequests.countersign.dev
 spec:
   group: countersign.dev
@@ -7841,7 +7841,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
   name: incidents.countersign.dev
 spec:
   group: countersign.dev
@@ -8195,7 +8195,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.6.0
+    app.kubernetes.io/version: 0.7.0
   name: playbooks.countersign.dev
 spec:
   group: countersign.dev

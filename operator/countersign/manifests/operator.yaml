@@ -56,7 +56,7 @@ spec:
               fieldPath: metadata.namespace
         - name: COUNTERSIGN_PROBE_PORT
           value: "8080"
-        image: countersign:0.6.0
+        image: countersign:0.7.0
         livenessProbe:
           httpGet:
             path: /healthz
