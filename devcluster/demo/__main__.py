@@ -39,9 +39,9 @@ To allow kubectl rollout undo as well:
 
   kubectl countersign setup --allow undo"""
 _EXAMPLES: Final = """\
-  kubectl --context=bob create -f manifests/samples/approvalrequest.yaml
+  kubectl --context=bob apply -f manifests/samples/approvalrequest.yaml
   kubectl --context=dave get approvals -o wide
-  kubectl --context=dave patch approval NAME --type=merge \\
+  kubectl --context=dave patch approval restart-web --type=merge \\
     -p '{"spec": {"signatures": [{"signer": "dave", "decision": "Approve"}]}}'
 or, with the plugin:
   kubectl countersign propose "scale deployment web to 5 replicas" --context agent
@@ -140,7 +140,7 @@ def explain_cluster(terminal: Terminal, operator: OperatorProcess) -> None:
     terminal.say("Contexts, and what each may do:")
     terminal.lines("", _USERS)
     terminal.lines("", _ALLOWED)
-    terminal.say("Try this, with the name that the first command prints for NAME:")
+    terminal.say("Try this, with the name that propose prints for NAME:")
     terminal.lines("", _EXAMPLES)
     terminal.lines("", f"The operator's log: {operator.log_path}")
     terminal.lines("If the operator ends, it is started again, as in a cluster.")

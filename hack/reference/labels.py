@@ -186,7 +186,9 @@ KEYS = (
         description="The object's own UID. A copy, such as one restored from a backup, has a new "
         "UID that does not match the annotation, so it "
         "[runs nothing](../guides/operating.md#backup-and-restore). Requests that wait for "
-        "approvers, or have an approval with a digest, do not need it.",
+        "approvers, or have an approval with a digest, do not need it. The operator also "
+        "recognizes a copy by such an approval, by the status of another request, or by Velero's "
+        "label `velero.io/restore-name`.",
     ),
     Key(
         Section.ANNOTATIONS,

@@ -1,8 +1,8 @@
-# kubectl create -f manifests/samples/approvalrequest.yaml
+# kubectl apply -f manifests/samples/approvalrequest.yaml
 apiVersion: countersign.dev/v1alpha1
 kind: ApprovalRequest
 metadata:
-  generateName: restart-web-
+  name: restart-web  # A request runs once. To repeat the action, use a new name.
 spec:
   action: kubectl rollout restart deployment/web
   description: Connections have been piling up since the last deployment. A restart clears them.

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import textwrap
+from copy import deepcopy
 from pathlib import Path
 from typing import Any
 
@@ -13,6 +14,7 @@ import yaml
 from countersign.notifications.config import parse_config
 from tests.support.cluster.caller import Caller
 from tests.support.cluster.team import Team
+from tests.support.objects.workloads import workload
 
 ROOT = Path(__file__).parents[2]
 OWN = "countersign.dev/v1alpha1"
@@ -41,18 +43,18 @@ Block = dict[str, Any]
 def blocks() -> dict[str, Block]:
     """Every block of YAML, and what is piped into kubectl, by file and line."""
     found: dict[str, Block] = {}
-    for path in (ROOT / "README.md", *sorted((ROOT / "docs").glob("*/*.md"))):
+    for path in (*sorted(ROOT.glob("README*.md")), *sorted((ROOT / "docs").glob("*/*.md"))):
         text = path.read_text("utf-8")
         matches = [(each, each[1]) for each in BLOCK.finditer(text)]
         matches += [(each, each[2]) for each in HEREDOC.finditer(text)]
         for match, block in matches:
             line = text.count("\n", 0, match.start()) + 1
             plain = textwrap.dedent(block).replace("…\n", "\n")
-            read = yaml.safe_load(plain)
-            if isinstance(read, list):  # Of operations.
-                found |= {f"{path.name}:{each['type']}": {"operation": each} for each in read}
-            else:
-                found[f"{path.name}:{line}"] = read
+            for number, read in enumerate(yaml.safe_load_all(plain), 1):
+                if isinstance(read, list):  # Of operations.
+                    found |= {f"{path.name}:{each['type']}": {"operation": each} for each in read}
+                else:
+                    found[f"{path.name}:{line}:{number}"] = read
     return found
 
 
@@ -92,12 +94,12 @@ def _kind(spec: Block) -> str:
 @pytest.fixture(scope="module")
 def team(cluster) -> Team:
     """Dry runs need only one namespace, and no operator."""
-    return Team.new(cluster)
+    return Team.new(cluster, None)
 
 
 @pytest.mark.parametrize("where", BLOCKS)
 def test_the_api_server_knows_every_field_of_a_documented_object(team: Team, where: str) -> None:
-    found = whole(BLOCKS[where])
+    found = whole(deepcopy(BLOCKS[where]))
     if found is None:
         return
     found["metadata"].pop("namespace", None)
@@ -108,6 +110,26 @@ def test_the_api_server_knows_every_field_of_a_documented_object(team: Team, whe
         assert "'countersign-signatures' with binding" in answer.message
     else:
         assert answer.accepted()
+
+
+REQUESTS = {
+    where: block
+    for where, block in BLOCKS.items()
+    if block.get("kind") == "ApprovalRequest" and "signatures" not in block["spec"]
+}
+
+
+@pytest.mark.parametrize("where", REQUESTS)
+def test_a_documented_request_can_be_applied_and_gets_a_plan(cluster, operator, where: str) -> None:
+    team, request = Team.new(cluster, "all"), deepcopy(REQUESTS[where])
+    team.add(workload("Deployment", "web"), workload("Deployment", "checkout"))
+    request["metadata"].pop("namespace", None)
+    requester = request["spec"].get("requestedBy", "agent")
+    for result in ("created", "unchanged"):
+        applied = team.kubectl("apply", "-f-", user=requester, input=yaml.safe_dump(request))
+        assert applied.stdout.split()[-1] == result
+    assert team.planned(request["metadata"]["name"])["phase"] == "Pending"
+    team.clean_up()
 
 
 def test_the_documented_notification_file_is_valid() -> None:

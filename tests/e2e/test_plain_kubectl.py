@@ -23,7 +23,7 @@ def apply_request(team: Team, **labels: str) -> None:
 
 
 def apply_approval(team: Team, user: str, *, withdraw: bool = False) -> str:
-    """Run the command of docs/guides/plugin.md, and return its warnings."""
+    """Run the command of docs/getting-started/kubectl.md, and return its warnings."""
     digest = team.planned("fix")["plan"]["digest"]
     entry = {"signer": user, "decision": "Approve", "plan": digest, "groups": ["sre"]}
     body = json.dumps(request_object("fix", signatures=[] if withdraw else [entry]))

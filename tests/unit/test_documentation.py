@@ -135,11 +135,11 @@ def test_the_files_that_the_architecture_names_exist() -> None:
 
 def test_the_manual_stays_short() -> None:
     """To add a page or a section beyond this limit, remove what it replaces."""
-    generated = {"api", "chart-values", "commands", "labels", "operations"}
+    generated = {"api", "chart-values", "commands", "labels", "operations", "tour"}
     pages = [page for page in DOCS.rglob("*.md") if page.stem not in generated]
     words = {page: len(page.read_text("utf-8").split()) for page in pages}
     for_contributors = sum(words[page] for page in DOCS.glob("contributing/**/*.md"))
-    assert sum(words.values()) - for_contributors <= 48_000
+    assert sum(words.values()) - for_contributors <= 47_400
     assert for_contributors <= 7_000
 
 

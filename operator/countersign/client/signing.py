@@ -141,7 +141,7 @@ def signature_body(
 
 
 def field_manager(person: Person) -> str:
-    """The field manager for signatures: the user name, as docs/guides/plugin.md recommends.
+    """The field manager for signatures: the user name, as the manual recommends.
 
     With a shared one, each signature would remove the others.
     """

@@ -1,10 +1,11 @@
-"""The quickstart, as printed, from an installed wheel, outside the checkout, on an empty cluster."""
+"""The quickstart and the tutorial for plain kubectl, as printed, outside the checkout."""
 
 from __future__ import annotations
 
 import os
 import pty
 import re
+import shutil
 import subprocess
 import sys
 import sysconfig
@@ -13,15 +14,19 @@ import urllib.parse
 import urllib.request
 import uuid
 import venv
+from itertools import chain
 from pathlib import Path
 
 import pytest
+import yaml
 
 from devcluster import Cluster, Options, start
+from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
 
 ROOT = Path(__file__).parents[3]
 QUICKSTART = "docs/getting-started/quickstart.md"
+PLAIN_KUBECTL = "docs/getting-started/kubectl.md"
 KINDS = "crds,namespaces,clusterroles,clusterrolebindings,validatingadmissionpolicies,flowschemas"
 
 
@@ -29,6 +34,19 @@ def blocks(page: str) -> list[list[str]]:
     """The lines of each block of commands on a page."""
     text = (ROOT / page).read_text("utf-8")
     return [each.splitlines() for each in re.findall(r"```shell\n(.*?)```", text, re.DOTALL)]
+
+
+def files(page: str) -> dict[str, str]:
+    """The files that a page asks its reader to save, by their names."""
+    text = (ROOT / page).read_text("utf-8")
+    return dict(re.findall(r"(?:as|存成) `(\w+\.yaml)`.*?```yaml\n(.*?)```", text, re.DOTALL))
+
+
+def folder_with_files(page: str, parent: Path) -> Path:
+    (folder := parent / "work").mkdir()
+    for name, text in files(page).items():
+        (folder / name).write_text(text, "utf-8")
+    return folder
 
 
 def assert_shows_real_output(page: str, printed: str) -> None:
@@ -105,6 +123,12 @@ def approve_in_the_web_ui(cluster: Cluster, command: str, env: dict[str, str]) -
         ui.terminate()
 
 
+def wait_for_permission(cluster: Cluster, namespace: str, *user: str) -> None:
+    """The API server reads new role bindings from a cache."""
+    question = ("auth", "can-i", "patch", "approvals", "-n", namespace, *user)
+    eventually(lambda: not cluster.kubectl(*question, check=False).returncode, what="the roles")
+
+
 def wait_for_protection(cluster: Cluster) -> None:
     """Admission reads a namespace's label from a cache, which a reader is too slow to outrun."""
 
@@ -120,24 +144,27 @@ def test_the_quickstart_executes_two_approved_changes_once_and_leaves_nothing_be
     programs: Path, tmp_path: Path
 ) -> None:
     [pipx], (install, run), *middle, (*remove, uninstall) = blocks(QUICKSTART)
-    *in_terminal, (propose, ui), results, protect, [direct] = middle
+    set_up, *in_terminal, (propose, ui), results, protect, [direct] = middle
     assert pipx.startswith("pipx install ")
     assert uninstall == "pipx uninstall countersign-operator"
-    (empty := tmp_path / "empty").mkdir()
+    folder = folder_with_files(QUICKSTART, tmp_path)
     with start(Options(install=False)) as cluster:
         env = {**cluster.env, "PATH": f"{programs}{os.pathsep}{cluster.env['PATH']}"}
         env["COUNTERSIGN_PROBE_PORT"] = "0"
-        applied = typed([install], empty, env)
+        applied = typed([install], folder, env)
         is_old = cluster.project_manifests.name == "before-1.36"
         assert ("mutatingadmissionpolicy" in applied) is not is_old
-        operator = cluster.process("operator", ["env", "-C", empty, *run.split()], env=env)
+        operator = cluster.process("operator", ["env", "-C", folder, *run.split()], env=env)
         operator.start()
         try:
-            printed = typed([*(line for each in in_terminal for line in each), propose], empty, env)
+            cluster.wait_until_in_force(line.split()[0] for line in applied.splitlines())
+            typed(set_up, folder, env)
+            wait_for_permission(cluster, "try", "--as=alice", "--as-group=sre")
+            printed = typed([*chain(*in_terminal), propose], folder, env)
             approve_in_the_web_ui(cluster, ui, env)
-            printed += typed([*results, "kubectl countersign status", *protect], empty, env)
+            printed += typed([*results, "kubectl countersign status", *protect], folder, env)
             wait_for_protection(cluster)
-            printed += typed([f"! {direct} 2>&1"], empty, env)
+            printed += typed([f"! {direct} 2>&1"], folder, env)
         finally:
             operator.terminate()
             print(operator.tail())
@@ -150,11 +177,38 @@ def test_the_quickstart_executes_two_approved_changes_once_and_leaves_nothing_be
         revisions = cluster.kubectl("get", "replicasets", "-n", "try", "-o", sizes).stdout
         assert sorted(revisions.split()) == ["0", "2"]
 
-        typed(remove, empty, env)
+        typed(remove, folder, env)
         assert "countersign" not in cluster.kubectl("get", KINDS, "-o", "name").stdout
 
 
 def test_the_readme_shows_the_commands_of_the_quickstart_up_to_the_first_result() -> None:
+    assert files("README.md") == files(QUICKSTART) != {}
     readme = [line for each in blocks("README.md") for line in each if not line.startswith("make ")]
     steps = [line for each in blocks(QUICKSTART) for line in each]
-    assert readme == steps[: steps.index("kubectl countersign wait try/restart") + 1]
+    assert readme == steps[: steps.index("kubectl get approvals -n try") + 1]
+    [english], [chinese] = (files(name).values() for name in ("README.md", "README.zh-TW.md"))
+    assert yaml.safe_load(chinese) == yaml.safe_load(english)
+
+
+@pytest.mark.oldest
+@pytest.mark.skipif(not shutil.which("jq"), reason="the tutorial needs jq")
+def test_the_tutorial_without_the_plugin_leads_to_the_status_the_event_and_the_knowledge_entry(
+    cluster: Cluster, operator: object, tmp_path: Path
+) -> None:
+    set_up, propose, approve, read_status, *read_records, clean_up = blocks(PLAIN_KUBECTL)
+    folder, team = folder_with_files(PLAIN_KUBECTL, tmp_path), Team(cluster, "demo")
+    (programs := tmp_path / "bin").mkdir()
+    for name in ("bash", "jq", "kubectl"):
+        (programs / name).symlink_to(shutil.which(name, path=cluster.env["PATH"]))
+    env = {**cluster.env, "PATH": str(programs)}
+
+    typed(set_up, folder, env)
+    wait_for_permission(cluster, "demo", "--as=bob")
+    printed = typed([*propose, *approve, *read_status], folder, env)
+    team.assert_event("scale", "Succeeded")
+    printed += typed([*chain(*read_records)], folder, env)
+
+    assert_shows_real_output(PLAIN_KUBECTL, printed)
+    web = team.get("Deployment", "web")
+    assert (web["spec"]["replicas"], web["metadata"]["generation"]) == (3, 2)
+    typed(clean_up, folder, env)

@@ -209,8 +209,8 @@ def test_the_api_server_finds_nothing_to_warn_about_in_a_policy(
 )
 def test_the_sample_is_accepted_from_a_proposer(cluster: Cluster, kind: str) -> None:
     sample, namespace = MANIFESTS / "samples" / f"{kind}.yaml", Team.new(cluster, None).namespace
-    create = ("create", "--dry-run=server", "--filename", sample, "--namespace", namespace)
-    assert "created (server dry run)" in cluster.kubectl(*create, user="agent").stdout
+    apply = ("apply", "--dry-run=server", "--filename", sample, "--namespace", namespace)
+    assert "created (server dry run)" in cluster.kubectl(*apply, user="agent").stdout
 
 
 @pytest.mark.oldest

@@ -263,7 +263,7 @@ def test_a_request_in_a_file_forces_nothing() -> None:
 
 def test_the_sample_request_can_be_proposed() -> None:
     body = actions.from_file((MANIFESTS / "samples" / "approvalrequest.yaml").read_text())
-    assert body["metadata"]["generateName"] == "restart-web-"
+    assert body["metadata"]["name"] == "restart-web"
 
 
 # --- Undoing --------------------------------------------------------------------------------------

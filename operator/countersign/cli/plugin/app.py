@@ -95,7 +95,7 @@ def create_app(names: Iterable[str] = COMMANDS) -> typer.Typer:
         cls=_ByRole,
         add_completion=False,
         epilog=f"\b\nExit status:\n{_STATUSES}\n\n"
-        "For the equivalent plain kubectl commands, see docs/guides/plugin.md.",
+        "For plain kubectl commands, see docs/getting-started/kubectl.md.",
         help="Propose, approve and track changes to a Kubernetes cluster.\n\nResults go to "
         "standard output, and other messages to standard error. Control and "
         "invisible characters in users' text are shown as escape sequences, and "
