@@ -9,6 +9,7 @@ import pytest
 
 from countersign.client.records.retention import is_managed
 from tests.support.cluster.caller import request_object
+from tests.support.cluster.policies import apply_policy
 from tests.support.cluster.team import JsonObject, Team
 from tests.support.eventually import eventually
 
@@ -71,3 +72,12 @@ def test_a_request_that_was_applied_again_is_approved_without_a_warning(applied:
     eventually(is_released, what="the annotation to have no owner")
     assert apply_approval(applied, "alice") == ""
     assert applied.request("fix")["metadata"]["labels"] == {"team_name": "payments"}
+
+
+def test_an_action_to_which_a_policy_has_added_a_rollback_can_be_undone(web: Team) -> None:
+    apply_policy(web, rollbackOnFailure=True, observeFor="1s")
+    status = web.executed("fix", action="kubectl scale deployment/web --replicas=2")
+    assert "undo" not in status
+    undo = web.executed("undo", undoes="fix", operation=status["plan"]["steps"][-1]["undo"])
+    assert undo["phase"] == "Succeeded", undo["message"]
+    assert web.get("Deployment", "web")["spec"]["replicas"] == 1

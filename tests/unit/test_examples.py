@@ -33,6 +33,7 @@ SHOWN_AS_REJECTED = {
     # Administrators run these two themselves.
     "kubectl label namespace shop countersign.dev/protection-",
     """kubectl patch approval web -n shop --type=merge --dry-run=server -p '{"spec":{"signatures":[{"signer":"nobody"}]}}'""",
+    "kubectl patch approval more-memory --context=alice --type=merge",  # An approval in the tour.
     "delete web",
     "kubectl patch deployment/web --patch-file patch.yaml",  # The plugin reads the file first.
     # The plugin turns these into manifests.
