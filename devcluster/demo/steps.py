@@ -47,6 +47,7 @@ spec:
   - action: kubectl set resources deployment/checkout --limits=memory=512Mi
   rollbackOnFailure: true
   observeFor: 10s
+  requestedBy: agent
 EOF""",
         shows=("more-memory created",),
     ),

@@ -205,6 +205,7 @@ def test_the_tutorial_without_the_plugin_leads_to_the_status_the_event_and_the_k
     typed(set_up, folder, env)
     wait_for_permission(cluster, "demo", "--as=bob")
     printed = typed([*propose, *approve, *read_status], folder, env)
+    team.ended("scale")  # The knowledge entry and the Event can follow the result.
     team.assert_event("scale", "Succeeded")
     printed += typed([*chain(*read_records)], folder, env)
 
