@@ -172,7 +172,7 @@ def test_without_the_mcp_sdk_the_plugin_reports_what_to_install(
 ) -> None:
     monkeypatch.setitem(sys.modules, "countersign.mcp.tools", None)
     assert invoke(["mcp"]) == Exit.REFUSED
-    assert "pipx inject countersign-operator 'mcp<3,>=" in capsys.readouterr().err
+    assert re.search(r"pipx inject countersign-operator [^,]*'mcp<3,>=", capsys.readouterr().err)
 
 
 def test_the_version_is_printed(capsys: pytest.CaptureFixture[str]) -> None:

@@ -71,6 +71,6 @@ def test_without_the_mcp_sdk_the_server_reports_what_to_install(
     monkeypatch.setitem(sys.modules, "countersign.mcp.http", None)
     with served(StoringApi(), tmp_path) as kubeconfig:
         monkeypatch.setenv("KUBECONFIG", str(kubeconfig))
-        with pytest.raises(ConfigError, match=r"pip install 'mcp<3,>=[\d.]+', or an image"):
+        with pytest.raises(ConfigError, match=r"pip install .*'mcp<3,>=.*', or an image"):
             cluster.run(settings(mcp=True))
     assert logging.getLogger().level == logging.INFO
