@@ -59,16 +59,26 @@ spec:
         # /healthz, /readyz and /metrics, on every replica.
         - name: probes
           containerPort: 8080
+        # The probes are patient, because a restart on a starved node only adds to its load.
+        startupProbe:
+          httpGet:
+            path: /healthz
+            port: probes
+          periodSeconds: 2
+          timeoutSeconds: 10
+          failureThreshold: 150
         livenessProbe:
           httpGet:
             path: /healthz
             port: probes
-          initialDelaySeconds: 5
+          timeoutSeconds: 10
+          failureThreshold: 6
         readinessProbe:
           httpGet:
             path: /readyz
             port: probes
           periodSeconds: 5
+          timeoutSeconds: 5
         resources:
           requests:
             cpu: 50m

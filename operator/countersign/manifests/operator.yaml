@@ -58,10 +58,11 @@ spec:
           value: "8080"
         image: countersign:0.7.0
         livenessProbe:
+          failureThreshold: 6
           httpGet:
             path: /healthz
             port: probes
-          initialDelaySeconds: 5
+          timeoutSeconds: 10
         name: operator
         ports:
         - containerPort: 8080
@@ -71,6 +72,7 @@ spec:
             path: /readyz
             port: probes
           periodSeconds: 5
+          timeoutSeconds: 5
         resources:
           limits:
             memory: 512Mi
@@ -83,6 +85,13 @@ spec:
             drop:
             - ALL
           readOnlyRootFilesystem: true
+        startupProbe:
+          failureThreshold: 150
+          httpGet:
+            path: /healthz
+            port: probes
+          periodSeconds: 2
+          timeoutSeconds: 10
       securityContext:
         runAsNonRoot: true
         seccompProfile:
