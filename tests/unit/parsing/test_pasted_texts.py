@@ -198,3 +198,28 @@ def test_a_command_gets_the_arguments_that_bash_gives_it(value, words):
     script = f"kubectl() {{ printf '%s\\0' \"${{@:4}}\"; }}\n{text}"
     bash = subprocess.run(["bash", "-ec", script], capture_output=True, text=True, check=True)
     assert list(step.meaning.parameters.command) == bash.stdout.split("\0")[:-1]
+
+
+@for_each(
+    "line",
+    [
+        "oc rsh db-0 pg_dump -h localhost -f /backup/shop.sql",
+        "oc rsh db-0 ./backup --dry-run",
+        "kubectl cnpg psql db -h localhost",
+        "kubectl node-shell node-1 shutdown -h now",
+        "kubectl exec db-0 pg_dump -h localhost",
+        "kubectl run dump --rm -i --restart=Never --image=postgres pg_dump -h db",
+        "kubectl delete pod db-0 --dry-run=client --dry-run=none",
+        "kubectl label pod db-0 a=b --list --list=false",
+        "kubectl cluster-info dump --output-directory=backup",
+        "kubectl kustomize base -o backup.yaml",
+        "argocd app get shop --hard-refresh",
+        "kubectl get cm -o yaml | uniq - backup.yaml",
+        "kubectl get cm -o name | sort -uo backup.txt",
+    ],
+)
+def test_a_line_that_does_something_is_never_left_out_as_a_read(line):
+    lines = [line, "kubectl delete statefulset db"]
+    with pytest.raises(ClientError):
+        split_steps("\n".join(lines))
+    assert isinstance(parse_steps(lines)[0].meaning, Rejection)

@@ -15,8 +15,8 @@ from countersign.parsing.script import Token, read_line, split_at, text_of
 
 _FILTER = re.compile(
     r"(?P<test>[ef]?grep\b|[jy]q\b.*\s(?:-\w*e\w*|--exit-status)\b)"
-    r"|(?:base64|cat|column|cut|head|jq|less|more|tail|tr|uniq|wc)(?!\S)"
-    r"|(?:sort|yq)(?!\S)(?!.*\s(?:-[io]|--in|--output\b))"
+    r"|(?:base64|cat|column|cut|head|jq|less|more|tail|tr|wc)(?!\S)|uniq(?: -\S+| \d+)*$"
+    r"|(?:sort|yq)(?!\S)(?!.*\s(?:-[A-Za-z]*[io]|--in|--output\b))"
     r"|awk\s(?!.*(?:system|exit|\||>))|sed -n \S+p$",
     re.DOTALL,
 )
