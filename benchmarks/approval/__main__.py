@@ -26,7 +26,6 @@ from devcluster.install import USERS_MANIFEST
 from tests.support.releases import released
 
 HERE = Path(__file__).parent
-EXECUTOR = HERE.parents[1] / "manifests" / "samples" / "executor.yaml"
 
 Results = dict[str, list[Measurement]]
 """The measurements of each implementation, one per round."""
@@ -46,10 +45,6 @@ def main(
         subjects = start_current(running)
         if release is not None:
             subjects += start_release(running, release)
-        for subject in subjects:
-            namespace = subject.implementation.namespace
-            subject.cluster.kubectl("create", "namespace", namespace)
-            subject.cluster.kubectl("apply", "-n", namespace, "-f", EXECUTOR)
         print_report(asyncio.run(compare(subjects, rounds)), release)
 
 
@@ -58,7 +53,7 @@ def start_current(running: ExitStack) -> list[Subject]:
     cluster = running.enter_context(start(Options()))
     cluster.kubectl("apply", "-f", HERE / "plain_kopf.yaml")
     cluster.kubectl("wait", "--for=condition=Established", "-f", HERE / "plain_kopf.yaml")
-    command = [sys.executable, "-m", "kopf", "run", "-n", PlainKopf.namespace]
+    command = [sys.executable, "-m", "kopf", "run", "-n", f"{PlainKopf.namespace}-*"]
     plain = cluster.process("plain-kopf", [*command, HERE / "plain_kopf.py"], env=cluster.env)
     plain.start()
     operator = psutil.Process(cluster.start_operator().pid)

@@ -52,6 +52,7 @@ class PlainKopf:
 
     name = "plain Kopf"
     namespace = "plain-kopf"
+    """The start of the name of each round's namespace."""
     api_version = "bench.countersign.dev/v1"
     kind = "PlainApproval"
     user = "admin"
@@ -59,11 +60,11 @@ class PlainKopf:
     verify = False
     """Whether the operator waits for a complete rollout."""
 
-    def __init__(self, signer: Client) -> None:
+    def __init__(self, signer: Client, namespace: str) -> None:
         self.signer = signer
-        self.deployments = f"/apis/apps/v1/namespaces/{self.namespace}/deployments"
+        self.deployments = f"/apis/apps/v1/namespaces/{namespace}/deployments"
         resource = f"{self.kind.lower()}s"
-        self.approvals = f"/apis/{self.api_version}/namespaces/{self.namespace}/{resource}"
+        self.approvals = f"/apis/{self.api_version}/namespaces/{namespace}/{resource}"
 
     def spec(self, name: str) -> JsonObject:
         """The ``spec`` of an approval."""

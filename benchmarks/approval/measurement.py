@@ -22,15 +22,9 @@ from devcluster.control_plane import ETCD_SOCKET
 SEQUENTIAL = 32
 CONCURRENT = 64
 CONCURRENCY = 16
-COUNTED_RESOURCES = {
-    "approvalrequests",
-    "plainapprovals",
-    "deployments",
-    "configmaps",
-    "events",
-    "serviceaccounts",
-    "pods",
-}
+EXECUTOR = Path(__file__).parents[2] / "manifests" / "samples" / "executor.yaml"
+BACKGROUND = {"", "endpoints", "endpointslices", "leases", "nodes"}
+"""The resources that the control plane requests by itself. Health checks have none."""
 Approve = Callable[[str], Awaitable[float]]
 """Approves a request by name, and returns the seconds until it has succeeded."""
 
@@ -64,12 +58,15 @@ async def measure(subjects: list[Subject], prefix: str) -> dict[str, Measurement
     The subjects take turns after each single approval, because the speed of a machine drifts by
     more than they differ. Their order varies, so that none always follows the same other one.
     Requests are planned just before they are needed: after a minute, a plan is assessed again.
+    Each part has a new namespace, because the cost of a rollout grows with the workloads there.
     """
-    names = [f"{prefix}-{number}" for number in range(SEQUENTIAL + CONCURRENT)]
+    names = [f"web-{number}" for number in range(SEQUENTIAL + CONCURRENT)]
     latencies: dict[Subject, list[float]] = {subject: [] for subject in subjects}
     async with AsyncExitStack() as stack:
         approve = {
-            subject: await stack.enter_async_context(approving(subject, names[:SEQUENTIAL]))
+            subject: await stack.enter_async_context(
+                approving(subject, f"{prefix}-single", names[:SEQUENTIAL])
+            )
             for subject in subjects
         }
         for name in names[:SEQUENTIAL]:
@@ -77,17 +74,22 @@ async def measure(subjects: list[Subject], prefix: str) -> dict[str, Measurement
                 latencies[subject].append(await approve[subject](name))
                 await asyncio.sleep(0.05)  # The operator may still be busy with this approval.
     return {
-        subject.name: await under_load(subject, names[SEQUENTIAL:], latencies[subject])
+        subject.name: await under_load(
+            subject, f"{prefix}-load", names[SEQUENTIAL:], latencies[subject]
+        )
         for subject in random.sample(subjects, len(subjects))
     }
 
 
 @asynccontextmanager
-async def approving(subject: Subject, names: list[str]) -> AsyncIterator[Approve]:
-    """Prepare requests, and yield the function that approves one of them."""
+async def approving(subject: Subject, part: str, names: list[str]) -> AsyncIterator[Approve]:
+    """Prepare requests in a new namespace, and yield the function that approves one of them."""
+    namespace = f"{subject.implementation.namespace}-{part}"
+    subject.cluster.kubectl("create", "namespace", namespace)
+    subject.cluster.kubectl("apply", "-n", namespace, "-f", EXECUTOR)
     admin = Client(subject.cluster, "admin")
     signer = Client(subject.cluster, subject.implementation.user)
-    implementation = subject.implementation(signer)
+    implementation = subject.implementation(signer, namespace)
     succeeded = {name: asyncio.Event() for name in names}
     semaphore = asyncio.Semaphore(CONCURRENCY)
 
@@ -107,11 +109,13 @@ async def approving(subject: Subject, names: list[str]) -> AsyncIterator[Approve
             watch.cancel()
 
 
-async def under_load(subject: Subject, names: list[str], latencies: list[float]) -> Measurement:
+async def under_load(
+    subject: Subject, part: str, names: list[str], latencies: list[float]
+) -> Measurement:
     """Measure the throughput and the costs of concurrent approvals, and add the latencies."""
     admin, etcd = Client(subject.cluster, "admin"), subject.cluster.state / ETCD_SOCKET
     operator, server = subject.operator, api_server(subject.cluster)
-    async with admin.session, approving(subject, names) as approve:
+    async with admin.session, approving(subject, part, names) as approve:
         requests, written = await count_requests(admin), await count_bytes_written(etcd)
         operator_cpu, server_cpu = cpu_seconds(operator), cpu_seconds(server)
         started = time.perf_counter()
@@ -185,14 +189,15 @@ async def read_events(events: aiohttp.ClientResponse, succeeded: dict[str, async
 
 
 async def count_requests(admin: Client) -> float:
-    """Count the requests so far, from the API server's metrics."""
+    """Count the requests so far by the API server's metrics, except those of Kubernetes itself."""
     return sum(
         sample.value
         for metric in text_string_to_metric_families(await admin.get("/metrics"))
         if metric.name == "apiserver_request"
         for sample in metric.samples
-        if sample.labels["resource"] in COUNTED_RESOURCES
-        and sample.labels["verb"] in {"GET", "LIST", "POST", "PATCH"}  # Controllers use PUT.
+        if sample.labels["resource"] not in BACKGROUND
+        and sample.labels["verb"] not in {"PUT", "WATCH"}  # Only controllers use PUT.
+        and (sample.labels["verb"], sample.labels["resource"]) != ("POST", "replicasets")
     )
 
 

@@ -66,7 +66,7 @@ def in_batches(cluster: Cluster, requests: int, batch: int) -> None:
 async def for_all(cluster: Cluster, requests: range, action: Action) -> None:
     """Do something for the name of each request."""
     admin, alice = Client(cluster, "admin"), Client(cluster, "alice")
-    countersign, numbers = Countersign(alice), iter(requests)
+    countersign, numbers = Countersign(alice, Countersign.namespace), iter(requests)
 
     async def work() -> None:
         for number in numbers:
