@@ -4786,6 +4786,13 @@ spec:
                       rollBack:
                         type: boolean
                         description: Whether the failure triggers the rollback.
+                      observe:
+                        type: boolean
+                        description: True while the rollback depends on the observation.
+                      harm:
+                        type: string
+                        description: The harm that was observed.
+                        maxLength: 1024
                       wait:
                         type: integer
                         description: 'If a wait after that step has failed: its index.'
@@ -5254,8 +5261,8 @@ spec:
                           minimum: 0
                         starting:
                           type: integer
-                          description: The number of pods that were starting without a fault. If a policy
-                            requires the rollback, it includes those that were ready between two failures.
+                          description: The number of pods that were starting without a fault. For a required
+                            rollback, it includes those that were ready between two crashes.
                           default: 0
                           minimum: 0
                         fault:
@@ -5277,7 +5284,7 @@ spec:
                           minimum: 0
                         startupSeconds:
                           type: integer
-                          description: How long the fastest ready pod had needed to become ready.
+                          description: The shortest startup time of its ready pods.
                           default: 0
                           minimum: 0
                         probes:
@@ -5304,6 +5311,25 @@ spec:
                       type: integer
                       description: How much its earlier shortages count, in seconds.
                       minimum: 0
+                    missingPods:
+                      type: object
+                      description: When it had fewer ready pods than earlier.
+                      properties:
+                        seconds:
+                          type: integer
+                          description: The past seconds, in total.
+                          default: 0
+                          minimum: 0
+                        since:
+                          type: string
+                          description: Since when it has now.
+                          format: date-time
+                        fewestReady:
+                          type: integer
+                          description: The fewest ready pods.
+                          minimum: 0
+                      required:
+                      - fewestReady
                     gain:
                       type: object
                       description: Its latest gain over the baseline, even if it has ended.
@@ -5327,7 +5353,7 @@ spec:
                       - earned
                     interruptions:
                       type: array
-                      description: The first pods that have stopped being ready. Only 0.5.0 recorded them.
+                      description: Pods that lost readiness. Only 0.5.0 recorded them.
                       maxItems: 10
                       items:
                         type: object
@@ -5347,15 +5373,15 @@ spec:
                             description: Whether it is ready again.
                           repeated:
                             type: boolean
-                            description: True if it has stopped being ready more than once.
+                            description: True if that happened twice.
                         required:
                         - pod
                         - since
                         - ready
                     readyChanges:
                       type: array
-                      description: The changes of its number of ready pods. If a request has more than
-                        20, the first and the latest ones are kept.
+                      description: 'The changes of its number of ready pods. A request keeps 20: the first
+                        and the latest.'
                       maxItems: 20
                       items:
                         type: object

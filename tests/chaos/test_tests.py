@@ -14,7 +14,7 @@ import pytest
 from tests.chaos.conftest import SETTINGS
 from tests.chaos.twins import leads, open_second_namespace
 from tests.support.cluster.own_operators import kill
-from tests.support.cluster.steps import env_of, smoke, steps
+from tests.support.cluster.steps import env_of, pod_of_test, smoke, steps
 from tests.support.cluster.team import JsonObject, Team
 from tests.support.eventually import eventually
 from tests.support.network.effect_proxy import EffectProxy, Fits, is_effect, of
@@ -88,7 +88,7 @@ def planned(cluster, stack, result: str) -> Team:
 
 def runs(team: Team) -> int:
     """The scheduler reports each pod that it gives to a node."""
-    events = (e for e in team.every("Event") if e["regarding"]["name"] == "smoke")
+    events = (e for e in team.every("Event") if e["regarding"]["name"].startswith("smoke-"))
     return len({e["regarding"]["uid"] for e in events if e["reason"] == "Scheduled"})
 
 
@@ -118,7 +118,7 @@ def test_the_command_runs_once_and_its_exit_code_decides(crashed, point):
     assert status["phase"] == ("Succeeded" if passes else "Failed"), status["message"]
     assert env_of(team.get("Deployment", "web")) == ({"QUEUE": "orders"} if passes else {})
     assert status["result"]["output"].count("kwok plays this pod") == 1
-    assert not team.find("Pod", "smoke")
+    assert not pod_of_test(team)
     assert eventually(lambda: runs(team), what="the Event") == 1
 
 
@@ -138,6 +138,7 @@ def test_a_pod_that_a_stalled_operator_creates_afterward_never_starts(cluster, s
     eventually(lambda: leads(twin), what="both to lead")
     assert team.ended("fix")["phase"] == "Succeeded"
     has_ended.set()
-    late = team.becomes("Pod", "smoke", lambda live: "SchedulingGated" in str(live), "to wait")
+    name = eventually(lambda: pod_of_test(team), what="the late pod")["metadata"]["name"]
+    late = team.becomes("Pod", name, lambda live: "SchedulingGated" in str(live), "to wait")
     assert "nodeName" not in late["spec"]
     assert runs(team) == 1

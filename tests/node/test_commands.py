@@ -7,7 +7,7 @@ import json
 import pytest
 
 from tests.node.workloads import deployment
-from tests.support.cluster.steps import steps
+from tests.support.cluster.steps import pod_of_test, steps
 from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import cron_job
@@ -69,7 +69,7 @@ def test_only_a_test_that_has_run_and_failed_causes_the_rollback(team, test, rea
     assert output in status["result"].get("output", "")
     is_applied = "fix" in team.get("Deployment", "web")["metadata"].get("labels", {})
     assert is_applied == (reason != "CheckFailed")
-    eventually(lambda: not team.find("Pod", "smoke"), what="the pod to be gone")
+    eventually(lambda: not pod_of_test(team), what="the pod to be gone")
 
 
 def test_a_failed_test_reports_its_output_without_the_permission_to_read_logs(cluster):

@@ -27,6 +27,7 @@ import pytest
 import yaml
 
 from devcluster.credentials.kubeconfig import write_private
+from tests.support.cluster.steps import pod_of_test
 from tests.support.eventually import PATIENCE, is_rolled_out
 from tests.twin.comparisons import (
     COUNT,
@@ -78,7 +79,7 @@ def _state(side: Twin):
             live.get("spec", {}).get("template", {}).get("spec", {}).get("containers", ())
         ):
             container.get("env", []).sort(key=lambda variable: variable["name"])
-    if side.team.find("Pod", "smoke"):
+    if pod_of_test(side.team):
         state["Pod/smoke"] = {"metadata": {}}
     if held := side.team.find("ConfigMap", "held"):
         state["ConfigMap/held"]["metadata"] |= {

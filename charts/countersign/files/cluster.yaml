@@ -6112,10 +6112,17 @@ spec:
                         required:
                         - cause
                         type: object
+                      harm:
+                        description: The harm that was observed.
+                        maxLength: 1024
+                        type: string
                       message:
                         description: The cause.
                         maxLength: 1024
                         type: string
+                      observe:
+                        description: True while the rollback depends on the observation.
+                        type: boolean
                       reason:
                         description: The reason of the condition that reports it.
                         maxLength: 64
@@ -7670,14 +7677,13 @@ spec:
                         starting:
                           default: 0
                           description: The number of pods that were starting without
-                            a fault. If a policy requires the rollback, it includes
-                            those that were ready between two failures.
+                            a fault. For a required rollback, it includes those that
+                            were ready between two crashes.
                           minimum: 0
                           type: integer
                         startupSeconds:
                           default: 0
-                          description: How long the fastest ready pod had needed to
-                            become ready.
+                          description: The shortest startup time of its ready pods.
                           minimum: 0
                           type: integer
                         stayUpSeconds:
@@ -7724,8 +7730,7 @@ spec:
                       - earned
                       type: object
                     interruptions:
-                      description: The first pods that have stopped being ready. Only
-                        0.5.0 recorded them.
+                      description: Pods that lost readiness. Only 0.5.0 recorded them.
                       items:
                         description: A pod that runs the change, and has stopped being
                           ready without a restart.
@@ -7738,8 +7743,7 @@ spec:
                             description: Whether it is ready again.
                             type: boolean
                           repeated:
-                            description: True if it has stopped being ready more than
-                              once.
+                            description: True if that happened twice.
                             type: boolean
                           since:
                             description: When its readiness last changed.
@@ -7752,6 +7756,25 @@ spec:
                         type: object
                       maxItems: 10
                       type: array
+                    missingPods:
+                      description: When it had fewer ready pods than earlier.
+                      properties:
+                        fewestReady:
+                          description: The fewest ready pods.
+                          minimum: 0
+                          type: integer
+                        seconds:
+                          default: 0
+                          description: The past seconds, in total.
+                          minimum: 0
+                          type: integer
+                        since:
+                          description: Since when it has now.
+                          format: date-time
+                          type: string
+                      required:
+                      - fewestReady
+                      type: object
                     name:
                       description: For example, Deployment shop/web.
                       maxLength: 400
@@ -7762,8 +7785,8 @@ spec:
                       minimum: 0
                       type: integer
                     readyChanges:
-                      description: The changes of its number of ready pods. If a request
-                        has more than 20, the first and the latest ones are kept.
+                      description: 'The changes of its number of ready pods. A request
+                        keeps 20: the first and the latest.'
                       items:
                         description: A change of the number of ready pods.
                         properties:

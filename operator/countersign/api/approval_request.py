@@ -11,6 +11,7 @@ from pydantic import ConfigDict, Field
 
 from countersign.api.approval_request_spec import ApprovalRequestSpec, Verify
 from countersign.api.approval_request_status import ApprovalRequestStatus, Block
+from countersign.api.causes import Cause, response_to
 from countersign.api.conditions import DRY_RUN, ConditionType
 from countersign.api.metadata import Metadata
 from countersign.api.phase import MOVING, OPEN, Phase
@@ -155,18 +156,17 @@ class ApprovalRequest(Model):
 
         A cancellation without a name can be the requester's.
         """
-        plan = self.status.plan
-        is_required = plan is not None and plan.safeguards.rollback_required and plan.has_rollback
-        return bool(is_required) and (not user or self.is_proposed_by(user))
+        if (plan := self.status.plan) is None or not plan.has_rollback:
+            return False
+        is_requester = not user or self.is_proposed_by(user)
+        cause = Cause.CANCELED_BY_REQUESTER if is_requester else Cause.STOPPED
+        return response_to(cause, plan.safeguards) == "roll back"
 
     @property
     def can_roll_back(self) -> bool:
         """Whether it runs, and a cancellation can still start its rollback."""
-        plan, progress = self.status.plan, self.progress
-        is_running = self.phase in MOVING and not self.spec.cancelled
-        has_failed = progress is not None and progress.failure is not None
-        is_open = not has_failed or self._is_weighed
-        return is_running and is_open and plan is not None and plan.has_rollback
+        plan, is_running = self.status.plan, self.phase in MOVING and not self.spec.cancelled
+        return is_running and not self.is_rolling_back and plan is not None and plan.has_rollback
 
     @property
     def is_observed(self) -> bool:

@@ -16,7 +16,7 @@ from countersign.operations.model.plan import MAX_NAMES, MAX_STEPS, VALUE_LIMIT
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.model.workloads import Names
 from countersign.schema.models import Model, Time
-from countersign.schema.notices import Diagnosis, Notice
+from countersign.schema.notices import Diagnosis
 
 RollbackOutcome = Literal["rolled back", "partly rolled back", "rollback failed"]
 _OF_VERIFICATION = ("Degraded", "Superseded", "Timeout")
@@ -128,6 +128,13 @@ class Failure(Model):
         ge=0,
     )
     roll_back: bool = Field(description="Whether the failure triggers the rollback.")
+    observe: bool | None = Field(
+        default=None,
+        description="True while the rollback depends on the observation.",
+    )
+    harm: str | None = Field(
+        default=None, description="The harm that was observed.", max_length=VALUE_LIMIT
+    )
     wait: int | None = Field(
         default=None, description="If a wait after that step has failed: its index.", ge=0
     )
@@ -136,11 +143,6 @@ class Failure(Model):
     def cause(self) -> str:
         """The message without the advice that releases up to 0.5.0 appended to it."""
         return self.diagnosis.cause if self.diagnosis else self.message
-
-    def advised(self, advice: tuple[Notice, ...]) -> Failure:
-        """Return the failure with what users can do about it."""
-        diagnosis = Diagnosis(cause=self.message, advice=advice) if advice else None
-        return self.model_copy(update={"diagnosis": diagnosis})
 
 
 class Improvement(Model):

@@ -26,8 +26,8 @@ class Baseline(Model):
     desired: int = Field(description="The number of pods that the workload should have had.", ge=0)
     starting: int = Field(
         default=0,
-        description="The number of pods that were starting without a fault. If a policy "
-        "requires the rollback, it includes those that were ready between two failures.",
+        description="The number of pods that were starting without a fault. For a required "
+        "rollback, it includes those that were ready between two crashes.",
         ge=0,
     )
     fault: str | None = Field(
@@ -48,7 +48,7 @@ class Baseline(Model):
         ge=0,
     )
     startup_seconds: int = Field(
-        default=0, description="How long the fastest ready pod had needed to become ready.", ge=0
+        default=0, description="The shortest startup time of its ready pods.", ge=0
     )
     probes: str | None = Field(
         default=None,
@@ -97,15 +97,24 @@ class ReadyChange(Model):
     ready: int = Field(description="The new number.", ge=0)
 
 
+class MissingPods(Model):
+    """The times in which a workload had fewer ready pods than earlier, even tolerated ones."""
+
+    seconds: int = Field(default=0, description="The past seconds, in total.", ge=0)
+    since: Time | None = Field(default=None, description="Since when it has now.")
+    fewest_ready: int = Field(description="The fewest ready pods.", ge=0)
+
+    def seconds_until(self, now: datetime) -> int:
+        return self.seconds + max(0, round((now - (self.since or now)).total_seconds()))
+
+
 class Interruption(Model):
     """A pod that runs the change, and has stopped being ready without a restart."""
 
     pod: str = Field(description="The name of the pod.", max_length=253)
     since: Time = Field(description="When its readiness last changed.")
     ready: bool = Field(description="Whether it is ready again.")
-    repeated: bool | None = Field(
-        default=None, description="True if it has stopped being ready more than once."
-    )
+    repeated: bool | None = Field(default=None, description="True if that happened twice.")
 
 
 class WorkloadRecord(WorkloadState):
@@ -129,18 +138,21 @@ class WorkloadRecord(WorkloadState):
     short_seconds: int | None = Field(
         default=None, description="How much its earlier shortages count, in seconds.", ge=0
     )
+    missing_pods: MissingPods | None = Field(
+        default=None, description="When it had fewer ready pods than earlier."
+    )
     gain: Gain | None = Field(
         default=None, description="Its latest gain over the baseline, even if it has ended."
     )
     interruptions: tuple[Interruption, ...] = Field(
         default=(),
-        description="The first pods that have stopped being ready. Only 0.5.0 recorded them.",
+        description="Pods that lost readiness. Only 0.5.0 recorded them.",
         max_length=MAX_PODS,
     )
     ready_changes: tuple[ReadyChange, ...] = Field(
         default=(),
-        description="The changes of its number of ready pods. If a request has more than 20, the "
-        "first and the latest ones are kept.",
+        description="The changes of its number of ready pods. A request keeps 20: the first and "
+        "the latest.",
         max_length=MAX_READY_CHANGES,
     )
 

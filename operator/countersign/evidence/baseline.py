@@ -25,6 +25,7 @@ from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import has_condition, listed, part
 from countersign.cluster.pods import Pod
 from countersign.evidence import pod_state
+from countersign.evidence.missing_pods import with_missing_pods
 from countersign.evidence.pod_state import STEADY, Crash
 from countersign.operations.model.change import digest_of_changes
 from countersign.operations.model.plan import MAX_NAMES
@@ -33,7 +34,6 @@ from countersign.operations.objects.differences import differences
 from countersign.operations.objects.rollout_status import available_pods, wanted_pods
 
 _OF_READINESS = ("name", "ports", "readinessProbe", "startupProbe", "livenessProbe")
-_UNSTEADY = "not ready a moment ago"
 
 
 @dataclass(frozen=True)
@@ -104,14 +104,11 @@ class Snapshot:
     @cached_property
     def faults(self) -> dict[str, str]:
         """What is wrong with each pod that has a fault, by its name."""
-        faults = {pod.name: self._fault_of(pod) for pod in self.pods}
+        faults = {
+            pod.name: pod_state.fault_of(pod, self.crashes.get(pod.name), self.now)
+            for pod in self.pods
+        }
         return {name: fault for name, fault in sorted(faults.items()) if fault}
-
-    def _fault_of(self, pod: Pod) -> str | None:
-        """Return a pod's fault, if any. Without earlier polls, one just ready again may flap."""
-        may_flap = self.began is None and pod_state.has_just_flapped(pod, self.now)
-        fault = pod_state.fault_of(pod, self.crashes.get(pod.name), self.now)
-        return fault or (_UNSTEADY if may_flap else None)
 
     @property
     def cannot_create_pods(self) -> bool:
@@ -160,7 +157,7 @@ class Snapshot:
             if crash := self.crashes.get(pod.name):
                 was_ready = pod.is_ready or pod_state.is_after(pod.readiness_changed, crash.started)
                 times.append(pod_state.clearly_longer(crash.ran if was_ready else timedelta()))
-            elif self.faults.get(pod.name) == _UNSTEADY or pod_state.has_lost_readiness(pod):
+            elif pod_state.has_lost_readiness(pod) or pod_state.has_just_flapped(pod, self.now):
                 times.append(STEADY)
         return max(times, default=timedelta())
 
@@ -182,7 +179,7 @@ def baseline_of(snapshot: Snapshot, longest_start: timedelta, *, is_required: bo
         at=snapshot.now,
         ready=snapshot.ready - sum(pod.name in snapshot.faults for pod in snapshot.serving),
         desired=snapshot.desired,
-        starting=starting + unsteady * is_required,
+        starting=starting + unsteady if is_required else starting,
         fault=snapshot.state.fault,
         failing_pods=tuple(snapshot.faults)[:MAX_PODS],
         stay_up_seconds=math.ceil(snapshot.stay_up.total_seconds()),
@@ -203,12 +200,17 @@ def stay_up_time(baseline: Baseline | None, limit: timedelta) -> timedelta:
 
 
 def with_snapshot(
-    record: WorkloadRecord | None, snapshot: Snapshot, *, is_short: bool = False
+    record: WorkloadRecord | None,
+    snapshot: Snapshot,
+    *,
+    is_short: bool = False,
+    is_settled: bool = False,
 ) -> WorkloadRecord:
     """Return the record with the present number of serving pods, and the time of its shortages.
 
     One that has ended counts for at most half of ``STEADY``, because the operator may have been
     down. It counts for that much if no pod served, because polls miss a part of it.
+    ``is_settled`` means that the steps are complete.
     """
     state, now, half = snapshot.state, snapshot.now, STEADY / 2
     record = record or WorkloadRecord(**dict(state))
@@ -218,7 +220,7 @@ def with_snapshot(
     if record.short_since and not is_short:
         length = min(now - record.short_since, half) if record.ready else half
         update["short_seconds"] = (record.short_seconds or 0) + length.seconds
-    return record.model_copy(update=update)
+    return with_missing_pods(record.model_copy(update=update), now, is_settled=is_settled)
 
 
 def without_trouble(record: WorkloadRecord) -> WorkloadRecord:

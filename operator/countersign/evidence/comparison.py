@@ -43,6 +43,7 @@ MOUNT_DELAY = timedelta(minutes=2)
 _LOADING = timedelta(minutes=2)
 """How long a pod with its own data may load it, even during an outage."""
 _SPARE_FROM = 3
+_CRASHES_IN_ROLLOUT = 2
 _REPLACEMENT = timedelta(seconds=10)
 """Pods that are created later than this after a step are not its own."""
 
@@ -111,13 +112,16 @@ def compare(
         return Comparison("released", message, without_trouble(with_snapshot(record, snapshot)))
     record = record or with_snapshot(None, snapshot)
     count = _Count(change, snapshot, period, record.baseline, record.lacked_pods)
-    record = with_snapshot(record, snapshot, is_short=count.is_short)
+    record = with_snapshot(
+        record, snapshot, is_short=count.is_short, is_settled=not period.is_running
+    )
     present = count.gain
     is_earned_before = period.is_required and record.gain is not None and record.gain.earned
     gain = present if present and (present.earned or not is_earned_before) else record.gain
     record = record.model_copy(update={"gain": gain, "trouble": count.trouble})
     may_improve = present is None and count.may_improve
-    steady = snapshot.ready_for(max(count.stay_up, STEADY * bool(record.short_seconds)))
+    had_shortage = bool(record.short_seconds)
+    steady = snapshot.ready_for(max(count.stay_up, STEADY) if had_shortage else count.stay_up)
     result = _result(count, record, steady)
     is_open = count.is_unsettled or steady < snapshot.ready or (may_improve and record.lacked_pods)
     message, is_tried = _message(result, count, record), count.is_tried or gain is not None
@@ -183,16 +187,17 @@ class _Count:
 
     @cached_property
     def repeated(self) -> dict[str, Crash]:
-        """The last crash of each pod that has crashed too often to count as still starting.
+        """The last crash of each pod that has crashed too often to count as still starting."""
+        crashes = self.snapshot.crashes.items()
+        return {name: crash for name, crash in crashes if not self._is_excused(crash)}
 
-        A first crash is excused, because it can have any cause. So is a second one during the
-        rollout, which can be due to the order in which programs start.
+    def _is_excused(self, crash: Crash) -> bool:
+        """Whether a crash is a pod's first, which can have any cause, or its second in the rollout.
+
+        The second can be due to the order in which programs start.
         """
-        return {
-            name: crash
-            for name, crash in self.snapshot.crashes.items()
-            if not 0 < crash.number <= 1 + (crash.started + crash.ran <= self.period.since)
-        }
+        is_during_rollout = crash.started + crash.ran <= self.period.since
+        return crash.number == 1 or (crash.number == _CRASHES_IN_ROLLOUT and is_during_rollout)
 
     @cached_property
     def failing(self) -> dict[str, Pod]:
@@ -220,7 +225,8 @@ class _Count:
             if pod.phase == "Pending":
                 return timedelta() if has_fault else limit
             is_stateful = self.change.workload.kind == "StatefulSet"
-            limit = _LOADING * bool(is_stateful or pod.spec.references("PersistentVolumeClaim"))
+            has_own_data = is_stateful or pod.spec.references("PersistentVolumeClaim")
+            limit = _LOADING if has_own_data else timedelta()
         return max(limit, budget, usual_startup(self.baseline))
 
     @cached_property
@@ -296,7 +302,7 @@ class _Count:
             return 0 if period.is_running else desired
         before = baseline.ready + (baseline.starting if period.is_required else 0)
         must_select_a_node = period.has_rollback and self.change.selects_nodes
-        return min(before, max(desired, must_select_a_node))
+        return min(before, max(desired, 1) if must_select_a_node else desired)
 
     @property
     def needed(self) -> int:
@@ -306,7 +312,8 @@ class _Count:
         """
         is_lenient = self.expected >= _SPARE_FROM and not self.period.is_required
         has_spare = is_lenient and NOT_READY in self.snapshot.faults.values()
-        return self.expected - max(self.expected // 10, has_spare)
+        tenth = self.expected // 10
+        return self.expected - (max(tenth, 1) if has_spare else tenth)
 
     @cached_property
     def is_outage(self) -> bool:
@@ -373,7 +380,8 @@ class _Count:
         The verification timeout caps it. For a required rollback, the cap is never below five
         minutes.
         """
-        limit = max(self.period.limit, DEFAULT_TIMEOUT * self.period.is_required)
+        period = self.period
+        limit = max(period.limit, DEFAULT_TIMEOUT) if period.is_required else period.limit
         return stay_up_time(self.baseline, limit)
 
     def _is_more(self, pods: int) -> bool:

@@ -27,6 +27,11 @@ class Keeping:
     changes: Sequence[ChangedWorkload]
     evidence: Evidence
     timed_out: Workload | None
+    command_may_still_run: bool = False
+
+    @property
+    def has_earned_gain(self) -> bool:
+        return any(gain and gain.earned for gain in map(self._gain, self.evidence.comparisons))
 
     @property
     def is_urgent(self) -> bool:
@@ -69,6 +74,7 @@ class Keeping:
             if gain and is_kept and not self.plan.safeguards.rollback_required:
                 earlier = {at for at in self.applied if at < max(gain.steps, default=0)}
                 steps |= self._reversible(earlier) - harmful
+            steps = self._without_temporary_stops(steps, harmful)
             if record.baseline and steps and (gain or is_kept):
                 yield Improvement(
                     workload=record.name,
@@ -80,6 +86,27 @@ class Keeping:
                     desired=record.desired,
                     kept_steps=tuple(sorted(steps)) if is_kept else (),
                 )
+
+    def _without_temporary_stops(self, kept: set[int], harmful: set[int]) -> set[int]:
+        """Return the steps to keep, so that no workload stays stopped that the plan starts again.
+
+        A start that has run stays with its stop. Otherwise, the stop is rolled back, unless a
+        command may still be running that needs it, such as a migration.
+        """
+        steps, result = self.plan.steps, set(kept)
+        for stop in (index for index in kept if steps[index].scales_to_zero):
+            starts = (
+                index
+                for index, step in enumerate(steps)
+                if index > stop and step.target.key == steps[stop].target.key and step.scales_up
+            )
+            if (start := next(starts, None)) is None:
+                continue
+            if start in self.applied and start not in harmful:
+                result.add(start)
+            elif not self.command_may_still_run:
+                result.remove(stop)
+        return result
 
     def _may_stay(self, change: ChangedWorkload) -> bool:
         comparison, gain = self.evidence.comparisons[change], self._gain(change)

@@ -114,7 +114,7 @@ def is_starting(pod: Pod, now: datetime, usual: timedelta = timedelta()) -> bool
 def last_crash(pod: Pod, now: datetime, began: datetime | None = None) -> Crash | None:
     """Return the gravest recent crash of a pod's containers; None if there is none."""
     recent = (
-        recent_crash(ended, c.started, c.restarts + (c.started is None), now, began)
+        recent_crash(ended, c.started, c.restarts if c.started else c.restarts + 1, now, began)
         for c in pod.containers
         if (ended := c.last_exit)
     )

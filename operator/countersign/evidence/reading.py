@@ -14,7 +14,7 @@ from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.metadata import Workload
 from countersign.cluster.objects import part
 from countersign.cluster.pods import Pod, list_pods, selected_pods
-from countersign.errors import ApiError, RejectedError
+from countersign.errors import ApiError, RejectedError, is_transient
 from countersign.evidence.baseline import Snapshot, baseline_of
 from countersign.evidence.changed_workloads import (
     ChangedWorkload,
@@ -25,7 +25,7 @@ from countersign.evidence.changed_workloads import (
 from countersign.evidence.comparison import Comparison, Period, compare
 from countersign.evidence.effect import Effect, effect_of
 from countersign.evidence.neighbors import idle_neighbors
-from countersign.evidence.pod_state import is_after, is_created_since
+from countersign.evidence.pod_state import STEADY, is_after, is_created_since
 from countersign.evidence.services import ServiceSnapshot, compare_service
 from countersign.evidence.symptoms import events_about, reason_to_look_up, with_causes
 from countersign.evidence.waits import matching
@@ -80,6 +80,11 @@ class Evidence:
     ) -> Evidence:
         """Return a new look that continues the records of earlier ones."""
         return cls(api, {record.name: record for record in records}, {} if quiet is None else quiet)
+
+    @property
+    def transient_error(self) -> ApiError | None:
+        """The first error after which a retry may help."""
+        return next(filter(is_transient, self.errors), None)
 
     def add_read(self, workload: Workload, live: JsonObject) -> None:
         """Use a workload that you have just read, instead of reading it again."""
@@ -179,7 +184,8 @@ class Evidence:
             comparison = compare(change, snapshot, period, record, pod_specs.get(name))
         self.records[name] = comparison.record
         if live is not None and _is_quiet(snapshot, comparison, period):
-            until = period.now + min(_REST_PER_POD * len(snapshot.all_pods), _LONGEST_REST)
+            longest = STEADY if comparison.may_improve else _LONGEST_REST  # A gain takes that long.
+            until = period.now + min(_REST_PER_POD * len(snapshot.all_pods), longest)
             self.quiet[workload] = Quiet(comparison, live["metadata"]["resourceVersion"], until)
         return comparison
 
@@ -277,7 +283,7 @@ async def leaving_pods(api: Api, step: PlanStep) -> list[Pod]:
 
 def _is_quiet(snapshot: Snapshot, comparison: Comparison, period: Period) -> bool:
     """Whether a workload would have to lose a ready pod to get worse, which its status shows."""
-    if comparison.is_open or comparison.may_improve or not snapshot.ready:
+    if comparison.is_open or not snapshot.ready:
         return False
     return all(pod.is_ready or not is_created_since(pod, period.began) for pod in snapshot.pods)
 

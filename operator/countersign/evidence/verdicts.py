@@ -1,4 +1,4 @@
-"""Decides whether a change is verified, fails or is rolled back, and whether it has helped.
+"""Decides whether a change is verified or fails, and whether it has helped.
 
 There are two kinds of evidence. An ``Effect`` shows whether the target still has the approved
 values. A ``Comparison`` shows how a workload's pods are doing. The "later check" is the follow-up
@@ -37,40 +37,39 @@ class Finding:
     reason: str
     message: str
     proof: Proof | None = None
+    is_about_target: bool = False
+    """Whether it is about a workload that the request has changed or restarted itself."""
 
 
 STILL_IN_EFFECT = Finding("Yes", "InEffect", "The change is still in effect.")
 _NOTHING = Finding("Unknown", "NotObservable", "There is no evidence of whether it helped.")
 
 
+_Ending = Literal["reverted", "degraded", "superseded", "overtaken", "unverified"]
+
+
 class _Row(NamedTuple):
-    """One row of the table of what follows if another writer has changed the target.
+    """How a step ends at each ``Stage`` after another writer's change, and whether it helped."""
 
-    ``applies`` lists the values of ``Stage`` at which the step ends with ``result``; at others, it
-    is only unverified. ``rolls_back`` lists those at which it is also rolled back. ``answer`` is
-    whether the request has helped.
-    """
-
-    result: Literal["reverted", "degraded", "superseded", "unverified"]
-    applies: tuple[Stage, ...]
-    rolls_back: tuple[Stage, ...]
-    answer: Answer
+    verification: _Ending
+    watch: _Ending
+    observation: _Ending
+    answer: Answer = "Unknown"
 
 
-_ALWAYS: tuple[Stage, ...] = ("verification", "watch", "observation")
-_EARLY: tuple[Stage, ...] = ("verification", "watch")
+_UNVERIFIED = _Row("unverified", "unverified", "unverified")
 _EFFECTS: dict[State, _Row] = {
-    "scaled-further": _Row("unverified", _ALWAYS, (), "Unknown"),
-    "autoscaled-back": _Row("superseded", _ALWAYS, (), "Unknown"),
-    "autoscaled": _Row("superseded", _EARLY, (), "Unknown"),
-    "reverted": _Row("reverted", _ALWAYS, _ALWAYS, "No"),
-    "restored": _Row("reverted", _ALWAYS, _ALWAYS, "Unknown"),
-    "gone": _Row("degraded", _ALWAYS, _ALWAYS, "No"),
-    "replaced": _Row("superseded", _ALWAYS, _ALWAYS, "Unknown"),
-    "changed": _Row("superseded", _EARLY, ("verification",), "Unknown"),
-    "handed-back": _Row("unverified", _ALWAYS, (), "Unknown"),
-    "not-held": _Row("unverified", _ALWAYS, (), "Unknown"),
-    "recreated": _Row("unverified", _ALWAYS, (), "Unknown"),
+    "scaled-further": _UNVERIFIED,
+    "autoscaled-back": _Row("overtaken", "overtaken", "overtaken"),
+    "autoscaled": _Row("overtaken", "overtaken", "unverified"),
+    "reverted": _Row("reverted", "reverted", "reverted", "No"),
+    "restored": _Row("reverted", "reverted", "reverted"),
+    "gone": _Row("degraded", "degraded", "degraded", "No"),
+    "replaced": _Row("superseded", "superseded", "superseded"),
+    "changed": _Row("superseded", "overtaken", "unverified"),
+    "handed-back": _UNVERIFIED,
+    "not-held": _UNVERIFIED,
+    "recreated": _UNVERIFIED,
 }
 _CLAUSES: dict[State, str] = {
     "gone": "the target was deleted in the meantime",
@@ -124,10 +123,8 @@ def progress_of(effect: Effect, stage: Stage) -> Progress | None:
     """
     if (row := _EFFECTS.get(effect.state)) is None:
         return None
-    if row.result == "unverified" or stage not in row.applies:
-        return Progress("unverified", _clause(effect))
-    rolls_back = stage in row.rolls_back
-    return Progress(row.result, _clause(effect), overwritten=True, rolls_back=rolls_back)
+    ending: _Ending = getattr(row, stage)
+    return Progress(ending, _clause(effect), overwritten=ending != "unverified")
 
 
 def with_advice(plan: Plan, failure: Progress) -> Progress:
@@ -165,7 +162,8 @@ def findings_of(comparisons: Comparisons, proof: Proof | None = None) -> Iterato
             message += " Changed probes, added replicas or starting pods can explain that."
         _, answer, reason = _CONSEQUENCES[result]
         shown_by: Proof | None = "Pods" if gain and gain.earned else proof
-        yield Finding(answer, reason, message, shown_by if answer == "Yes" else None)
+        shown_by = shown_by if answer == "Yes" else None
+        yield Finding(answer, reason, message, shown_by, is_about_target=bool(change.writes))
 
 
 def changed_later(message: str) -> Finding:
@@ -173,7 +171,10 @@ def changed_later(message: str) -> Finding:
 
 
 def conclusion(findings: Sequence[Finding]) -> Finding:
-    """Choose which of several findings answers whether a request has helped: the worst one."""
+    """Choose which of several findings answers whether a request has helped: the worst one.
+
+    If that is about another workload, the message first reports the request's own.
+    """
 
     def rank(finding: Finding) -> tuple[bool, ...]:
         return (
@@ -187,11 +188,14 @@ def conclusion(findings: Sequence[Finding]) -> Finding:
             finding is not STILL_IN_EFFECT,
         )
 
-    finding = max(findings, key=rank, default=_NOTHING)
-    healthy = sum(finding.reason == "Healthy" for finding in findings)
-    if finding.reason == "Healthy" and finding.proof != "Pods" and healthy > 1:
-        return replace(finding, message=f"All pods of {healthy} workloads are ready.")
-    return finding
+    worst = max(findings, key=rank, default=_NOTHING)
+    healthy = [finding for finding in findings if finding.reason == "Healthy"]
+    if worst.reason == "Healthy" and worst.proof != "Pods" and len(healthy) > 1:
+        return replace(worst, message=f"All pods of {len(healthy)} workloads are ready.")
+    own = max((finding for finding in findings if finding.is_about_target), key=rank, default=None)
+    if own and worst.reason in ("PartlyAvailable", "Unhealthy") and not worst.is_about_target:
+        return replace(worst, message=f"{own.message} {worst.message}")
+    return worst
 
 
 def _clause(effect: Effect) -> str:

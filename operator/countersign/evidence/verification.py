@@ -91,7 +91,7 @@ class Verifier:
             progress = await self._compared(progress)
         if progress.state in ("done", "unverified", "test-failed"):
             return progress
-        if progress.state in ("reverted", "superseded"):
+        if progress.state in ("reverted", "superseded", "overtaken"):
             return with_advice(self.plan, progress)
         continues = progress.state == "underway" or progress.continues
         return await self.explained(progress, outcome, continues=continues)
@@ -144,7 +144,7 @@ class Verifier:
             message = (
                 f"a later release changed its pods before its rollout was complete: {self.seen}"
             )
-            return Progress("superseded", message, rolls_back=False)
+            return Progress("overtaken", message)
         evidence = Evidence.after(self.position.records, self.api)
         baseline, snapshot = evidence.baseline(workload), None
         with suppress(ApiError):

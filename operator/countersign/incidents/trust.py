@@ -129,20 +129,29 @@ def follows(request: ApprovalRequest, plan: Plan, playbook: Playbook) -> bool:
         if not singles:
             return False
         whole += singles
-    return tuple(whole) in _planned(plan, namespace)
+    return _as_proposed(request, whole) in _planned(request, plan)
 
 
 def is_part_of(request: ApprovalRequest, plan: Plan, playbook: Playbook) -> bool:
     """Whether the plan is one of several steps of the playbook."""
     namespace, steps = request.metadata.namespace, playbook.spec.steps
     singles = (per_object(each.operation, namespace) for each in steps if each.operation)
-    return len(steps) > 1 and any(single in _planned(plan, namespace) for single in singles)
+    return len(steps) > 1 and any(
+        _as_proposed(request, single) in _planned(request, plan) for single in singles if single
+    )
 
 
-def _planned(plan: Plan, namespace: str) -> list[tuple[Operation, ...]]:
+def _planned(request: ApprovalRequest, plan: Plan) -> list[tuple[Operation, ...]]:
     """The operations of a plan, with and without the Flux sources, which a playbook may imply."""
     forms = ([step.operation for step in plan.steps], without_sources(plan))
-    return [tuple(operation.in_namespace(namespace) for operation in form) for form in forms]
+    return [_as_proposed(request, form) for form in forms]
+
+
+def _as_proposed(
+    request: ApprovalRequest, operations: Iterable[Operation]
+) -> tuple[Operation, ...]:
+    namespace, uid = request.metadata.namespace, request.metadata.uid
+    return tuple(operation.in_namespace(namespace).as_proposed(uid) for operation in operations)
 
 
 def per_object(operation: Operation, namespace: str) -> tuple[Operation, ...] | None:

@@ -24,7 +24,7 @@ from countersign.operations.bases.dry_run_changes import without_record
 from countersign.operations.bases.dry_run_operation import DryRunOperation, name_fields
 from countersign.operations.bases.hold_marks import write
 from countersign.operations.bases.manifest import is_test, read_manifest, target_of
-from countersign.operations.bases.pod_test import gated
+from countersign.operations.bases.pod_test import gated, suffix
 from countersign.operations.bases.stamp import STAMP, reference, stamp_after
 from countersign.operations.model.change import Change, compact
 from countersign.operations.model.first_format import NEW_OBJECT
@@ -108,6 +108,18 @@ class Apply(DryRunOperation):
     def manifest(self) -> str:
         return self.parameters.manifest
 
+    def for_request(self, uid: str) -> Operation:
+        return self._named(f"{self.one.name}{suffix(uid)}") if self.is_test else self
+
+    def as_proposed(self, uid: str) -> Operation:
+        return self._named(str(self.one.name).removesuffix(suffix(uid))) if self.is_test else self
+
+    def _named(self, name: str) -> Operation:
+        manifest, target = _manifest(self), self.one.model_copy(update={"name": name})
+        text = _text({**manifest, "metadata": {**manifest["metadata"], "name": name}}, target)
+        parameters = self.parameters.model_copy(update={"manifest": text})
+        return self.on(target).model_copy(update={"parameters": parameters})
+
     def split(self, namespace: str) -> tuple[Operation, ...]:
         """Return one Apply for each object of the manifest."""
         found = read_manifest(self.parameters.manifest)
@@ -128,9 +140,7 @@ class Apply(DryRunOperation):
     def body(self, live: JsonObject | None, context: str) -> JsonObject:
         """The manifest with the stamp, and the version of an existing object as a precondition."""
         if live is not None and self.is_test:
-            raise RejectedError(
-                "Conflict", f"{self.one.described} already exists. Give the test another name."
-            )
+            raise RejectedError("Conflict", f"{self.one.described} already exists.")
         if live is not None and self.only_creates:
             raise RejectedError(
                 "Conflict",
@@ -252,7 +262,7 @@ class Apply(DryRunOperation):
         return bool(self.parameters.force_conflicts)
 
     def title(self, planned: PlannedChange) -> Phrase:
-        return Phrase("Run the test {name}") if self.is_test else super().title(planned)
+        return Phrase("Run {name} once") if self.is_test else super().title(planned)
 
     def summary(self, live: JsonObject | None, changes: tuple[Change, ...]) -> str:
         where = self.one.described

@@ -9,6 +9,7 @@ import json
 from collections.abc import Iterable
 
 from countersign.cluster.interface import JsonObject
+from countersign.cluster.objects import listed, part
 from countersign.operations.apply import Apply, ApplyParameters
 from countersign.operations.bases.manifest import TEST
 from countersign.operations.exec import is_bare_shell
@@ -46,11 +47,8 @@ def read_test(arguments: Arguments) -> Apply:
     """Return the operation for the arguments after ``kubectl run``. Raises ``ParseError``."""
     reject_other_flags(arguments, _ACCEPTED)
     command = [*arguments.positionals[1:], *(arguments.after_dashes or ())]
-    if (command or arguments.is_set("tty")) and is_bare_shell(command):
-        raise ParseError(
-            f"An interactive shell cannot be approved. Specify the command to run: {TEST_FORM}",
-            RejectionClass.INTERACTIVE,
-        )
+    pod = _overridden(_pod("".join(arguments.positionals[:1]), command, arguments), arguments)
+    _check_command(pod, command, has_terminal=arguments.is_set("tty"))
     required = {
         "NAME": arguments.positionals,
         "--rm": arguments.is_set("rm"),
@@ -65,11 +63,30 @@ def read_test(arguments: Arguments) -> Apply:
         )
     name = valid_name(arguments.positionals[0])
     target = Target(kind="Pod", name=name, namespace=valid_namespace(arguments.value("namespace")))
-    pod = _overridden(_pod(name, command, arguments), arguments)
     own: JsonObject = {"name": name, "annotations": {TEST: "true"}}
     own |= {"namespace": target.namespace} if target.namespace else {}
     manifest = json.dumps(pod | merge_patched(pod, {"metadata": own}), ensure_ascii=False)
     return Apply(target=target, apply=ApplyParameters(manifest=manifest, client_side=True))
+
+
+def _check_command(pod: JsonObject, written: list[str], *, has_terminal: bool) -> None:
+    """Reject a pod that has lost the ``written`` command to its overrides, or starts a shell."""
+    container = next(iter(listed(part(pod, "spec"), "containers")), {})
+    program, words = (container.get(field) or [] for field in ("command", "args"))
+    if not (isinstance(program, list) and isinstance(words, list)):
+        raise ParseError("In --overrides, command and args must be lists. Put them in brackets.")
+    final = [*program, *words]
+    if written and written not in (program, words, final):
+        raise ParseError(
+            "--overrides replaces the container, so the command would not run. Add "
+            "--override-type=strategic, give the container the name of the pod, and write the "
+            "command only once. docs/reference/actions.md#tests has an example."
+        )
+    if (final or has_terminal) and is_bare_shell(list(map(str, final))):
+        raise ParseError(
+            f"An interactive shell cannot be approved. Specify the command to run: {TEST_FORM}",
+            RejectionClass.INTERACTIVE,
+        )
 
 
 def _pod(name: str, command: list[str], arguments: Arguments) -> JsonObject:

@@ -247,9 +247,8 @@ class Assessment:
             return (Objection(own),)
         if any(step.needs_earlier_step for step in self.plan.steps):
             return (Objection("The API server could not validate a step."),)
-        if self.safeguards.rollback_required and (lasting := steps_without_rollback(self.plan)):
-            text = f"A policy requires a rollback, which cannot fully undo step {lasting[0] + 1}."
-            return (Objection(text),)
+        if self.safeguards.rollback_required and (gap := _gap_in_rollback(self.plan)):
+            return (Objection(gap),)
         found = tuple(
             replace(objection, message=f"Policy {each.name}: {objection.message}.")
             for each in deciding
@@ -369,6 +368,15 @@ class Assessment:
             undone=self.context.undone,
             now=self.now,
         )
+
+
+def _gap_in_rollback(plan: Plan) -> str | None:
+    """Return why a required rollback would not cover all of a plan; None if it would."""
+    if lasting := steps_without_rollback(plan):
+        return f"A policy requires a rollback, which cannot fully undo step {lasting[0] + 1}."
+    if any(entry.unobserved for step in plan.steps for entry in step.affects or ()):
+        return "A policy requires a rollback, but not all affected workloads can be observed."
+    return None
 
 
 def _window(freeze: Delay) -> tuple[str, str | None] | None:

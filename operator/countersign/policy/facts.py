@@ -22,12 +22,16 @@ _CLOCK_SKEW = timedelta(minutes=5)
 
 @dataclass(frozen=True, slots=True)
 class TargetRef:
-    """One object that a request changes; ``exists`` is false if the request creates it."""
+    """One object that a request changes; ``exists`` is false if the request creates it.
+
+    The pod of a test has the name that was proposed, and the UID of its request in ``test_of``.
+    """
 
     kind: str
     namespace: str | None
     name: str
     exists: bool = True
+    test_of: str | None = None
 
     @property
     def in_namespace(self) -> str | None:
@@ -126,26 +130,31 @@ def _deletion_facts(part: RequestFacts, step: PlanStep, pods: Iterable[str]) -> 
 
 
 def _facts(request: ApprovalRequest, steps: Sequence[PlanStep], risk: Risk) -> RequestFacts:
+    uid = request.metadata.uid
     return RequestFacts(
-        uid=request.metadata.uid,
+        uid=uid,
         namespace=request.metadata.namespace,
         name=request.metadata.name,
         requester=request.spec.requested_by or "",
         risk=risk,
         operations=tuple(dict.fromkeys(step.operation.type for step in steps)),
-        targets=tuple(
-            TargetRef(
-                each.kind, each.namespace, each.name, exists=each.uid not in (None, FUTURE_UID)
-            )
-            for each in (step.target for step in steps)
-        ),
-        steps=frozenset(digest_of(step.operation.to_json()) for step in steps),
+        targets=tuple(_target(step, uid) for step in steps),
+        steps=frozenset(digest_of(step.operation.as_proposed(uid).to_json()) for step in steps),
         undoes=request.spec.undoes,
         size=len({step.target.key for step in steps if step.changes}) or 1,
         reached=frozenset(
             name for step in steps for name in step.operation.reached_namespaces(step.in_full)
         ),
     )
+
+
+def _target(step: PlanStep, request_uid: str) -> TargetRef:
+    target = step.target
+    if step.is_test:
+        name = step.operation.as_proposed(request_uid).one.name or ""
+        return TargetRef(target.kind, target.namespace, name, exists=False, test_of=request_uid)
+    exists = target.uid not in (None, FUTURE_UID)
+    return TargetRef(target.kind, target.namespace, target.name, exists)
 
 
 # --- Earlier approvals ----------------------------------------------------------------------------

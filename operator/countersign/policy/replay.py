@@ -376,4 +376,4 @@ def _limits(policy: ParsedPolicy) -> Iterator[_Limit]:
 
 
 def _targets(facts: RequestFacts) -> set[_Target]:
-    return {(each.kind, each.namespace, each.name) for each in facts.targets}
+    return {(each.kind, each.namespace, each.name) for each in facts.targets if not each.test_of}

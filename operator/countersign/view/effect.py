@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Iterator
 from datetime import timedelta
 
+from countersign.api.approval_request_spec import Verify
 from countersign.api.duration import format_duration
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
@@ -17,9 +18,18 @@ from countersign.view.affected import indirect_effects
 _WITH_PODS = (*POD_CONTROLLERS, "Pod", "Job")
 
 
-def consequences(plan: Plan, language: Language) -> str:
-    """Describe what a plan does to pods, whether its impact is known, and its hold."""
-    return language.sentences(map(language.word, _consequences(plan, language)))
+def consequences(plan: Plan, verification: Verify, language: Language) -> str:
+    """Describe what a plan does to pods, whether its impact is known, its hold, and its tests."""
+    phrases = (*_consequences(plan, language), *_tests(plan, verification))
+    return language.sentences(dict.fromkeys(map(language.word, phrases)))
+
+
+def _tests(plan: Plan, verification: Verify) -> Iterator[Phrase]:
+    """Yield the limits of each test, whose command can also be a migration."""
+    limits = Phrase("Pod {name} runs once, is stopped after {timeout}, and is not rolled back.")
+    for step in (step for step in plan.steps if step.is_test):
+        timeout = format_duration(verification.timeout_of(step))
+        yield limits.of(name=step.target.name, timeout=timeout)
 
 
 def _consequences(plan: Plan, language: Language) -> Iterator[Phrase]:

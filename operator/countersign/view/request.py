@@ -58,7 +58,7 @@ def view_of(
     can_undo, undo = _undo(request, plan)
     steps = tuple(step_views(request, language, old_values))
     radius = plan.blast_radius or MeasuredRadius()
-    worst, others = dangers(plan, language), consequences(plan, language)
+    worst, others = dangers(plan, language), consequences(plan, request.verification, language)
     measured = (*_unhealthy(request, plan, language), *_warnings(plan, radius, language))
     notices = (
         *(Notice.model_construct(reason="Impact", text=language.word(text)) for text in measured),

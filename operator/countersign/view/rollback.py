@@ -30,8 +30,10 @@ _OBSERVES = Phrase(
 )
 _OBSERVED = Phrase("Observed {names} for {period}.")
 _REQUIRED = Phrase("A policy requires it, so it also runs if the requester cancels.")
-_TESTED = Phrase("A failed test rolls back even a change that has helped.")
-_UNTESTED = Phrase("A test that cannot start rolls nothing back.")
+_TESTED = Phrase(
+    "A failed test rolls back a change that has helped, unless no pod was ready before."
+)
+_UNTESTED = Phrase("If a test cannot start, only harm that is observed triggers the rollback.")
 _KEEPS = Phrase("Keeps a change that gives a workload more ready pods.")
 _KEEPS_IF_EARNED = Phrase(
     "Keeps a change that gives a workload more ready pods, unless it does so through "
@@ -208,6 +210,6 @@ def _after(request: ApprovalRequest, failure: Failure, progress: ExecutionProgre
         return _OUTCOMES[outcome]
     if not progress.possibly_applied:
         return Phrase("Not needed: nothing was changed.")
-    if request.phase.terminal or not failure.roll_back:
+    if request.phase.terminal or not (failure.roll_back or failure.observe):
         return Phrase("Nothing was rolled back.")
     return Phrase("In progress.") if request.is_rolling_back else Phrase("Not decided yet.")

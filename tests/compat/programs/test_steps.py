@@ -16,7 +16,7 @@ from tests.support.cluster.audit_trail import OPERATOR
 from tests.support.cluster.caller import FORMS, place
 from tests.support.cluster.holds import argo_cd_applies, held, in_git, outcome, sync
 from tests.support.cluster.policies import apply_policy, delete_policies
-from tests.support.cluster.steps import partial_repair, smoke, steps
+from tests.support.cluster.steps import partial_repair, pod_of_test, smoke, steps
 from tests.support.cluster.team import Team
 from tests.support.objects.builders import approval_of
 from tests.support.objects.workloads import config_map, workload
@@ -264,7 +264,7 @@ def test_the_operator_of_0_5_0_executes_no_part_of_a_plan_of_format_6(upgraded):
     assert [request["status"]["phase"] for request in ended.values()] == ["Failed"] * 8
     assert team.get("Deployment", "web")["metadata"]["generation"] == 1
     assert team.find("ConfigMap", "old")
-    assert not team.find("Pod", "smoke")
+    assert not pod_of_test(team)
 
 
 def test_a_long_patch_does_not_disturb_the_other_requests_of_0_5_0(upgraded):

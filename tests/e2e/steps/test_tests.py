@@ -3,19 +3,22 @@
 from __future__ import annotations
 
 import json
+import re
 import shlex
 from datetime import datetime, timedelta
+from pathlib import Path
 
 import pytest
 
+from countersign.client import split_steps
 from countersign.operations.bases.manifest import TEST
 from countersign.parsing import parse
 from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy, delete_policies
-from tests.support.cluster.steps import env_of, planned_steps, smoke, states, steps
+from tests.support.cluster.steps import env_of, planned_steps, pod_of_test, smoke, states, steps
 from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import eventually
-from tests.support.objects.workloads import pod, workload
+from tests.support.objects.workloads import config_map, pod, workload
 
 FIX = "kubectl set env deployment/web QUEUE=orders"
 PASSES, FAILS, HANGS = map(smoke, ("example/passes", "example/fails", "example/hangs"))
@@ -38,14 +41,14 @@ def is_fixed(team: Team) -> bool:
 
 
 def assert_pod_is_removed(team: Team) -> None:
-    eventually(lambda: not team.find("Pod", "smoke"), what="the pod of the test to be gone")
+    eventually(lambda: not pod_of_test(team), what="the pod of the test to be gone")
 
 
 def running(team: Team, **spec) -> None:
     team.propose("fix", **steps(FIX, HANGS, **spec))
     team.planned("fix")
     team.approve("fix")
-    eventually(lambda: "Running" in str(team.find("Pod", "smoke")), what="the test to run")
+    eventually(lambda: "Running" in str(pod_of_test(team)), what="the test to run")
 
 
 def rejection(team: Team, **spec) -> str:
@@ -71,13 +74,14 @@ def test_a_repair_that_passes_its_test_stays_and_only_the_repair_can_be_undone(s
         (6, False),
     ]
     shown = people.run("alice", "show", "fix").out
-    assert shown.count("runs once as a test") == 2
+    assert shown.count("runs once:") == 2
+    assert "runs once, is stopped after 5m, and is not rolled back." in " ".join(shown.split())
     shop.approve("fix")
     status = shop.ended("fix")
     assert (status["phase"], condition(status, "Verified")["status"]) == ("Succeeded", "True")
     assert status["result"]["output"].count("kwok plays this pod") == 2
     assert is_fixed(shop)
-    assert not shop.find("Pod", "smoke")
+    assert not pod_of_test(shop)
     assert people.run("agent", "undo", "fix", "--name", "back").status == 0
     [undo] = [step for step in shop.planned("back")["plan"]["steps"] if "format" in step]
     assert undo["target"]["name"] == "web"
@@ -92,7 +96,7 @@ def test_a_failed_test_rolls_back_everything(shop):
     assert "Step 2 (Failed): Run" in People(shop).run("alice", "show", "fix").out
     assert not status["result"]["note"].get("needsAttention")
     assert not is_fixed(shop)
-    assert not shop.find("Pod", "smoke")
+    assert not pod_of_test(shop)
 
 
 def test_a_failed_test_rolls_back_even_replicas_that_serve(shop):
@@ -104,7 +108,7 @@ def test_a_failed_test_rolls_back_even_replicas_that_serve(shop):
 
 def test_a_test_gives_services_time_to_notice_the_step_before_it(shop):
     running(shop)
-    live = shop.get("Pod", "smoke")
+    live = pod_of_test(shop)
     times = (live["metadata"]["creationTimestamp"], live["status"]["startTime"])
     created, started = map(datetime.fromisoformat, times)
     assert started - created >= timedelta(seconds=4)
@@ -121,7 +125,7 @@ def test_a_test_can_be_the_only_action(shop, action, phase):
     status = shop.executed("fix", action=action)
     assert (status["phase"], planned_steps(status)[0]["format"]) == (phase, 6)
     assert "undo" not in status
-    assert not shop.find("Pod", "smoke")
+    assert not pod_of_test(shop)
 
 
 def test_a_test_that_does_not_finish_has_failed(shop):
@@ -141,16 +145,16 @@ def test_a_test_that_cannot_start_causes_only_a_required_rollback(shop, is_requi
     assert failure(status) == ("OutcomeUnknown", is_required)
     assert "could not start" in status["message"]
     assert ("tier" in shop.get("Deployment", "web")["metadata"].get("labels", {})) != is_required
-    assert not shop.find("Pod", "smoke")
+    assert not pod_of_test(shop)
 
 
 def test_deleting_the_pod_of_a_test_does_not_avoid_a_required_rollback(shop):
     apply_policy(shop, rollbackOnFailure=True)
     running(shop)
-    shop.delete("Pod", "smoke")
+    shop.delete("Pod", pod_of_test(shop)["metadata"]["name"])
     assert failure(shop.ended("fix")) == ("OutcomeUnknown", True)
     assert not is_fixed(shop)
-    assert not shop.find("Pod", "smoke")
+    assert not pod_of_test(shop)
 
 
 def test_a_cancellation_deletes_the_running_pod(shop):
@@ -180,18 +184,39 @@ def test_a_repair_with_a_test_becomes_a_playbook_that_can_be_proposed_again(shop
 
 
 def test_a_pod_that_takes_the_name_meanwhile_is_neither_trusted_nor_deleted(shop):
-    shop.propose("fix", **steps(FIX, "kubectl wait --for=create pod/smoke", PASSES, **ROLLBACK))
-    shop.planned("fix")
+    wait = "kubectl wait --for=create configmap/go"
+    shop.propose("fix", **steps(FIX, wait, PASSES, **ROLLBACK))
+    name = planned_steps(shop.planned("fix"))[-1]["target"]["name"]
     shop.approve("fix")
     eventually(lambda: is_fixed(shop), what="the first step")
-    other = shop.create(pod("smoke"))
+    other = shop.create(pod(name))
+    shop.create(config_map("go"))
     assert failure(shop.ended("fix")) == ("OutcomeUnknown", False)
-    assert shop.get("Pod", "smoke")["metadata"]["uid"] == other["metadata"]["uid"]
+    assert shop.get("Pod", name)["metadata"]["uid"] == other["metadata"]["uid"]
 
 
-def test_the_pod_of_a_test_cannot_be_an_existing_one(shop):
+def test_two_requests_run_tests_of_the_same_name_together_and_beside_a_pod_of_that_name(shop):
     shop.add(pod("smoke"))
-    assert "already exists" in rejection(shop, action=PASSES)
+    for name in ("one", "two"):
+        shop.propose(name, action=HANGS)
+        shop.planned(name)
+        shop.approve(name)
+
+    def running_pods():
+        return [pod for pod in shop.every("Pod") if pod["status"]["phase"] == "Running"]
+
+    eventually(lambda: len(running_pods()) == 4, what="web, smoke and both tests to run")
+
+
+def test_restricted_pod_security_leads_to_the_example_of_the_manual_which_it_admits(shop):
+    shop.kubectl(
+        "label", "namespace", shop.namespace, "pod-security.kubernetes.io/enforce=restricted"
+    )
+    assert "use --overrides. docs/reference/actions.md#tests" in rejection(shop, action=PASSES)
+    manual = (Path(__file__).parents[3] / "docs/reference/actions.md").read_text("utf-8")
+    [example] = re.findall(r"```sh\n(kubectl run smoke .*?)\n```", manual, re.DOTALL)
+    [step] = split_steps(example.replace("curlimages/curl", "example/passes"))
+    assert shop.executed("restricted", **step)["phase"] == "Succeeded"
 
 
 def test_a_test_has_the_risk_and_the_policies_of_its_pod(shop):

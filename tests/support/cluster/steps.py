@@ -21,6 +21,12 @@ def smoke(image: str, flags: str = "") -> str:
     )
 
 
+def pod_of_test(team: Team) -> JsonObject | None:
+    """The pod of `smoke`, whose name has a suffix; None if there is none."""
+    pods = (pod for pod in team.every("Pod") if pod["metadata"]["name"].startswith("smoke"))
+    return next(pods, None)
+
+
 def steps(*actions: str, **spec: Any) -> JsonObject:
     """The fields of a request's spec for these commands."""
     return {"steps": [{"action": each} for each in actions], **spec}

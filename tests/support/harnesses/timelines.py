@@ -14,6 +14,7 @@ from math import inf
 from typing import Literal
 
 from benchmarks.incidents.incident import GOOD_IMAGE, PORT, patch_settings
+from tests.support.fakes.commands import play_commands
 from tests.support.fakes.incident_cluster import NODES, IncidentCluster, as_daemon_set
 from tests.support.fakes.incident_pods import Behavior, add_container
 from tests.support.harnesses.incidents import IncidentHarness, incident
@@ -22,6 +23,7 @@ from tests.unit.lifecycle.execution.test_metric_checks import CHECK, StoredMetri
 
 OK = Behavior()
 NEW_IMAGE = "localhost/web:2"
+_CHECK = CHECK | {"query": 'e{app="web"}'}
 _NAMES = ("web", "worker")
 Behaviors = Behavior | list[Behavior]
 """A list has one behavior for each pod. Its last one also applies to all further pods."""
@@ -95,8 +97,10 @@ class Timeline:
     timeout: int | None = None
     observe: int | None = None
     then: str | None = None
-    """A last command. The Job `smoke` never ends, and a new Job fails at second 45."""
-    has_failing_metric: bool = False
+    """More commands, one per line. The Job `smoke` never ends, and a new Job fails at second 45.
+    `fakes/commands.py` plays tests and commands in containers."""
+    metric: list[float] | None = None
+    """What Prometheus answers for a check that a policy requires. 0 passes, and 1 fails."""
     allowed_operations: tuple[str, ...] = ()
     canceled_at: int | None = None
     operator_down: tuple[int, int] | None = None
@@ -105,11 +109,16 @@ class Timeline:
         assert fields.keys() <= self.__dataclass_fields__.keys()
         vars(self).update(fields, name=name, right=right, workloads=workloads)
 
+    def having(self, **fields):
+        changed = vars(self) | fields
+        return Timeline(
+            changed.pop("name"), changed.pop("right"), *changed.pop("workloads"), **changed
+        )
+
 
 async def result_of(timeline):
     """Return the verdict, followed by `late` or `helped` if that is wrong, and the harness."""
-    harness = _harness(timeline)
-    await asyncio.sleep(0.5)  # Never at the same instant as the controllers.
+    harness = await proposed(timeline)
     await harness.approve()
     await harness.execute(down=timeline.operator_down, canceled_at=timeline.canceled_at)
     result = harness.verdict
@@ -122,6 +131,13 @@ async def result_of(timeline):
     return result, harness
 
 
+async def proposed(timeline):
+    """Return the harness of a timeline, before its request is planned."""
+    harness = _harness(timeline)
+    await asyncio.sleep(0.5)  # Never at the same instant as the controllers.
+    return harness
+
+
 def _harness(timeline):
     harness = IncidentHarness(incident())
     named = list(zip(_NAMES, timeline.workloads, strict=False))
@@ -132,18 +148,20 @@ def _harness(timeline):
         commands.append(patch_settings(VERSION="2"))
     commands += filter(None, map(_command, timeline.workloads, clusters))
     if timeline.then:
-        commands.append(timeline.then)
+        commands += timeline.then.splitlines()
         _add_jobs(harness.cluster)
+        play_commands(harness.cluster)
     harness.propose(
         commands,
         rollbackOnFailure=bool(timeline.rollback),
         observeFor=timeline.observe and f"{timeline.observe}s",
         verify={"timeout": f"{timeline.timeout}s"} if timeline.timeout else {},
     )
-    if timeline.rollback == "required":
-        checks = {"checks": [CHECK]} if timeline.has_failing_metric else {}
-        harness.policies.circumstances = under(policy(rollbackOnFailure=True, **checks))
-        harness.prometheus = StoredMetrics(lambda _: [1])
+    require = {"rollbackOnFailure": True} if timeline.rollback == "required" else {}
+    require |= {} if timeline.metric is None else {"checks": [_CHECK]}
+    if require:
+        harness.policies.circumstances = under(policy(**require))
+        harness.prometheus = StoredMetrics(lambda _: timeline.metric)
         harness.reconciler = harness.started()
     harness.cluster.allowed_operations = timeline.allowed_operations
     return harness

@@ -392,7 +392,7 @@ TIMELINES = [
              then="kubectl wait --for=condition=Complete job/smoke --timeout=50s"),
     Timeline("a metric check fails after a partial repair", ROLLS_BACK,
              Workload(3, CRASHING, [OK, OK, NO_NODE], kind="Recreate"), rollback="required",
-             has_failing_metric=True),
+             metric=[1]),
     # --- Required rollbacks -----------------------------------------------------------------------
     Timeline("a removed probe does not avoid a required rollback", ROLLS_BACK,
              Workload(3, NEVER_READY, [OK, OK, NO_NODE], kind="Recreate", new_probe=None),

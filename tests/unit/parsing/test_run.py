@@ -137,3 +137,33 @@ def test_commands_that_generate_a_manifest_accept_every_name_of_kubectl(program)
 def test_a_drain_or_deletion_has_the_timeout_that_it_names(command, seconds):
     [action] = parse_steps([command])
     assert action.own_timeout == seconds
+
+
+def overridden(container, flags="", command=" -- curl -fsS http://api"):
+    overrides = json.dumps({"spec": {"containers": [{"name": "smoke"} | container]}})
+    start = SMOKE.partition(" -- ")[0].replace("-i ", "-it ")
+    return parse(f"{start} {flags} --overrides='{overrides}'{command}")
+
+
+@for_each(
+    ("container", "flags"),
+    [
+        ({"image": "curl", "securityContext": {"runAsUser": 1}}, ""),
+        ({"args": ["true"]}, "--override-type=strategic"),
+        ({"name": "other", "image": "curl"}, "--override-type=strategic"),
+    ],
+)
+def test_overrides_cannot_drop_the_command(container, flags):
+    assert "--override-type=strategic" in overridden(container, flags).message
+
+
+def test_the_command_can_be_in_the_overrides_unless_it_is_a_shell():
+    assert overridden({"command": ["curl", "-f", "http://api"]}, command="").is_test
+    assert overridden({"command": ["sh"]}, command="").rejected == "interactive"
+    assert "must be lists" in overridden({"command": "curl"}, command="").message
+
+
+def test_a_test_on_a_named_node_is_led_to_a_node_selector():
+    test = parse(SMOKE.replace("-i ", """-i --overrides='{"spec":{"nodeName":"a"}}' """))
+    with pytest.raises(RejectedError, match="set nodeSelector"):
+        read_manifest(test.manifest)

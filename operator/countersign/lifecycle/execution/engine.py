@@ -16,11 +16,12 @@ import structlog
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_spec import cancelled
+from countersign.api.causes import Cause, Problem
 from countersign.api.conditions import STOPPED
-from countersign.api.progress import ExecutionProgress, Failure
+from countersign.api.progress import ExecutionProgress
 from countersign.api.status import Attempt
 from countersign.cluster.interface import Cluster
-from countersign.errors import ApiError, StaleError, is_transient
+from countersign.errors import ApiError, CountersignError, StaleError, is_transient
 from countersign.lifecycle.approval import transitions
 from countersign.lifecycle.approval.stage import ApprovalStage, HeldBackError
 from countersign.lifecycle.approval.transitions import Transition, event_draft
@@ -113,6 +114,11 @@ class Engine:
         except TakenOverError as error:
             log.info("leaving the request to another attempt", reason=str(error))
             return Transition(requeue_at=self._clock.now() + _REQUEUE_AFTER_CONFLICT)
+        except ApiError:
+            raise
+        except Exception as error:
+            log.exception("internal error while executing a request")
+            transition = await self.finish(journal.request, status.broken(error, self._clock.now()))
         return replace(transition, saved=journal.request)
 
     async def _outcome(self, execution: Execution, started: datetime) -> Transition:
@@ -133,7 +139,14 @@ class Engine:
             self._meter.decided("Stale")
         attempt = self._attempt(started, execution.error)
         holds = await self._defeating_holds(execution)
-        note = note_of(journal.request, journal.plan, journal.progress, holds, journal.workloads)
+        note = note_of(
+            journal.request,
+            journal.plan,
+            journal.progress,
+            holds,
+            journal.workloads,
+            now=self._clock.now(),
+        )
         ending = result.ending_of(journal.request, journal.plan, journal.progress, attempt, note)
         await journal.checkpoint(ending.message)
         request = journal.recorded
@@ -173,7 +186,12 @@ class Engine:
             is_resumed, has_waited = False, has_waited or isinstance(action, Pause | Check)
             if isinstance(action, Finish) and not _start_requested_rollback(journal, stop):
                 return
-            await self._perform(execution, action, runner)
+            try:
+                await self._perform(execution, action, runner)
+            except Exception as error:
+                if isinstance(error, CountersignError) or not _record_bug(journal, action, error):
+                    raise
+                log.exception("internal error while judging a request")
             journal.end_reports()
             if isinstance(action, Recheck):
                 is_rechecked = action.is_final
@@ -293,6 +311,29 @@ def _stop_of(progress: ExecutionProgress | None, stop: Stop) -> Stop:
     return stop.of_rollback if progress is not None and progress.failure is not None else stop
 
 
+def _record_bug(journal: Journal, action: Action, error: Exception) -> bool:
+    """Record a bug in an action that only reads, so that it cannot prevent the rollback.
+
+    Returns whether it did. After a bug in any other action, it is unknown what was written.
+    """
+    problem = Problem(Cause.INTERNAL_ERROR, status.INTERNAL_ERROR, status.internal_error(error))
+    match action:
+        case _ if not journal.plan.has_rollback:
+            return False
+        case Weigh():
+            journal.update(improved=())
+        case Observe() if journal.progress.failure is not None:  # It has had a second chance.
+            journal.fail(problem)
+            journal.end_observation()
+        case Observe() | Recheck():
+            journal.fail(problem)
+        case Verify(step) | Pause(step) | Check(step) if not step.is_rollback:
+            journal.fail(replace(problem, step=step.index))
+        case _:
+            return False
+    return True
+
+
 def _start_requested_rollback(journal: Journal, stop: Stop) -> bool:
     """If the user has canceled with ``--roll-back``, mark the journal for the rollback.
 
@@ -306,8 +347,7 @@ def _start_requested_rollback(journal: Journal, stop: Stop) -> bool:
         return True
     if failure and failure.roll_back:
         return False
-    failure = failure or Failure(reason=STOPPED, message=f"it was {stop.reason}", roll_back=True)
-    journal.fail(failure.model_copy(update={"roll_back": True}))
+    journal.fail(Problem(Cause.ROLLBACK_REQUESTED, STOPPED, f"it was {stop.reason}"))
     return True
 
 

@@ -17,9 +17,10 @@ from typing import Any, ClassVar
 import structlog
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.causes import Problem, response_to
 from countersign.api.changes import read_as
 from countersign.api.phase import Phase
-from countersign.api.progress import ExecutionProgress, Failure, StepProgress
+from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.api.status import StepResult
 from countersign.api.status_draft import StatusDraft
 from countersign.api.step_states import step_results
@@ -27,7 +28,12 @@ from countersign.api.workloads import WorkloadRecord
 from countersign.cluster.interface import OUTPUT_LIMIT, ServiceAccount
 from countersign.errors import ApiError, CountersignError, is_transient
 from countersign.evidence.baseline import bounded
-from countersign.evidence.changed_workloads import pod_spec_digest, with_arrivals, workload_of
+from countersign.evidence.changed_workloads import (
+    changed_workloads,
+    pod_spec_digest,
+    with_arrivals,
+    workload_of,
+)
 from countersign.lifecycle.execution import status
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.result import with_health
@@ -176,10 +182,29 @@ class Journal(ABC):
             whole = "\n".join(filter(None, (self.progress.output, output)))
             self.update(output=whole[-OUTPUT_LIMIT:])
 
-    def fail(self, failure: Failure) -> None:
-        """Record the request's failure. It triggers a rollback only if one was approved."""
-        roll_back = failure.roll_back and bool(self.plan.safeguards.rollback)
-        self.update(failure=failure.model_copy(update={"roll_back": roll_back}))
+    def end_observation(self) -> None:
+        """Record that nothing is left to observe after a failure."""
+        if (failure := self.progress.failure) is not None:
+            self.update(failure=failure.model_copy(update={"observe": None}))
+
+    def fail(self, problem: Problem) -> None:
+        """Record a failure, and what follows it. A later one can only start the rollback."""
+        response = response_to(problem.cause, self.plan.safeguards)
+        failure = self.progress.failure or problem.failure
+        if self.progress.failure is not None and problem.is_harm:
+            failure = failure.model_copy(update={"harm": problem.failure.message})
+        decision = {
+            "roll_back": failure.roll_back or response == "roll back",
+            "observe": (response == "observe" and self._can_find_harm) or None,
+        }
+        self.update(failure=failure.model_copy(update=decision))
+
+    @property
+    def _can_find_harm(self) -> bool:
+        """Whether a step can still be rolled back, and pods or metrics can show a reason to."""
+        plan, left = self.plan, {*self.progress.in_effect} - {*self.progress.overwritten}
+        has_evidence = plan.safeguards.checks or changed_workloads(plan, left)
+        return bool(has_evidence) and any(plan.steps[index].rollback for index in left)
 
     # --- Writing. ``message`` becomes the status message. These raise ``TakenOverError``. -----
 

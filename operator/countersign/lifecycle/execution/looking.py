@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
-from countersign.api.progress import Failure
-from countersign.errors import OUTCOME_UNKNOWN, ApiError, is_transient
+from countersign.api.causes import Cause, Problem
+from countersign.errors import OUTCOME_UNKNOWN, ApiError
 from countersign.evidence.changed_workloads import ChangedWorkload, changed_workloads
 from countersign.evidence.neighbors import lost_neighbors
 from countersign.evidence.net_change import watched_steps
@@ -32,8 +32,8 @@ from countersign.lifecycle.execution.health_watch import (
     stay_up_of,
 )
 from countersign.lifecycle.execution.journal import Journal
-from countersign.lifecycle.execution.metric_checks import PATIENCE, failure_of
-from countersign.lifecycle.execution.result import REASONS
+from countersign.lifecycle.execution.metric_checks import PATIENCE
+from countersign.lifecycle.execution.result import REASONS, problem_of
 from countersign.lifecycle.execution.step import Execution
 from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import MAX_NAMES, VALUE_LIMIT
@@ -54,7 +54,7 @@ class Look:
     @property
     def may_recover(self) -> bool:
         """Whether a target could not be read, and a retry may help."""
-        return any(map(is_transient, self.evidence.errors))
+        return self.evidence.transient_error is not None
 
     @property
     def changed(self) -> dict[int, Progress]:
@@ -62,24 +62,24 @@ class Look:
         judged = {i: progress_of(effect, self.stage) for i, effect in self.evidence.effects.items()}
         return {index: progress for index, progress in judged.items() if progress is not None}
 
-    def failure(self) -> Failure | None:
-        """The failure, preferably one that triggers the rollback. Records the overwritten steps."""
+    def failure(self) -> Problem | None:
+        """Return harm, or else any other failure. Records the overwritten steps."""
         failures = [
-            failure_of(REASONS["degraded"], comparison.message, roll_back=True)
+            Problem(Cause.FAILED, REASONS["degraded"], comparison.message)
             for comparison in self.evidence.comparisons.values()
             if comparison.result == "worse"
         ]
         failures += (failure for _, failure in self.record_overwritten())
-        return max(failures, key=lambda failure: failure.roll_back, default=None)
+        return max(failures, key=lambda failure: failure.is_harm, default=None)
 
-    def unreadable(self) -> Failure | None:
+    def unreadable(self) -> Problem | None:
         if not self.evidence.errors:
             return None
         error = self.evidence.errors[0]
         message = f"The targets could not be read, so the outcome is unknown: {error}"
-        return failure_of(OUTCOME_UNKNOWN, message, roll_back=False)
+        return Problem(Cause.UNKNOWN, OUTCOME_UNKNOWN, message)
 
-    def record_overwritten(self) -> Iterator[tuple[int, Failure]]:
+    def record_overwritten(self) -> Iterator[tuple[int, Problem]]:
         """Record the steps that have lost their planned values, and yield the failure of each."""
         for index, progress in self.changed.items():
             if progress.state == "unverified":
@@ -88,9 +88,8 @@ class Look:
             self.journal.note(
                 StepRef(index), state="Failed", verified=False, overwritten=True, message=message
             )
-            reason, cause = REASONS[progress.state], self._about(index, progress.message)
-            failure = failure_of(reason, cause, roll_back=progress.rolls_back)
-            yield index, failure.advised(with_advice(self.journal.plan, progress).advice)
+            problem = problem_of(with_advice(self.journal.plan, progress))
+            yield index, replace(problem, message=self._about(index, progress.message))
 
     def record_evidence(self) -> list[Finding]:
         """Record which steps the evidence still verifies, and return the findings."""
@@ -201,9 +200,9 @@ async def _after_suspension(execution: Execution) -> None:
             journal.note(StepRef(index), overwritten=progress.overwritten or None)
         return
     seen.record_evidence()
-    for index, failure in seen.record_overwritten():
-        if journal.progress.failure is None:
-            journal.fail(failure.model_copy(update={"step": index}))
+    failures = [replace(failure, step=index) for index, failure in seen.record_overwritten()]
+    if failures:
+        journal.fail(max(failures, key=lambda failure: failure.is_harm))
 
 
 async def look_at_neighbors(execution: Execution) -> None:

@@ -8,18 +8,15 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import TypeAlias
 
+from countersign.api.causes import Cause, Problem
 from countersign.api.check_progress import CheckProgress
-from countersign.api.progress import Failure
 from countersign.errors import OUTCOME_UNKNOWN
 from countersign.lifecycle.execution.result import CHECK_FAILED
 from countersign.network.prometheus import Prometheus, Query, QueryError
 from countersign.operations.model.checks import PlannedCheck
-from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.schema.models import format_seconds
-from countersign.text.untrusted import clip
 from countersign.timing.clock import Clock
 
-"""Reason of the condition ``Verified`` if a value was outside its threshold."""
 PATIENCE = timedelta(minutes=1)
 """How long transient errors are still retried after the end, or after a later takeover."""
 _PAUSE = timedelta(seconds=5)
@@ -46,7 +43,7 @@ class Measuring:
     clock: Clock
     prometheus: Prometheus | None
 
-    async def run(self) -> Failure | None:
+    async def run(self) -> Problem | None:
         """Run the checks; return their failure, or None if all pass. Raises ``TakenOverError``."""
         if self.prometheus is None:
             await self._note(
@@ -104,7 +101,7 @@ class Measuring:
                     return done.with_problem(str(error)), self.clock.now() + _PAUSE
         return done, self.clock.now()
 
-    def _failure(self) -> Failure | None:
+    def _failure(self) -> Problem | None:
         for check, done in self._pairs:
             if done.state == "Failed":
                 time = format_seconds(done.measured_at or self.since)
@@ -112,16 +109,11 @@ class Measuring:
                     f"Check {check.label} measured {done.value} at {time}; "
                     f"the value must be {check.threshold}."
                 )
-                return failure_of(CHECK_FAILED, message, roll_back=True)
+                return Problem(Cause.FAILED, CHECK_FAILED, message)
         for check, done in self._pairs:
             if done.state != "Passed":
                 message = (
                     f"Check {check.label} lacks data, so the outcome is unknown: {done.problem}."
                 )
-                return failure_of(OUTCOME_UNKNOWN, message, roll_back=False)
+                return Problem(Cause.UNKNOWN, OUTCOME_UNKNOWN, message)
         return None
-
-
-def failure_of(reason: str, message: str, *, roll_back: bool) -> Failure:
-    """A failure after the last step."""
-    return Failure(reason=reason, message=clip(message, VALUE_LIMIT), roll_back=roll_back)

@@ -46,13 +46,15 @@ def next_action(  # noqa: PLR0913 - the record, and what only this attempt knows
     """
     if is_resumed and verification.enabled:
         return Recheck()
-    if progress.failure is not None:
-        return next_of_rollback(plan, progress, is_stopped=is_stopped)
+    observe = _periods_to_observe(plan, progress, verification, revert_watch, stay_up)
+    if (failure := progress.failure) is not None:
+        return (
+            observe if failure.observe else next_of_rollback(plan, progress, is_stopped=is_stopped)
+        )
     if (action := _next_step(plan, progress)) is not None:
         if is_stopped and not isinstance(action, Pause):
             return _abort(action.step, progress)
         return action if has_waited else _check_before(action, plan, progress) or action
-    observe = _periods_to_observe(plan, progress, verification, revert_watch, stay_up)
     has_earlier_steps = any(index < len(plan.steps) - 1 for index in progress.in_effect)
     is_seen_again = is_rechecked or is_stopped or observe.safeguard or progress.observed_since
     if has_earlier_steps and verification.enabled and not is_seen_again:

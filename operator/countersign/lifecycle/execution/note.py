@@ -6,6 +6,7 @@ Every interface shows these parts, and ``status.message`` has them in one line.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from datetime import datetime
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import STOPPED
@@ -13,11 +14,13 @@ from countersign.api.progress import ExecutionProgress, Failure, Recovery
 from countersign.api.status import ResultNote
 from countersign.api.workloads import WorkloadRecord
 from countersign.errors import OUTCOME_UNKNOWN
+from countersign.evidence.missing_pods import missing_pods
 from countersign.evidence.neighbors import outage_message
 from countersign.evidence.recovery import deleted_pods, recovery_sentences
 from countersign.lifecycle.execution import result
 from countersign.lifecycle.execution.result import REASONS, listed_steps, unverified_steps
 from countersign.lifecycle.execution.rollback_order import (
+    command_may_still_run,
     kept_steps,
     recovering,
     still_to_roll_back,
@@ -36,6 +39,8 @@ def note_of(
     progress: ExecutionProgress,
     holds: Sequence[Notice],
     records: Sequence[WorkloadRecord] = (),
+    *,
+    now: datetime,
 ) -> ResultNote:
     """Return the result of a request that has ended.
 
@@ -43,7 +48,7 @@ def note_of(
     """
     if (failure := progress.failure) is None:
         return ResultNote(
-            state=clip_words(" ".join(filter(None, _success(request, plan, progress, records)))),
+            state=_joined(*_success(request, plan, progress, records), missing_pods(records, now)),
             needs_attention=bool(progress.outages),
             advice=tuple(holds[:MAX_ADVICE]),
         )
@@ -61,20 +66,42 @@ def note_of(
         worst = min(records, key=lambda record: record.ready - record.desired)
         state, is_left = f"{state} {worst.compared}.", worst.ready < worst.desired
     elif is_all_kept:
-        is_left = any(w.ready <= w.ready_before for w in progress.improved or ())
+        is_no_better = any(w.ready <= w.ready_before for w in progress.improved or ())
+        is_left = is_no_better or failure.reason == result.CHECK_FAILED
     elif progress.recovery and are_only_restarts_left:
         is_left = False
     if len(plan.steps) == 1 and (is_all_kept or is_kept_early):
         steps = ()  # The state reports what was kept.
-    events = (_event(plan, progress, failure), *steps, *workloads)
+    observed = progress.observation if failure.step is not None else None
+    events = (_event(plan, progress, failure), *steps, *workloads, observed)
     advice = dict.fromkeys((*_advice(plan, progress, failure), *holds))
+    unfinished = tuple(_unfinished(plan, progress, failure))
+    hold = HOLD_ENDS if _ends_hold(plan, progress) else ""
     return ResultNote(
-        state=clip_words(f"{state} {HOLD_ENDS}" if _ends_hold(plan, progress) else state),
-        needs_attention=is_left or not _has_recovered(plan, progress),
-        happened=clip_words(" ".join(event for event in events if event != state)),
-        cause=clip_words(" ".join((sentence(failure.cause), *errors))),
+        state=_joined(*unfinished, state, hold),
+        needs_attention=is_left or bool(unfinished) or not _has_recovered(plan, progress),
+        happened=_joined(
+            *(event for event in events if event != state), missing_pods(records, now)
+        ),
+        cause=_joined(sentence(failure.cause), sentence(failure.harm or ""), *errors),
         advice=tuple(advice)[:MAX_ADVICE],
     )
+
+
+def _joined(*sentences: str | None) -> str:
+    return clip_words(" ".join(filter(None, sentences)))
+
+
+def _unfinished(plan: Plan, progress: ExecutionProgress, failure: Failure) -> Iterator[str]:
+    """Name what a failure leaves behind between steps: stopped workloads, and a running command."""
+    if len(plan.steps) == 1 or progress.was_kept_early:
+        return
+    applied = (plan.steps[at] for at in progress.in_effect if at not in progress.overwritten)
+    last_scaled = {step.described: step for step in applied if step.replicas}
+    if stopped := [name for name, step in last_scaled.items() if step.scales_to_zero]:
+        yield f"Still scaled to zero: {', '.join(stopped)}."
+    if failure.step is not None and command_may_still_run(plan, progress):
+        yield f"The command of step {failure.step + 1} may still be running."
 
 
 def _success(

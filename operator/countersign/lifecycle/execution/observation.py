@@ -7,10 +7,10 @@ from collections.abc import Callable, Coroutine
 from datetime import datetime, timedelta
 from typing import Any
 
+from countersign.api.causes import Cause, Problem
 from countersign.api.check_progress import CheckProgress
 from countersign.api.conditions import STOPPED
 from countersign.api.duration import format_duration
-from countersign.api.progress import Failure
 from countersign.errors import OUTCOME_UNKNOWN
 from countersign.evidence.changed_workloads import changed_workloads
 from countersign.evidence.pod_state import STEADY
@@ -19,7 +19,7 @@ from countersign.evidence.verdicts import STILL_IN_EFFECT, Stage, conclusion, no
 from countersign.lifecycle.execution.actions import Observe, StepRef
 from countersign.lifecycle.execution.health_watch import INTERVAL
 from countersign.lifecycle.execution.looking import Look, look
-from countersign.lifecycle.execution.metric_checks import PATIENCE, Measuring, failure_of
+from countersign.lifecycle.execution.metric_checks import PATIENCE, Measuring
 from countersign.lifecycle.execution.result import REASONS
 from countersign.lifecycle.execution.step import Execution
 from countersign.network.prometheus import Prometheus
@@ -32,7 +32,7 @@ _REVERT_INTERVAL = timedelta(seconds=2)
 
 
 class Observation:
-    """Watches the targets and metrics between the last step and the end of the request."""
+    """Watches the targets and metrics after the last step, or after an unknown outcome."""
 
     def __init__(
         self, execution: Execution, action: Observe, prometheus: Prometheus | None
@@ -64,14 +64,15 @@ class Observation:
             stop.only_watching.clear()
         if failure is not None:
             journal.fail(failure)
+        journal.end_observation()
 
-    def _stopped(self, why: str) -> Failure | None:
+    def _stopped(self, why: str) -> Problem | None:
         """Return the failure if a stop cuts an approved observation or metric check short.
 
         A success requires every approved safeguard. The watch for reverts is not one.
         """
         if self._action.safeguard or self._plan.safeguards.checks:
-            return failure_of(STOPPED, why, roll_back=False)
+            return Problem(Cause.STOPPED, STOPPED, why)
         for index in (index for change in self._workloads for index in change.indexes):
             self._journal.note(StepRef(index), verified=None, message=None)
         self._journal.update(observation=f"The observation ended early: {why}.")
@@ -81,6 +82,8 @@ class Observation:
         ends = (check.end(self._since) for check in self._plan.safeguards.checks)
         end = format_seconds(max((self._since + self._action.period, *ends)))
         applied = "Applied" if len(self._plan.steps) == 1 else "All steps are applied"
+        if self._journal.progress.failure is not None:
+            applied = "The request has failed, and is rolled back if it does harm"
         self._journal.update(**fields)
         state = f"Observing until {end}"
         if self._is_prolonged and not self._journal.progress.observation:
@@ -88,7 +91,7 @@ class Observation:
         if await self._journal.report(f"{applied}. {state}."):
             self._execution.stop.only_watching.set()
 
-    async def _poll_targets(self) -> Failure | None:
+    async def _poll_targets(self) -> Problem | None:
         """Poll the targets until the period ends, or until a failure decides the outcome.
 
         It takes up to the verification timeout longer while the comparison of a workload is open,
@@ -105,7 +108,7 @@ class Observation:
         while True:
             reaches_end = await self._sleep_until_next_poll(end)
             seen, now = await self._read(), self._clock.now()
-            if (failure := seen.failure()) is not None and failure.roll_back:
+            if (failure := seen.failure()) is not None and failure.is_harm:
                 return failure
             is_over = reaches_end and now >= end
             may_become_readable = seen.may_recover and now <= late + PATIENCE
@@ -146,13 +149,13 @@ class Observation:
         stage: Stage = "watch" if is_watch else "observation"
         return await look(self._execution, stage, self._workloads, self._since, quiet=self._quiet)
 
-    async def _conclude(self, seen: Look) -> Failure | None:
+    async def _conclude(self, seen: Look) -> Problem | None:
         """Record the result, or return the failure if no workload has a serving pod."""
         for change, down in nothing_serves(seen.evidence.comparisons).items():
             if down.is_tried or change.writes or not change.configuration:
-                return failure_of(REASONS["degraded"], down.message, roll_back=True)
+                return Problem(Cause.FAILED, REASONS["degraded"], down.message)
             advice = "No pod is known to have read the change. Restart its pods."
-            return failure_of(OUTCOME_UNKNOWN, f"{down.message} {advice}", roll_back=True)
+            return Problem(Cause.FAILED, OUTCOME_UNKNOWN, f"{down.message} {advice}")
         finding = conclusion([*seen.record_evidence(), STILL_IN_EFFECT])
         period = format_duration(self._action.period)
         observed = clip(f"Observed for {period}: {finding.message}", VALUE_LIMIT)
@@ -169,16 +172,16 @@ def _is_undecided(seen: Look) -> bool:
 
 
 async def _first_harm(
-    *watches: Callable[[], Coroutine[Any, Any, Failure | None]],
-) -> Failure | None:
-    """Run the watches concurrently, and return the failure that triggers a rollback, or any other.
+    *watches: Callable[[], Coroutine[Any, Any, Problem | None]],
+) -> Problem | None:
+    """Run the watches concurrently, and return the first harm, or else any other failure.
 
     An unknown outcome does not end the other watches, because they can still find harm.
     """
     tasks = [asyncio.create_task(watch()) for watch in watches]
     try:
         for completed in asyncio.as_completed(tasks):
-            if (failure := await completed) is not None and failure.roll_back:
+            if (failure := await completed) is not None and failure.is_harm:
                 return failure
         return next(filter(None, (task.result() for task in tasks)), None)
     finally:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.causes import Cause, Problem
 from countersign.api.conditions import STOPPED
 from countersign.api.progress import ExecutionProgress
 from countersign.api.status import Attempt, ResultNote
@@ -12,6 +13,7 @@ from countersign.api.workloads import WorkloadRecord
 from countersign.errors import OUTCOME_UNKNOWN
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.status import Ending
+from countersign.operations.model.outcome import Progress
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.text.untrusted import clip, clip_before
 
@@ -21,16 +23,24 @@ REASONS = {
     "degraded": "Degraded",
     "reverted": "Degraded",
     "superseded": "Superseded",
+    "overtaken": "Superseded",
     "underway": "Timeout",
     "stopped": STOPPED,
     "test-failed": CHECK_FAILED,
     "untested": OUTCOME_UNKNOWN,
 }
 """Reasons of the condition ``Verified``, by how the verification ended."""
+_CAUSES = {"overtaken": Cause.OVERTAKEN, "stopped": Cause.STOPPED, "untested": Cause.UNTESTED}
 COMMAND_FAILED = "CommandFailed"
 NOT_MET = "PreconditionFailed"
 """The reason if a check before the first step has failed."""
 NOTHING_LEFT = "Nothing is left to restore"
+
+
+def problem_of(progress: Progress) -> Problem:
+    """Return the report of a verification that has not succeeded."""
+    cause = _CAUSES.get(progress.state, Cause.FAILED)
+    return Problem(cause, REASONS[progress.state], progress.message, advice=progress.advice)
 
 
 def ending_of(

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from countersign.api.progress import ExecutionProgress
 from countersign.cluster.metadata import Workload
+from countersign.errors import OUTCOME_UNKNOWN
 from countersign.evidence.changed_workloads import (
     changed_workloads,
     existing_workloads,
@@ -25,6 +26,7 @@ from countersign.lifecycle.execution.actions import (
     Verify,
     Weigh,
 )
+from countersign.lifecycle.execution.result import REASONS
 from countersign.operations.model.plan import Plan
 from countersign.operations.reverse.dependencies import (
     is_created,
@@ -95,6 +97,17 @@ def recovering(plan: Plan, progress: ExecutionProgress) -> list[Workload]:
     existing = existing_workloads(plan)
     workloads = (change.workload for change in changed_workloads(plan, applied))
     return [w for w in workloads if w in existing and w.described not in spared]
+
+
+def command_may_still_run(plan: Plan, progress: ExecutionProgress) -> bool:
+    """Whether the failed step is a command, a test or a Job that is not known to have ended."""
+    failure, left = progress.failure, {*progress.possibly_applied} - {*progress.rolled_back}
+    if failure is None or failure.step is None or failure.step not in left:
+        return False
+    step = plan.steps[failure.step]
+    is_new_job = step.target.kind == "Job" and is_created(step)
+    is_command = is_new_job or step.is_test or not step.operation.is_predictable
+    return is_command and failure.reason in (OUTCOME_UNKNOWN, REASONS["underway"])
 
 
 def is_verified(plan: Plan, progress: ExecutionProgress, ref: StepRef) -> bool:

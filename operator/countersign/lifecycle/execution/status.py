@@ -19,6 +19,7 @@ from countersign.errors import OUTCOME_UNKNOWN, is_transient
 from countersign.operations.model.plan import VALUE_LIMIT, Plan
 from countersign.text.untrusted import clip, clip_before
 
+INTERNAL_ERROR = "InternalError"
 _ATTEMPTS_KEPT = 16
 _MAX_RETRY_AFTER = timedelta(hours=1)
 
@@ -71,11 +72,14 @@ def unknown_advice(*, has_printed: bool) -> str:
 def broken(error: Exception, now: datetime) -> Ending:
     """Return the ending of an execution that a bug in the operator has interrupted."""
     advice = (
-        "). The change may have been applied: look for this request's UID in the target's "
+        ". The change may have been applied: look for this request's UID in the target's "
         "annotation countersign.dev/executed."
     )
-    problem = f"Internal error ({type(error).__name__}: {error}"
-    return _interrupted("InternalError", clip_before(problem, advice), now)
+    return _interrupted(INTERNAL_ERROR, f"{internal_error(error)}{advice}", now)
+
+
+def internal_error(error: Exception) -> str:
+    return f"Internal error ({clip(f'{type(error).__name__}: {error}', VALUE_LIMIT // 2)})"
 
 
 def _interrupted(reason: str, message: str, now: datetime) -> Ending:

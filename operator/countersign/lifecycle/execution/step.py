@@ -12,9 +12,10 @@ from typing import Any
 import structlog
 
 from countersign.api.approval_request_spec import DEFAULT_TIMEOUT, Retry
+from countersign.api.causes import Cause, Problem
 from countersign.api.conditions import STOPPED
 from countersign.api.phase import Phase
-from countersign.api.progress import Failure, Reversal, StepProgress
+from countersign.api.progress import Reversal, StepProgress
 from countersign.cluster.interface import Api, Cluster, JsonObject
 from countersign.errors import (
     OUTCOME_UNKNOWN,
@@ -52,8 +53,7 @@ from countersign.timing.clock import Clock
 from countersign.timing.stopping import Stop, StoppedError, unless_stopped
 
 log = structlog.get_logger()
-_NO_ROLLBACK = (STOPPED, OUTCOME_UNKNOWN)
-"""A user who cancels wants nothing more to happen. A command of unknown outcome may still run."""
+_CAUSES = {STOPPED: Cause.STOPPED, OUTCOME_UNKNOWN: Cause.UNKNOWN}
 _INTERRUPTED = "the operator was stopped while it ran"
 _ROLLBACK_RETRY = Retry(delay=timedelta(seconds=10))
 
@@ -223,7 +223,10 @@ class StepRunner:
             raise SuspendedError(self._ref.index, reason)
 
     async def _record_baselines(self) -> bool:
-        """Note the pod counts of the workloads before the first step. Returns whether it did."""
+        """Note the pod counts of the workloads before the first step. Returns whether it did.
+
+        A rollback depends on them, so it raises a transient error while nothing has changed yet.
+        """
         journal = self._journal
         is_judged = journal.request.verification.enabled or journal.plan.has_rollback
         if not is_judged or not all(entry.has_done_nothing for entry in journal.progress.steps):
@@ -235,6 +238,8 @@ class StepRunner:
         journal.plan = with_arrivals(journal.plan, evicted)
         timeout = max(map(journal.request.verification.timeout_of, journal.plan.steps))
         await evidence.add_baselines(journal.plan, journal.clock.now(), timeout)
+        if journal.plan.has_rollback and (error := evidence.transient_error):
+            raise error
         journal.update(pod_specs=evidence.pod_specs)
         journal.note_workloads(evidence.records.values())
         return True
@@ -323,10 +328,7 @@ class StepRunner:
             self._note(state="Succeeded", verified=verified, message=message or None)
         else:
             self._note(verified=False, overwritten=progress.overwritten or None)
-            reason = result.REASONS[progress.state]
-            self._record_failure(
-                reason, progress.message, progress.advice, roll_back=progress.rolls_back
-            )
+            self._record_failure(result.problem_of(progress))
 
     # --- Failures -----------------------------------------------------------------------------
 
@@ -385,33 +387,26 @@ class StepRunner:
             self._note(changed=changed or (None if reason == OUTCOME_UNKNOWN else changed))
             if not self._ref.is_rollback and (changed or not self._planned.changes):
                 await self._traces.record_steps_after(self._ref.index)
-        if self._operation.is_test and reason != STOPPED:
-            reason = OUTCOME_UNKNOWN  # The error is about its pod, and not about the repair.
-        self._record_failure(reason, message)
+        problem = Problem(_CAUSES.get(reason, Cause.FAILED), reason, message)
+        if self._operation.is_test and reason != STOPPED:  # The error is only about its pod.
+            problem = Problem(Cause.UNTESTED, OUTCOME_UNKNOWN, message)
+        self._record_failure(problem)
 
     def _fail_unknown(self, why: str) -> None:
         """Fail a command that may have run, or may still be running."""
         advice = unknown_advice(has_printed=bool(self._journal.progress.output))
         self._execution.error = RejectedError(OUTCOME_UNKNOWN, why)
         self._note(changed=None)
-        self._record_failure(OUTCOME_UNKNOWN, why, (Notice.of("CheckTarget", advice),))
+        notices = (Notice.of("CheckTarget", advice),)
+        self._record_failure(Problem(Cause.UNKNOWN, OUTCOME_UNKNOWN, why, advice=notices))
 
-    def _record_failure(
-        self, reason: str, message: str, advice: tuple[Notice, ...] = (), *, roll_back: bool = True
-    ) -> None:
-        message = clip_words(message, VALUE_LIMIT)
-        entry = self._entry
-        was_prevented = reason == STOPPED and not self._ref.is_rollback
+    def _record_failure(self, problem: Problem) -> None:
+        message, entry = clip_words(problem.message, VALUE_LIMIT), self._entry
+        was_prevented = problem.cause is Cause.STOPPED and not self._ref.is_rollback
         if entry is not None and not (was_prevented and entry.has_done_nothing):
             self._note(state="Failed", message=message)
         if not self._ref.is_rollback:
-            roll_back = roll_back and reason not in _NO_ROLLBACK
-            if self._operation.is_test and reason == OUTCOME_UNKNOWN:
-                # Otherwise a test that cannot start would avoid a rollback that a policy requires.
-                roll_back = bool(self._journal.plan.safeguards.rollback_required)
-            step = self._ref.index
-            failure = Failure(reason=reason, message=message, step=step, roll_back=roll_back)
-            self._journal.fail(failure.advised(advice))
+            self._journal.fail(replace(problem, message=message, step=self._ref.index))
 
     # --- The step and its entry in the journal ------------------------------------------------
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 import asyncio
 from datetime import datetime, timedelta
 
+from countersign.api.causes import Cause, Problem
 from countersign.api.conditions import STOPPED
 from countersign.api.duration import format_duration
-from countersign.api.progress import Failure
 from countersign.errors import OUTCOME_UNKNOWN, ApiError, RejectedError, is_transient
 from countersign.evidence.waits import why_waiting
 from countersign.lifecycle.execution import result
@@ -47,8 +47,7 @@ async def run_wait(execution: Execution, action: Pause) -> None:
         failed, position = (result.REASONS["degraded"], str(harm).removesuffix(".")), None
     except StoppedError:
         following = ref.index + 1 if ref.index + 1 < len(journal.plan.steps) else None
-        message = f"it was {stop.reason}"
-        journal.fail(Failure(reason=STOPPED, message=message, step=following, roll_back=False))
+        journal.fail(Problem(Cause.STOPPED, STOPPED, f"it was {stop.reason}", following))
         return
     finally:
         stop.only_watching.clear()
@@ -80,8 +79,7 @@ async def run_check(execution: Execution, action: Check) -> None:
             position = (journal.plan.steps[index - 1].waits or ()).index(wait)
             _fail_step(execution, StepRef(index - 1), position, *failed)
         elif failed:
-            message = clip(failed[1], VALUE_LIMIT)
-            journal.fail(Failure(reason=result.NOT_MET, message=message, step=0, roll_back=False))
+            journal.fail(Problem(Cause.FAILED, result.NOT_MET, failed[1], step=0))
         if failed:
             return
 
@@ -90,11 +88,9 @@ def _fail_step(
     execution: Execution, ref: StepRef, position: int | None, reason: str, message: str
 ) -> None:
     """Record the failure of the wait at a position after a step."""
-    message, is_known = clip(message, VALUE_LIMIT), reason != OUTCOME_UNKNOWN
-    execution.journal.note(ref, state="Failed", verified=False, message=message)
-    execution.journal.fail(
-        Failure(reason=reason, message=message, step=ref.index, wait=position, roll_back=is_known)
-    )
+    cause = Cause.UNKNOWN if reason == OUTCOME_UNKNOWN else Cause.FAILED
+    execution.journal.note(ref, state="Failed", verified=False, message=clip(message, VALUE_LIMIT))
+    execution.journal.fail(Problem(cause, reason, message, ref.index, position))
 
 
 def _what(wait: Wait, end: datetime) -> str:

@@ -11,14 +11,20 @@ from typing import Any
 
 from countersign.api.check_progress import CheckProgress
 from countersign.api.progress import Failure, Improvement
-from countersign.errors import ApiError, RejectedError, is_transient
-from countersign.evidence.changed_workloads import changed_workloads, workload_of
+from countersign.errors import OUTCOME_UNKNOWN, ApiError, RejectedError
+from countersign.evidence.changed_workloads import (
+    changed_workloads,
+    existing_workloads,
+    workload_of,
+)
 from countersign.evidence.keeping import Keeping
 from countersign.evidence.pod_state import STEADY
 from countersign.evidence.waits import awaited_workloads
 from countersign.lifecycle.execution.health_watch import INTERVAL, new_evidence, period_of, poll
+from countersign.lifecycle.execution.journal import Journal
 from countersign.lifecycle.execution.metric_checks import PATIENCE, Measuring
 from countersign.lifecycle.execution.result import CHECK_FAILED, REASONS
+from countersign.lifecycle.execution.rollback_order import command_may_still_run
 from countersign.lifecycle.execution.step import Execution
 from countersign.network.prometheus import Prometheus
 from countersign.timing.stopping import StoppedError, unless_stopped
@@ -29,13 +35,12 @@ _MESSAGE = "A failure has occurred. Checking whether the change has helped befor
 async def weigh(execution: Execution, prometheus: Prometheus | None) -> None:
     """Record the workloads that have improved, and the steps that stay for them.
 
-    Nothing stays after a cancellation, a failed test or metric check, or a failed wait for another
-    object. Raises ``TakenOverError``.
+    Nothing stays after a cancellation, a failed metric check, or a failed wait for another object.
+    Raises ``TakenOverError``.
     """
     journal, stop = execution.journal, execution.stop
     failure, improved = journal.progress.failure, tuple[Improvement, ...]()
-    has_baseline = any(record.baseline for record in journal.workloads)
-    if has_baseline and failure and failure.reason != CHECK_FAILED and not stop.is_set():
+    if failure and _may_keep(journal, failure) and not stop.is_set():
         weighing = _Weighing(execution, failure, prometheus)
         try:
             improved = await unless_stopped(weighing.result(), stop)
@@ -44,6 +49,24 @@ async def weigh(execution: Execution, prometheus: Prometheus | None) -> None:
         finally:
             stop.only_watching.clear()
     journal.update(improved=improved)
+
+
+def _may_keep(journal: Journal, failure: Failure) -> bool:
+    """Whether a change can stay after this failure.
+
+    A failed test may be wrong itself. It is overruled only if no workload served before, because
+    the rollback would then bring back a total outage.
+    """
+    baselines = {record.name: record.baseline for record in journal.workloads}
+    if failure.reason != CHECK_FAILED:
+        return any(baselines.values())
+    before = [baselines.get(workload.described) for workload in existing_workloads(journal.plan)]
+    was_all_down = all(baseline is not None and not baseline.ready for baseline in before)
+    return _is_failed_test(failure) and was_all_down
+
+
+def _is_failed_test(failure: Failure) -> bool:
+    return failure.reason == CHECK_FAILED and failure.step is not None
 
 
 @dataclass(frozen=True)
@@ -57,6 +80,8 @@ class _Weighing:
         improved = tuple(settled.improvements())
         if not any(workload.kept_steps for workload in improved):
             return improved
+        if _is_failed_test(self.failure) and not settled.has_earned_gain:
+            return _not_kept(improved)
         if not await self._is_wait_about({workload.workload for workload in improved}):
             return _not_kept(improved)
         if not self.execution.journal.plan.safeguards.checks:
@@ -71,7 +96,7 @@ class _Weighing:
         end = start + self.execution.journal.request.verification.timeout + STEADY
         while True:
             latest, now = await self._compare(), clock.now()
-            is_unread = any(map(is_transient, latest.evidence.errors)) and now < start + PATIENCE
+            is_unread = latest.evidence.transient_error and now < start + PATIENCE
             if latest.is_urgent or not (is_unread or (latest.is_open and now < end)):
                 return latest
             await self._record()
@@ -86,12 +111,13 @@ class _Weighing:
         await poll(evidence, journal, changes, period_of(journal, since))
         is_timeout = self.failure.reason == REASONS["underway"]
         timed_out = workload_of(plan.steps[index]) if is_timeout and index is not None else None
-        return Keeping(plan, applied, changes, evidence, timed_out)
+        is_busy = command_may_still_run(plan, journal.progress)
+        return Keeping(plan, applied, changes, evidence, timed_out, is_busy)
 
     async def _is_wait_about(self, improved: set[str]) -> bool:
         """Whether no wait has failed, or it was only for pods of the improved workloads."""
         journal, failure = self.execution.journal, self.failure
-        if failure.step is None or failure.wait is None:
+        if failure.step is None or failure.wait is None or failure.reason == OUTCOME_UNKNOWN:
             return True
         wait = (journal.plan.steps[failure.step].waits or ())[failure.wait]
         api = self.execution.cluster.acting_as(journal.request.service_account)
@@ -113,7 +139,7 @@ class _Weighing:
         await self._record(observed_since=since, checks=measured)
         measuring = Measuring(checks, measured, since, self._record, clock, self.prometheus)
         failure = await measuring.run()
-        return failure is None or not failure.roll_back
+        return failure is None or not failure.is_harm
 
     async def _record(self, **fields: Any) -> None:
         self.execution.journal.update(**fields)

@@ -66,7 +66,8 @@ async def with_affected(
         for step, draft in zip(plan.steps, drafts, strict=True)
     ]
     has_gaps = any(entry.unobserved for step in steps for entry in step.affects or ())
-    if has_gaps and (error := next(filter(is_transient, evidence.errors), None)):
+    may_be_stuck = any(step.target.kind == "StatefulSet" for step in steps)
+    if (has_gaps or may_be_stuck) and (error := evidence.transient_error):
         raise error
     unhealthy = tuple(
         WorkloadState(name=r.name, ready=r.ready, desired=r.desired, fault=r.fault)

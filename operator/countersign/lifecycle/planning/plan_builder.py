@@ -36,11 +36,16 @@ from countersign.operations.model.plan import MAX_STEPS, STEPS_FORMAT, VALUE_LIM
 from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.objects.secrets import HIDDEN
 from countersign.schema.notices import VERIFIED_TOGETHER, Notice
-from countersign.text.untrusted import clip
+from countersign.text.untrusted import clip, clip_before
 
 _MAX_STEPS = MAX_STEPS - 1
 """The stored plan also has the guard against older operators."""
 _SPLIT = "If an earlier step makes this change possible, propose it in a separate request."
+_OVERRIDE = (
+    "To give the pod a security context or resources, use --overrides. "
+    "docs/reference/actions.md#tests has an example for restricted Pod Security."
+)
+_PREFIX = len("Action 10: ")
 
 
 @dataclass(frozen=True)
@@ -147,9 +152,11 @@ class PlanBuilder:
         try:
             draft = await dry_run(request, operation, self.view)
         except RejectedError as error:
-            if error.reason != "DryRunBlocked" or not earlier:
+            if error.reason != "DryRunBlocked" or not (earlier or operation.is_test):
                 raise
-            raise RejectedError(error.reason, f"{str(error).rstrip('.')}. {_SPLIT}") from error
+            advice = _OVERRIDE if operation.is_test else _SPLIT
+            message = clip_before(str(error).rstrip("."), f". {advice}", VALUE_LIMIT - _PREFIX)
+            raise RejectedError(error.reason, message) from error
         if request.spec.undoes is not None:
             draft = replace(draft, is_reverse=True)
         return draft, self._anticipating.assumed

@@ -109,7 +109,7 @@ class Planner:
         assessor = await self._assessor(builder, impact)
         risk, reasons = _effective(request, *assessor.assess(builder.assessed))
         steps = _with_owner_steps(waits.added_to(builder.plan_steps(assessor)), cautions)
-        steps = with_held_fields(request, steps, objects)
+        steps = _with_limits_of_tests(request, with_held_fields(request, steps, objects))
         doomed = self._why_it_would_fail(request, zip(steps, drafts, strict=True), safeguards)
         notices = (
             *doomed,
@@ -265,7 +265,7 @@ class Planner:
         operation = await look_up(request, operation, builder.view)
         first = len(builder.drafts)
         async for on_one in split(request, operation, builder.view):
-            await builder.add(request, on_one, undone)
+            await builder.add(request, on_one.for_request(request.metadata.uid), undone)
         if operation.manifest:
             builder.verify_together(first)
 
@@ -283,6 +283,19 @@ def _with_owner_steps(
     return tuple(
         step.model_copy(update={"owner_step": owners.get(at)}) for at, step in enumerate(steps)
     )
+
+
+def _with_limits_of_tests(
+    request: ApprovalRequest, steps: Sequence[PlanStep]
+) -> tuple[PlanStep, ...]:
+    """Add to the summary of each test what its approvers need to know if it is a migration."""
+
+    def with_limits(step: PlanStep) -> PlanStep:
+        timeout = format_duration(request.spec.verify.timeout_of(step))
+        limits = f"; it is stopped after {timeout}, and is not rolled back"
+        return step.model_copy(update={"summary": clip_before(step.summary, limits)})
+
+    return tuple(with_limits(step) if step.is_test else step for step in steps)
 
 
 def _effective(

@@ -45,6 +45,8 @@ def read_manifest(text: str) -> tuple[JsonObject, ...]:
     for test in filter(is_test, objects):
         if len(objects) > 1 or part(test, "spec").get("restartPolicy") != "Never":
             raise _rejected("A test requires restartPolicy Never, and a manifest of its own.")
+        if part(test, "spec").get("nodeName"):  # A scheduling gate excludes it.
+            raise _rejected("A test cannot set nodeName. To choose a node, set nodeSelector.")
     return objects
 
 

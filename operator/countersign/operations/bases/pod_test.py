@@ -7,6 +7,7 @@ pod that an outdated attempt creates never starts. See decision 29.
 
 from __future__ import annotations
 
+import hashlib
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
@@ -25,6 +26,11 @@ _BLOCKED_LIMIT = timedelta(minutes=1)
 """How long an error such as a missing image may delay the start. kubectl waits as long."""
 _LINE_LIMIT = 200
 _LOST = Progress("untested", "the pod of the test was deleted or stopped before it had a result")
+
+
+def suffix(request_uid: str) -> str:
+    """Return the end of the pod's name, so that several requests can give a test the same name."""
+    return f"-{hashlib.sha256(request_uid.encode()).hexdigest()[:5]}"
 
 
 def gated(pod: JsonObject) -> JsonObject:

@@ -1,8 +1,8 @@
 """The risk of an action; docs/reference/risk.md has the rules.
 
 Each operation assesses itself (``Operation.risk`` and ``adds_risk``), and ``Assessor`` adds the
-rules that hold for all operations. What is not known of an object, or could not be measured, never
-lowers the risk.
+rules that hold for all operations. What is not known of an object, or of the pods that it affects,
+never lowers the risk. A disruption budget that cannot be read does not raise it.
 """
 
 from __future__ import annotations
@@ -95,6 +95,8 @@ class Assessor:
             yield Risk.HIGH, "a workload loses all its ready replicas"
         if not self.has_all_pods and removed_keys(draft):
             yield Risk.HIGH, "a key is removed, and the pods that may use it cannot be listed"
+        if not self.has_all_pods and operation.removes_pod:
+            yield Risk.HIGH, "a pod is removed, and its other replicas cannot be listed"
 
     def _aggravations(
         self, operation: Operation, draft: Draft, dangers: Sequence[DangerousChange]

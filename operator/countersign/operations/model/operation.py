@@ -110,6 +110,14 @@ class Operation(Definition, ABC):
         """Whether it runs a pod once, waits for its exit code, and deletes it."""
         return self.test_container is not None
 
+    def for_request(self, uid: str) -> Operation:
+        """Return what the request with this UID runs. The pod of a test gets a name of its own."""
+        return self
+
+    def as_proposed(self, uid: str) -> Operation:
+        """Reverse ``for_request``, to compare the operations of different requests."""
+        return self
+
     @property
     def takes_ownership(self) -> bool:
         """Whether it takes fields from their managers instead of failing with a conflict."""

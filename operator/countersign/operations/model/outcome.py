@@ -87,26 +87,25 @@ class Progress:
     """Whether a change is complete, for example a rollout; ``output`` is what a Job has printed.
 
     ``unverified``: the change is applied, and the target cannot show whether it has taken effect.
-    ``reverted``: an old value is back. ``superseded``: another change has overtaken it.
+    ``reverted``: an old value is back. ``superseded``: another change has interrupted it.
+    ``overtaken``: a later release or an autoscaler has taken its place.
     ``stopped``: no one waits for it any more.
     ``test-failed``: a test has run and failed. ``untested``: it has ended without a result.
     ``held``: something else holds it up, such as a disruption budget.
     ``continues``: Kubernetes keeps trying, although the change is ``degraded``.
     ``overwritten``: the target is gone, or no longer has a planned value.
-    ``rolls_back``: whether this failure triggers a rollback that was approved.
     ``inconclusive``: if it is still ``underway`` at the timeout, that is not a failure.
     """
 
     state: Literal[
         "done", "unverified", "underway", "degraded", "reverted", "superseded", "stopped",
-        "test-failed", "untested",
+        "overtaken", "test-failed", "untested",
     ]  # fmt: skip
     message: str
     output: str = ""
     held: bool = False
     continues: bool = False
     overwritten: bool = False
-    rolls_back: bool = True
     inconclusive: bool = False
     advice: tuple[Notice, ...] = field(default=(), compare=False)
     """What users can do about a failure."""

@@ -263,6 +263,10 @@ class PlanStep(Model):
         return (replicas := self.replicas) is not None and replicas.after == 0
 
     @property
+    def scales_up(self) -> bool:
+        return (replicas := self.replicas) is not None and replicas.after > (replicas.before or 0)
+
+    @property
     def changes_template(self) -> bool:
         """Whether it changes the pod template of its target."""
         return changes_template(self.in_full)

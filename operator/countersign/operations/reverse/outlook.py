@@ -18,8 +18,9 @@ from countersign.operations.reverse.dependencies import blocking_steps, needed_s
 class LastingStep:
     """Why a step stays applied.
 
-    ``no-reverse``: no operation undoes it. ``blocked``: the step with the index ``blocked_by``
-    deletes its target, or makes that immutable. ``needed``: a step that stays applied needs it.
+    ``no-reverse``: no operation undoes it, or what its command does. ``blocked``: the step with the
+    index ``blocked_by`` deletes its target, or makes that immutable. ``needed``: a step that stays
+    applied needs it.
     """
 
     reason: Literal["no-reverse", "blocked", "needed"]
@@ -50,7 +51,8 @@ def undo_outlook(plan: Plan, applied: Collection[int] | None = None) -> UndoOutl
     indexes = range(len(plan.steps)) if applied is None else sorted(applied)
     changing = [index for index in indexes if plan.steps[index].stays_applied]
     undone, needed = reversible(plan, changing), needed_steps(plan, changing)
-    limits, lasting = {}, {}
+    limits = {}
+    lasting = {index: LastingStep("no-reverse") for index in indexes if plan.steps[index].is_test}
     for index in changing:
         step = plan.steps[index]
         if index in undone:

@@ -151,7 +151,12 @@ class RequiredChecks(Requirement):
     )
 
     def safeguards(self, facts: RequestFacts) -> Safeguards:
-        planned = (check.planned(each) for check in self.checks for each in facts.targets)
+        planned = (
+            check.planned(target)
+            for check in self.checks
+            for target in facts.targets
+            if not (target.test_of and "name" in placeholders(check.query))  # Its pod is deleted.
+        )
         return Safeguards(checks=in_order(planned))
 
 

@@ -91,7 +91,7 @@ def object_lines(
     fields = _histories(steps, old_values)
     several = _spans_containers(fields)
     if any(map(_creates, steps)):
-        what = Phrase("runs once as a test") if steps[0].is_test else Phrase("created")
+        what = Phrase("runs once") if steps[0].is_test else Phrase("created")
         lines.append(NetLine(_with_values(what, fields, language), Rank.CHANGE))
         fields = [history for history in fields if history.is_dangerous]
     else:

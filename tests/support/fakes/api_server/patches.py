@@ -20,6 +20,7 @@ MERGE_KEYS = {
     "conditions": "type",
     "ownerReferences": "uid",
     "topologySpreadConstraints": "topologyKey",
+    "schedulingGates": "name",
 }
 """Lists whose elements a strategic patch merges by a key; all others are replaced whole."""
 

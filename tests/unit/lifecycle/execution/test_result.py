@@ -90,7 +90,9 @@ OUTCOMES = [
 
 def ending(found, plan=PLAN):
     attempt = Attempt(started_at=START, finished_at=START)
-    return ending_of(request(), plan, found, attempt, note_of(request(), plan, found, ()))
+    return ending_of(
+        request(), plan, found, attempt, note_of(request(), plan, found, (), now=START)
+    )
 
 
 @for_each(("found", "expected"), OUTCOMES)

@@ -1,0 +1,156 @@
+"""Safeguards only add up: no test, check, error or missing knowledge turns off another one.
+
+Each timeline of a harmful change or a right repair is run again with an addition. `make test` runs
+a share of the combinations. To run all of them:
+
+    SHARE=1 .venv/bin/pytest -q -n auto tests/unit/evidence/test_safeguards.py
+"""
+
+from __future__ import annotations
+
+import asyncio
+import itertools
+import os
+from contextlib import suppress
+from math import inf
+
+import pytest
+
+from countersign.errors import ApiError
+from tests.support.cluster.steps import smoke
+from tests.support.fakes.api_server.errors import unavailable
+from tests.support.fakes.commands import TOOLBOX
+from tests.support.fakes.incident_pods import Behavior
+from tests.support.harnesses.incidents import KEPT, ROLLED_BACK
+from tests.support.harnesses.timelines import OK, Timeline, Workload, proposed, result_of
+from tests.support.virtual_time import in_virtual_time
+from tests.unit.evidence.test_timelines import WRONG
+from tests.unit.evidence.timelines import (
+    CRASHING,
+    NO_IMAGE,
+    NO_NODE,
+    ROLLS_BACK,
+    STAYS,
+    SUCCEEDS,
+    TIMELINES,
+)
+
+SHARE = int(os.environ.get("SHARE") or 7)
+"""One in so many combinations runs."""
+ADDITIONS = {
+    "a passing test": {"then": smoke("example/passes")},
+    "a test that cannot start": {"then": smoke("example/missing")},
+    "a command that hangs": {"then": f"kubectl exec {TOOLBOX} -- curl http://web"},
+    "a metric check without data": {"metric": []},
+}
+PLAIN = [
+    timeline
+    for timeline in TIMELINES
+    if timeline.rollback
+    and (timeline.right == ROLLS_BACK or {*timeline.right} <= {*STAYS})
+    and timeline.name not in WRONG
+    and (timeline.then, timeline.metric, timeline.canceled_at) == (None, None, None)
+]
+DIFFERENT = {
+    ("new pods are unready for 4 s in every 40 s", "a command that hangs"): (
+        KEPT, "Polls see such short faults by chance, and these end during the observation."),
+    ("one of 5 pods is lost and finds no node", "a command that hangs"): (
+        ROLLED_BACK, "The pod has used up its five minutes to start."),
+    ("the operator restarts between a gain and an outage", "a command that hangs"): (
+        ROLLED_BACK, "The gain begins and ends while the command runs, when no pods are polled."),
+}  # fmt: skip
+"""The combinations whose verdict changes because they take five minutes longer, and why."""
+BROKEN = [
+    Timeline("a missing image takes a workload down", ROLLS_BACK,
+             Workload(3, OK, NO_IMAGE, kind="Recreate"), rollback="required"),
+    Timeline("a release fails late, after its test has passed", ROLLS_BACK,
+             Workload(2, OK, Behavior(unready=((70, inf),))), then=smoke("example/passes")),
+    Timeline("a mounted file takes its users down", ROLLS_BACK,
+             Workload(1, OK, Behavior(unready=((20, inf),)), change="mounted file", age=60)),
+    Timeline("a Service loses its pods", ROLLS_BACK, Workload(2, change="Service selector")),
+    Timeline("a release fails its metric check", ROLLS_BACK, Workload(1), metric=[1]),
+    Timeline("a repair helps two of three pods", STAYS,
+             Workload(3, CRASHING, [OK, OK, NO_NODE], kind="Recreate"), timeout=60),
+    Timeline("a ConfigMap and a restart repair all pods", SUCCEEDS,
+             Workload(2, CRASHING, OK, change="ConfigMap and restart"), observe=40),
+    Timeline("a release repairs a stuck StatefulSet", SUCCEEDS,
+             Workload(2, CRASHING, OK, kind="StatefulSet"), observe=40),
+]  # fmt: skip
+"""The timelines in which each API call fails in turn."""
+
+
+def assert_same_outcome(timeline, harness):
+    progress = harness.request.progress
+    if timeline.right != ROLLS_BACK:
+        assert harness.verdict in STAYS, harness.message
+    elif progress and progress.possibly_applied:
+        assert harness.verdict == ROLLED_BACK, harness.message
+
+
+def combinations():
+    pairs = list(itertools.product(PLAIN, ADDITIONS))[::SHARE]
+    return [pytest.param(*pair, id=f"{pair[0].name}, with {pair[1]}") for pair in pairs]
+
+
+@pytest.mark.parametrize(("timeline", "addition"), combinations())
+@in_virtual_time
+async def test_an_addition_neither_keeps_harm_nor_undoes_a_repair(timeline, addition):
+    allowed = timeline.allowed_operations and (*timeline.allowed_operations, "Apply", "Exec")
+    added = timeline.having(**ADDITIONS[addition], allowed_operations=allowed, may_help=True)
+    _, harness = await result_of(added)
+    if different := DIFFERENT.get((timeline.name, addition)):
+        assert harness.verdict == different[0], harness.message
+    else:
+        assert_same_outcome(timeline, harness)
+
+
+def run_with_error(timeline, failing):
+    """Run a request from its proposal, and return the harness and its API calls.
+
+    The call with the index `failing` gets a 503, on the API server of the targets or the requests.
+    """
+    calls, harnesses = [], []
+
+    def intercept(server):
+        next_fault = server._next_fault
+
+        def counted(verb):
+            calls.append(verb)
+            if len(calls) - 1 == failing:
+                raise unavailable()
+            return next_fault(verb)
+
+        server._next_fault = counted
+
+    @in_virtual_time
+    async def run():
+        harnesses.append(harness := await proposed(timeline))
+        intercept(harness.cluster)
+        intercept(harness.status_writer.server)
+        while not harness.phase.terminal:
+            if harness.request.current_plan and not harness.request.spec.signatures:
+                harness.sign("alice", "bob")
+            with suppress(ApiError):  # The work queue tries again.
+                await harness.reconcile()
+            await asyncio.sleep(1)
+            assert asyncio.get_running_loop().time() < 3600, harness.message
+
+    run()
+    return harnesses[0], calls
+
+
+def seconds_until_rollback(harness):
+    progress = harness.request.progress
+    starts = (entry.started_at - progress.steps[0].started_at for entry in progress.rollback)
+    return min((start.total_seconds() for start in starts), default=0)
+
+
+@pytest.mark.parametrize("timeline", BROKEN, ids=lambda timeline: timeline.name)
+def test_one_transient_error_neither_keeps_harm_nor_undoes_a_repair(timeline):
+    undisturbed, calls = run_with_error(timeline, None)
+    assert undisturbed.verdict in timeline.right, undisturbed.message
+    for failing in range(0, len(calls), SHARE):
+        harness, _ = run_with_error(timeline, failing)
+        where = f"call {failing} ({calls[failing]}): {harness.message}"
+        assert harness.verdict in timeline.right, where
+        assert seconds_until_rollback(harness) <= seconds_until_rollback(undisturbed) + 45, where
