@@ -8,6 +8,9 @@ from datetime import datetime, timedelta
 from countersign.api.duration import format_duration
 from countersign.api.workloads import MissingPods, WorkloadRecord
 
+_MEASURABLE = 5
+"""Seconds. Polls cannot measure a shorter time."""
+
 
 def with_missing_pods(record: WorkloadRecord, now: datetime, *, is_settled: bool) -> WorkloadRecord:
     """Return the record of a poll, with the time in which fewer pods have served than earlier.
@@ -39,4 +42,4 @@ def missing_pods(records: Iterable[WorkloadRecord], now: datetime) -> str:
     seconds, name, fewest = max(times, default=(0, "", 0))
     duration = format_duration(timedelta(seconds=seconds))
     text = f"Pods of {name} were unavailable for about {duration}, with as few as {fewest} ready."
-    return text if seconds else ""
+    return text if seconds >= _MEASURABLE else ""
