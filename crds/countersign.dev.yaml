@@ -5313,16 +5313,16 @@ spec:
                       minimum: 0
                     missingPods:
                       type: object
-                      description: When it had fewer ready pods than earlier.
+                      description: Its shortages of ready pods.
                       properties:
                         seconds:
                           type: integer
-                          description: The past seconds, in total.
+                          description: The total of ended shortages.
                           default: 0
                           minimum: 0
                         since:
                           type: string
-                          description: Since when it has now.
+                          description: The start of the present one.
                           format: date-time
                         fewestReady:
                           type: integer
@@ -5373,7 +5373,7 @@ spec:
                             description: Whether it is ready again.
                           repeated:
                             type: boolean
-                            description: True if that happened twice.
+                            description: True if it did so repeatedly.
                         required:
                         - pod
                         - since

@@ -7743,7 +7743,7 @@ spec:
                             description: Whether it is ready again.
                             type: boolean
                           repeated:
-                            description: True if that happened twice.
+                            description: True if it did so repeatedly.
                             type: boolean
                           since:
                             description: When its readiness last changed.
@@ -7757,7 +7757,7 @@ spec:
                       maxItems: 10
                       type: array
                     missingPods:
-                      description: When it had fewer ready pods than earlier.
+                      description: Its shortages of ready pods.
                       properties:
                         fewestReady:
                           description: The fewest ready pods.
@@ -7765,11 +7765,11 @@ spec:
                           type: integer
                         seconds:
                           default: 0
-                          description: The past seconds, in total.
+                          description: The total of ended shortages.
                           minimum: 0
                           type: integer
                         since:
-                          description: Since when it has now.
+                          description: The start of the present one.
                           format: date-time
                           type: string
                       required:

@@ -100,8 +100,8 @@ class ReadyChange(Model):
 class MissingPods(Model):
     """The times in which a workload had fewer ready pods than earlier, even tolerated ones."""
 
-    seconds: int = Field(default=0, description="The past seconds, in total.", ge=0)
-    since: Time | None = Field(default=None, description="Since when it has now.")
+    seconds: int = Field(default=0, description="The total of ended shortages.", ge=0)
+    since: Time | None = Field(default=None, description="The start of the present one.")
     fewest_ready: int = Field(description="The fewest ready pods.", ge=0)
 
     def seconds_until(self, now: datetime) -> int:
@@ -114,7 +114,7 @@ class Interruption(Model):
     pod: str = Field(description="The name of the pod.", max_length=253)
     since: Time = Field(description="When its readiness last changed.")
     ready: bool = Field(description="Whether it is ready again.")
-    repeated: bool | None = Field(default=None, description="True if that happened twice.")
+    repeated: bool | None = Field(default=None, description="True if it did so repeatedly.")
 
 
 class WorkloadRecord(WorkloadState):
@@ -139,7 +139,7 @@ class WorkloadRecord(WorkloadState):
         default=None, description="How much its earlier shortages count, in seconds.", ge=0
     )
     missing_pods: MissingPods | None = Field(
-        default=None, description="When it had fewer ready pods than earlier."
+        default=None, description="Its shortages of ready pods."
     )
     gain: Gain | None = Field(
         default=None, description="Its latest gain over the baseline, even if it has ended."

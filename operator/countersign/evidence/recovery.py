@@ -194,7 +194,7 @@ def _after_rollback(
         is_whole = not any(plan.steps[index].operation.leaves_a_change for index in left)
         text += "." if is_whole else ", but not all changes were rolled back."
         if any(e.verified is False and plan.steps[e.step].is_test for e in progress.steps):
-            text += " The test was not run again."
+            text += " The test was neither repeated nor rolled back."
     elif first.as_before:
         text = f"{first.workload} is still unhealthy, as before the request{why}"
     elif broken:
@@ -203,6 +203,13 @@ def _after_rollback(
         text = f"It is unknown whether {first.workload} has recovered{why}"
     others = [f"The same applies to {len(worst) - 1} more."] if len(worst) > 1 else []
     return (text, *others, *deleted_pods((*progress.steps, *workloads)))
+
+
+def stopped_workloads(plan: Plan, progress: ExecutionProgress) -> list[str]:
+    """Return the targets that the steps in effect leave with zero replicas."""
+    applied = (plan.steps[at] for at in progress.in_effect if at not in progress.overwritten)
+    last_scaled = {step.described: step for step in applied if step.replicas}
+    return [name for name, step in last_scaled.items() if step.scales_to_zero]
 
 
 def deleted_pods(records: Sequence[StepProgress | Recovery]) -> tuple[str, ...]:

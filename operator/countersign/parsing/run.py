@@ -78,7 +78,7 @@ def _check_command(pod: JsonObject, written: list[str], *, has_terminal: bool) -
     final = [*program, *words]
     if written and written not in (program, words, final):
         raise ParseError(
-            "--overrides replaces the container, so the command would not run. Add "
+            "--overrides replaces the container, so the command would not run. Use "
             "--override-type=strategic, give the container the name of the pod, and write the "
             "command only once. docs/reference/actions.md#tests has an example."
         )

@@ -9,6 +9,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase
 from countersign.api.status import ResultNote
+from countersign.evidence.recovery import stopped_workloads
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.schema.notices import UNDO
@@ -25,10 +26,12 @@ def headline(request: ApprovalRequest, view: RequestView, language: Language = E
         return Headline("", language.sentences((unchanged, message)))
     if request.phase.terminal:
         return _outcome(request, language)
-    failure = request.progress.failure if request.progress else None
-    alarms = [Phrase("{name} is scaled to 0 replicas.").of(name=n) for n in _without_pods(request)]
+    plan, progress = request.status.plan, request.progress
+    failure = progress.failure if progress else None
+    stopped = stopped_workloads(plan, progress) if plan and progress else []
+    alarms = [Phrase("{name} is scaled to 0 replicas.").of(name=name) for name in stopped]
     if failure is not None and request.is_rolling_back:
-        cause = language.translate(failure.message.removesuffix(".") + ".")
+        cause = language.translate((failure.harm or failure.message).removesuffix(".") + ".")
         alarms.append(Phrase("Rolling back. Cause: {cause}").of(cause=cause))
     return Headline(language.sentences(map(language.word, alarms)), message)
 
@@ -108,9 +111,7 @@ def _result(request: ApprovalRequest, language: Language) -> Headline:
     advice = tuple(language.notice(notice) for notice in note.advice if notice.reason != UNDO)
     state = language.translate(note.state)
     if note.needs_attention:
-        left = Phrase("{name} was left with 0 replicas.")
-        stopped = (language.word(left.of(name=name)) for name in _without_pods(request))
-        return Headline(language.sentences((*stopped, state)), "", "", details, advice)
+        return Headline(state, "", "", details, advice)
     hold = language.translate(status.hold.message) if status.hold and request.successful else ""
     unchecked = language.sentences(map(language.word, _unchecked(request)))
     return Headline("", language.sentences((hold, state)), unchecked, details, advice)
@@ -126,13 +127,3 @@ def _unchecked(request: ApprovalRequest) -> Iterator[Phrase]:
     are_seen = (s.planned.affects is not None and s.forward and s.forward.verified for s in drains)
     if not all(are_seen) and not plan.safeguards.observe_seconds:
         yield Phrase("Check that the evicted pods run on other nodes.")
-
-
-def _without_pods(request: ApprovalRequest) -> list[str]:
-    """The workloads that a step has scaled to zero, and that no later step has scaled up."""
-    last = {
-        step.planned.described: step
-        for step in request.steps
-        if step.applied is not False and step.planned.replicas is not None
-    }
-    return [name for name, step in last.items() if step.applied and step.planned.scales_to_zero]

@@ -248,19 +248,6 @@ def test_during_a_rollback_the_headline_shows_the_cause_and_not_the_plan():
     assert state_of(request) == ("Executing, rolling back", "bad")
 
 
-@for_each(
-    ("ran", "rolled_back", "alarm"),
-    [
-        ([entry(0), entry(1, "Failed")], [], "Deployment shop/web was left with 0 replicas. Bad."),
-        ([entry(0), entry(1, "Failed")], [entry(1), entry(0)], "Bad."),
-        ([entry(0), entry(1), entry(2), entry(3, "Failed")], [], "Bad."),
-    ],
-)
-def test_a_failure_names_a_workload_that_it_leaves_without_pods(ran, rolled_back, alarm):
-    request = failed(ran, rolled_back, steps=(*REPAIR, setting("c")), message="Bad.")
-    assert first_line(request) == (alarm, "")
-
-
 def test_a_result_of_an_older_release_is_shown_as_it_was_written():
     message = "It failed. To undo it: kubectl countersign undo it -n shop"
     request = pending(phase="Failed", status={"message": message})

@@ -16,7 +16,7 @@ from countersign.api.workloads import WorkloadRecord
 from countersign.errors import OUTCOME_UNKNOWN
 from countersign.evidence.missing_pods import missing_pods
 from countersign.evidence.neighbors import outage_message
-from countersign.evidence.recovery import deleted_pods, recovery_sentences
+from countersign.evidence.recovery import deleted_pods, recovery_sentences, stopped_workloads
 from countersign.lifecycle.execution import result
 from countersign.lifecycle.execution.result import REASONS, listed_steps, unverified_steps
 from countersign.lifecycle.execution.rollback_order import (
@@ -72,10 +72,10 @@ def note_of(
         is_left = False
     if len(plan.steps) == 1 and (is_all_kept or is_kept_early):
         steps = ()  # The state reports what was kept.
-    observed = progress.observation if failure.step is not None else None
+    unfinished = tuple(_unfinished(plan, progress, failure))
+    observed = progress.observation if failure.step is not None and not unfinished else None
     events = (_event(plan, progress, failure), *steps, *workloads, observed)
     advice = dict.fromkeys((*_advice(plan, progress, failure), *holds))
-    unfinished = tuple(_unfinished(plan, progress, failure))
     hold = HOLD_ENDS if _ends_hold(plan, progress) else ""
     return ResultNote(
         state=_joined(*unfinished, state, hold),
@@ -83,7 +83,7 @@ def note_of(
         happened=_joined(
             *(event for event in events if event != state), missing_pods(records, now)
         ),
-        cause=_joined(sentence(failure.cause), sentence(failure.harm or ""), *errors),
+        cause=_joined(sentence(failure.harm or ""), sentence(failure.cause), *errors),
         advice=tuple(advice)[:MAX_ADVICE],
     )
 
@@ -93,14 +93,10 @@ def _joined(*sentences: str | None) -> str:
 
 
 def _unfinished(plan: Plan, progress: ExecutionProgress, failure: Failure) -> Iterator[str]:
-    """Name what a failure leaves behind between steps: stopped workloads, and a running command."""
-    if len(plan.steps) == 1 or progress.was_kept_early:
-        return
-    applied = (plan.steps[at] for at in progress.in_effect if at not in progress.overwritten)
-    last_scaled = {step.described: step for step in applied if step.replicas}
-    if stopped := [name for name, step in last_scaled.items() if step.scales_to_zero]:
-        yield f"Still scaled to zero: {', '.join(stopped)}."
-    if failure.step is not None and command_may_still_run(plan, progress):
+    """Name the workloads that a failure leaves stopped, and a command that may still run."""
+    for name in () if progress.was_kept_early else stopped_workloads(plan, progress):
+        yield f"{name} was left with 0 replicas."
+    if len(plan.steps) > 1 and failure.step is not None and command_may_still_run(plan, progress):
         yield f"The command of step {failure.step + 1} may still be running."
 
 

@@ -15,12 +15,14 @@ from countersign.errors import OUTCOME_UNKNOWN
 from countersign.evidence.changed_workloads import changed_workloads
 from countersign.evidence.pod_state import STEADY
 from countersign.evidence.reading import QuietWorkloads
+from countersign.evidence.recovery import stopped_workloads
 from countersign.evidence.verdicts import STILL_IN_EFFECT, Stage, conclusion, nothing_serves
 from countersign.lifecycle.execution.actions import Observe, StepRef
 from countersign.lifecycle.execution.health_watch import INTERVAL
 from countersign.lifecycle.execution.looking import Look, look
 from countersign.lifecycle.execution.metric_checks import PATIENCE, Measuring
 from countersign.lifecycle.execution.result import REASONS
+from countersign.lifecycle.execution.rollback_order import command_may_still_run
 from countersign.lifecycle.execution.step import Execution
 from countersign.network.prometheus import Prometheus
 from countersign.operations.model.plan import VALUE_LIMIT
@@ -97,8 +99,8 @@ class Observation:
         It takes up to the verification timeout longer while the comparison of a workload is open,
         and also while a target may become readable.
         """
-        if not self._action.period:
-            return None
+        if (stranded := self._stranded()) or not self._action.period:
+            return stranded
         end, failed = self._since + self._action.period, None
         late = max(end, self._clock.now())  # Another process may have taken over.
         deadline = max(late, end + self._journal.request.verification.timeout) + STEADY
@@ -120,6 +122,20 @@ class Observation:
             elif is_over and not may_become_readable:
                 return await self._conclude(seen)
             await self._journal.report_health()
+
+    def _stranded(self) -> Problem | None:
+        """Return the harm if a failure has prevented the start of a workload that a step stopped.
+
+        It has to stay stopped while a command may still be running, such as a migration.
+        """
+        plan, progress = self._plan, self._journal.progress
+        if self._execution.stop.is_set() or command_may_still_run(plan, progress):
+            return None
+        to_start = {step.described for step in plan.steps[len(progress.steps) :] if step.scales_up}
+        for name in sorted(to_start.intersection(stopped_workloads(plan, progress))):
+            message = f"{name} has no pods, because the step that starts it did not run."
+            return Problem(Cause.FAILED, REASONS["degraded"], message)
+        return None
 
     async def _sleep_until_next_poll(self, end: datetime) -> bool:
         """Sleep for one interval, or until ``end``. Returns whether that reaches the end."""

@@ -292,7 +292,7 @@ def _with_limits_of_tests(
 
     def with_limits(step: PlanStep) -> PlanStep:
         timeout = format_duration(request.spec.verify.timeout_of(step))
-        limits = f"; it is stopped after {timeout}, and is not rolled back"
+        limits = f"; it is stopped after {timeout}, and what it does is not rolled back"
         return step.model_copy(update={"summary": clip_before(step.summary, limits)})
 
     return tuple(with_limits(step) if step.is_test else step for step in steps)

@@ -160,6 +160,13 @@ async def test_the_rollback_starts_what_a_step_that_never_ran_would_have_started
     assert replicas_of_web(harness) == 2
 
 
+@pytest.mark.parametrize(("worker", "kept"), [(RELEASE, ()), (REPAIR, (1,))])
+@in_virtual_time
+async def test_a_test_that_cannot_start_does_not_leave_a_workload_stopped(worker, kept):
+    harness = await ended(STOP_WEB, worker, then=f"{CANNOT_START}\n{START_WEB}")
+    assert (replicas_of_web(harness), harness.request.progress.kept) == (2, kept)
+
+
 @in_virtual_time
 async def test_the_rollback_does_not_stop_a_workload_again_that_the_request_has_started():
     crashes_later = Workload(3, CRASHING, [OK, OK, Behavior(crashes_after=(50, 1, 1, 1, 1))])
@@ -185,7 +192,7 @@ async def test_the_rollback_does_not_stop_a_workload_again_that_the_request_has_
 async def test_a_workload_that_stays_stopped_is_named_first(worker, then, rollback):
     harness = await ended(STOP_WEB, worker, then=then, rollback=rollback)
     assert (replicas_of_web(harness), note(harness).needs_attention) == (0, True)
-    assert note(harness).state.startswith("Still scaled to zero: Deployment shop/web.")
+    assert note(harness).state.startswith("Deployment shop/web was left with 0 replicas.")
 
 
 # --- Bugs in the operator -------------------------------------------------------------------------
