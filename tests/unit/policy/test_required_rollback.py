@@ -6,6 +6,8 @@ from datetime import timedelta
 
 import pytest
 
+from countersign.incidents.trust import follows
+from countersign.parsing import parse
 from countersign.policy.assessment import assess
 from countersign.policy.facts import PastApproval, facts_of
 from countersign.policy.requirements.limits import cooled_down_at
@@ -13,7 +15,7 @@ from tests.support.cluster.steps import smoke
 from tests.support.fakes.api_server.errors import forbidden
 from tests.support.fakes.commands import TOOLBOX
 from tests.support.harnesses.timelines import Timeline, Workload, _create, proposed
-from tests.support.objects.builders import START, policy, under
+from tests.support.objects.builders import START, playbook, policy, under
 from tests.support.virtual_time import in_virtual_time
 from tests.unit.lifecycle.execution.test_metric_checks import CHECK
 
@@ -88,3 +90,11 @@ async def test_a_test_gets_no_metric_check_by_name_and_avoids_no_other():
     checks = [CHECK, CHECK | {"name": "all", "query": "errors"}]
     harness = await planned(Workload(1, change="none"), policy(checks=checks), then=TEST)
     assert [check.query for check in harness.request.status.plan.safeguards.checks] == ["errors"]
+
+
+@in_virtual_time
+async def test_a_plan_follows_its_playbook_although_the_pod_of_its_test_has_a_suffix():
+    request = (await planned(Workload(1, change="none"), then=TEST)).request
+    for text, is_same in ((TEST, True), (smoke("example/other"), False)):
+        own = playbook(steps=[{"name": "Test", "operation": parse(text).to_json()}])
+        assert follows(request, request.status.plan, own) == is_same
