@@ -71,11 +71,12 @@ spec:
                 != has(oldSelf.rollbackOnFailure) ? ''rollbackOnFailure'' : has(self.observeFor) != has(oldSelf.observeFor)
                 ? ''observeFor'' : has(self.hold) != has(oldSelf.hold) ? ''hold'' : has(self.description)
                 != has(oldSelf.description) ? ''description'' : has(self.links) != has(oldSelf.links)
-                ? ''links'' : has(self.incident) != has(oldSelf.incident) ? ''incident'' : has(self.playbook)
-                != has(oldSelf.playbook) ? ''playbook'' : has(self.undoes) != has(oldSelf.undoes) ? ''undoes''
-                : has(self.requestedBy) != has(oldSelf.requestedBy) ? ''requestedBy'' : has(self.requesterGroups)
-                != has(oldSelf.requesterGroups) ? ''requesterGroups'' : has(self.submittedBy) != has(oldSelf.submittedBy)
-                ? ''submittedBy'' : has(self.riskLevel) != has(oldSelf.riskLevel) ? ''riskLevel'' : has(self.confidence)
+                ? ''links'' : has(self.notPasswords) != has(oldSelf.notPasswords) ? ''notPasswords'' :
+                has(self.incident) != has(oldSelf.incident) ? ''incident'' : has(self.playbook) != has(oldSelf.playbook)
+                ? ''playbook'' : has(self.undoes) != has(oldSelf.undoes) ? ''undoes'' : has(self.requestedBy)
+                != has(oldSelf.requestedBy) ? ''requestedBy'' : has(self.requesterGroups) != has(oldSelf.requesterGroups)
+                ? ''requesterGroups'' : has(self.submittedBy) != has(oldSelf.submittedBy) ? ''submittedBy''
+                : has(self.riskLevel) != has(oldSelf.riskLevel) ? ''riskLevel'' : has(self.confidence)
                 != has(oldSelf.confidence) ? ''confidence'' : has(self.requiredSignatures) != has(oldSelf.requiredSignatures)
                 ? ''requiredSignatures'' : has(self.blastRadius) != has(oldSelf.blastRadius) ? ''blastRadius''
                 : has(self.expiresAfter) != has(oldSelf.expiresAfter) ? ''expiresAfter'' : has(self.notBefore)
@@ -85,14 +86,14 @@ spec:
                 || has(self.steps) != has(oldSelf.steps) || has(self.leftOut) != has(oldSelf.leftOut)
                 || has(self.rollbackOnFailure) != has(oldSelf.rollbackOnFailure) || has(self.observeFor)
                 != has(oldSelf.observeFor) || has(self.hold) != has(oldSelf.hold) || has(self.description)
-                != has(oldSelf.description) || has(self.links) != has(oldSelf.links) || has(self.incident)
-                != has(oldSelf.incident) || has(self.playbook) != has(oldSelf.playbook) || has(self.undoes)
-                != has(oldSelf.undoes) || has(self.requestedBy) != has(oldSelf.requestedBy) || has(self.requesterGroups)
-                != has(oldSelf.requesterGroups) || has(self.submittedBy) != has(oldSelf.submittedBy) ||
-                has(self.riskLevel) != has(oldSelf.riskLevel) || has(self.confidence) != has(oldSelf.confidence)
-                || has(self.requiredSignatures) != has(oldSelf.requiredSignatures) || has(self.blastRadius)
-                != has(oldSelf.blastRadius) || has(self.expiresAfter) != has(oldSelf.expiresAfter) ||
-                has(self.notBefore) != has(oldSelf.notBefore))'
+                != has(oldSelf.description) || has(self.links) != has(oldSelf.links) || has(self.notPasswords)
+                != has(oldSelf.notPasswords) || has(self.incident) != has(oldSelf.incident) || has(self.playbook)
+                != has(oldSelf.playbook) || has(self.undoes) != has(oldSelf.undoes) || has(self.requestedBy)
+                != has(oldSelf.requestedBy) || has(self.requesterGroups) != has(oldSelf.requesterGroups)
+                || has(self.submittedBy) != has(oldSelf.submittedBy) || has(self.riskLevel) != has(oldSelf.riskLevel)
+                || has(self.confidence) != has(oldSelf.confidence) || has(self.requiredSignatures) !=
+                has(oldSelf.requiredSignatures) || has(self.blastRadius) != has(oldSelf.blastRadius) ||
+                has(self.expiresAfter) != has(oldSelf.expiresAfter) || has(self.notBefore) != has(oldSelf.notBefore))'
             properties:
               action:
                 type: string
@@ -1883,6 +1884,19 @@ spec:
                   required:
                   - name
                   - url
+              notPasswords:
+                type: array
+                description: The names of fields, variables or flags in the steps whose values look like
+                  passwords but are not, as the error names them. Approvers see this statement. The request
+                  is then never approved automatically or in chat.
+                maxItems: 32
+                x-kubernetes-validations:
+                - message: spec.notPasswords cannot be changed after creation; create a new request.
+                  rule: self == oldSelf
+                items:
+                  type: string
+                  pattern: ^[-./_A-Za-z0-9]+$
+                  maxLength: 100
               incident:
                 type: string
                 description: The Incident that this request repairs, as NAME or NAMESPACE/NAME. An incident
@@ -2345,6 +2359,25 @@ spec:
                   required:
                   - count
                   - what
+              ignoredSignatures:
+                type: array
+                description: The approvals that do not count.
+                maxItems: 32
+                items:
+                  type: object
+                  description: An approval that does not count.
+                  properties:
+                    signer:
+                      type: string
+                      description: The user whose approval it is.
+                      maxLength: 512
+                    why:
+                      type: string
+                      description: Why it does not count.
+                      maxLength: 1024
+                  required:
+                  - signer
+                  - why
               approvers:
                 type: object
                 description: Who can give the missing approvals, as far as the operator can determine.

@@ -79,6 +79,10 @@ class NotAllowedError(ApiError):
         super().__init__(message, code=HTTPStatus.FORBIDDEN, reason="Forbidden")
 
 
+class ExpiredListError(ApiError):
+    """The token for the next page of a list has expired, so the list has to be read again."""
+
+
 class RejectedError(CountersignError):
     """The action is impossible or not allowed, so it is not retried.
 
@@ -123,6 +127,8 @@ def to_install(extra: str) -> str:
 
 def is_transient(error: Exception) -> bool:
     """Whether a retry may succeed: there was no response, or the response asks for a retry."""
+    if isinstance(error, ExpiredListError):
+        return True
     return isinstance(error, ApiError) and (error.code is None or error.code in _TRANSIENT_CODES)
 
 

@@ -1357,6 +1357,21 @@ spec:
                 - message: spec.notBefore cannot be changed after creation; create
                     a new request.
                   rule: self == oldSelf
+              notPasswords:
+                description: The names of fields, variables or flags in the steps
+                  whose values look like passwords but are not, as the error names
+                  them. Approvers see this statement. The request is then never approved
+                  automatically or in chat.
+                items:
+                  maxLength: 100
+                  pattern: ^[-./_A-Za-z0-9]+$
+                  type: string
+                maxItems: 32
+                type: array
+                x-kubernetes-validations:
+                - message: spec.notPasswords cannot be changed after creation; create
+                    a new request.
+                  rule: self == oldSelf
               observeFor:
                 description: 'With rollbackOnFailure: how long to observe the changed
                   workloads after the last step. The request stays Executing until
@@ -3432,7 +3447,8 @@ spec:
                 != has(oldSelf.rollbackOnFailure) ? ''rollbackOnFailure'' : has(self.observeFor)
                 != has(oldSelf.observeFor) ? ''observeFor'' : has(self.hold) != has(oldSelf.hold)
                 ? ''hold'' : has(self.description) != has(oldSelf.description) ? ''description''
-                : has(self.links) != has(oldSelf.links) ? ''links'' : has(self.incident)
+                : has(self.links) != has(oldSelf.links) ? ''links'' : has(self.notPasswords)
+                != has(oldSelf.notPasswords) ? ''notPasswords'' : has(self.incident)
                 != has(oldSelf.incident) ? ''incident'' : has(self.playbook) != has(oldSelf.playbook)
                 ? ''playbook'' : has(self.undoes) != has(oldSelf.undoes) ? ''undoes''
                 : has(self.requestedBy) != has(oldSelf.requestedBy) ? ''requestedBy''
@@ -3452,12 +3468,13 @@ spec:
                 != has(oldSelf.rollbackOnFailure) || has(self.observeFor) != has(oldSelf.observeFor)
                 || has(self.hold) != has(oldSelf.hold) || has(self.description) !=
                 has(oldSelf.description) || has(self.links) != has(oldSelf.links)
-                || has(self.incident) != has(oldSelf.incident) || has(self.playbook)
-                != has(oldSelf.playbook) || has(self.undoes) != has(oldSelf.undoes)
-                || has(self.requestedBy) != has(oldSelf.requestedBy) || has(self.requesterGroups)
-                != has(oldSelf.requesterGroups) || has(self.submittedBy) != has(oldSelf.submittedBy)
-                || has(self.riskLevel) != has(oldSelf.riskLevel) || has(self.confidence)
-                != has(oldSelf.confidence) || has(self.requiredSignatures) != has(oldSelf.requiredSignatures)
+                || has(self.notPasswords) != has(oldSelf.notPasswords) || has(self.incident)
+                != has(oldSelf.incident) || has(self.playbook) != has(oldSelf.playbook)
+                || has(self.undoes) != has(oldSelf.undoes) || has(self.requestedBy)
+                != has(oldSelf.requestedBy) || has(self.requesterGroups) != has(oldSelf.requesterGroups)
+                || has(self.submittedBy) != has(oldSelf.submittedBy) || has(self.riskLevel)
+                != has(oldSelf.riskLevel) || has(self.confidence) != has(oldSelf.confidence)
+                || has(self.requiredSignatures) != has(oldSelf.requiredSignatures)
                 || has(self.blastRadius) != has(oldSelf.blastRadius) || has(self.expiresAfter)
                 != has(oldSelf.expiresAfter) || has(self.notBefore) != has(oldSelf.notBefore))'
           status:
@@ -3856,6 +3873,25 @@ spec:
                 - message
                 - until
                 type: object
+              ignoredSignatures:
+                description: The approvals that do not count.
+                items:
+                  description: An approval that does not count.
+                  properties:
+                    signer:
+                      description: The user whose approval it is.
+                      maxLength: 512
+                      type: string
+                    why:
+                      description: Why it does not count.
+                      maxLength: 1024
+                      type: string
+                  required:
+                  - signer
+                  - why
+                  type: object
+                maxItems: 32
+                type: array
               knowledge:
                 description: The request's entry in the knowledge base.
                 properties:

@@ -16,6 +16,7 @@ from countersign.api.conditions import DRY_RUN, ConditionType
 from countersign.api.metadata import Metadata
 from countersign.api.phase import MOVING, OPEN, Phase
 from countersign.api.progress import ExecutionProgress, RollbackOutcome
+from countersign.api.signature import Signature
 from countersign.api.step_states import Step, progress_of, steps_of, suspension_of
 from countersign.api.tasks import HOLD, REVERT_CHECK, pending
 from countersign.cluster.interface import ServiceAccount
@@ -99,6 +100,13 @@ class ApprovalRequest(Model):
         """Whether a policy has denied it, and not an approver."""
         last = [(each.type, each.actor_role) for each in self.status.timeline[-1:]]
         return self.phase is Phase.DENIED and last == [("decide", "policy")]
+
+    def why_ignored(self, entry: Signature) -> str | None:
+        """Why an entry does not count for the current plan; None if it does or there is none."""
+        if (plan := self.current_plan) is None:
+            return None
+        reasons = (own.why for own in self.status.ignored_signatures if own.signer == entry.signer)
+        return entry.why_not_for(plan) or next(reasons, None)
 
     def is_proposed_by(self, user: str) -> bool:
         """Whether a user is the requester, or created the request on the requester's behalf."""

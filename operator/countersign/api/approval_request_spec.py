@@ -14,6 +14,7 @@ from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import NO_SAFEGUARDS, Safeguards, rollback_after
+from countersign.operations.objects.secrets import LONGEST_NAME
 from countersign.schema.models import (
     ONE_LINE,
     PROSE,
@@ -332,6 +333,16 @@ class ApprovalRequestSpec(Model):
         description="Links that help approvers review the request, for example to a dashboard or "
         "a runbook.",
         max_length=8,
+    )
+    not_passwords: tuple[str, ...] | None = Field(
+        default=None,
+        description="The names of fields, variables or flags in the steps whose values look like "
+        "passwords but are not, as the error names them. Approvers see this statement. The request "
+        "is then never approved automatically or in chat.",
+        max_length=32,
+        json_schema_extra={
+            "items": {"type": "string", "maxLength": LONGEST_NAME, "pattern": "^[-./_A-Za-z0-9]+$"}
+        },
     )
     incident: str | None = Field(
         default=None,

@@ -16,6 +16,7 @@ from countersign.api.status import (
     Approval,
     Approvers,
     Attempt,
+    IgnoredSignature,
     KnowledgeReference,
     MissingSignatures,
     OldValuesStatus,
@@ -150,6 +151,9 @@ class ApprovalRequestStatus(Model):
         default=(),
         description="The approvals that the request is still waiting for.",
         max_length=16,
+    )
+    ignored_signatures: tuple[IgnoredSignature, ...] = Field(
+        default=(), description="The approvals that do not count.", max_length=MAX_SIGNATURES
     )
     approvers: Approvers | None = Field(
         default=None,

@@ -67,6 +67,11 @@ class Signature(Model):
         pattern=OBJECT_NAME,
     )
 
+    @property
+    def is_from_git(self) -> bool:
+        """Whether an account with the sign-as verb has recorded it, such as a GitOps controller."""
+        return self.recorded_by is not None and self.chat_link is None
+
     def why_not_for(self, plan: Plan) -> str | None:
         """Why the signature is not for this plan; None if it is.
 

@@ -71,6 +71,13 @@ class MissingSignatures(LeanModel):
         return user in self.users or not set(self.groups).isdisjoint(groups)
 
 
+class IgnoredSignature(LeanModel):
+    """An approval that does not count."""
+
+    signer: str = Field(description="The user whose approval it is.", max_length=512)
+    why: str = Field(description="Why it does not count.", max_length=1024)
+
+
 class Approvers(LeanModel):
     """Who can approve a request."""
 

@@ -11,10 +11,13 @@ from typing import Any
 
 from pydantic import ValidationError
 
+from countersign.api.approval_request_spec import MUTABLE_SPEC_FIELDS
+from countersign.api.metadata import ORIGINAL
 from countersign.client.errors import ClientError
 from countersign.client.proposals import request_body, without_empty
-from countersign.client.proposing.manifests import ManifestFile, combined
+from countersign.client.proposing.manifests import ManifestFile, combined, remove_live_metadata
 from countersign.cluster.interface import JsonObject
+from countersign.cluster.objects import listed, part
 from countersign.errors import ConfigError, RejectedError
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.objects.documents import DocumentError
@@ -155,7 +158,22 @@ def from_files(
             raise ClientError(f"The file's {field} must be an object.")
     if not body["spec"]:
         raise ClientError("The file's spec is empty.")
-    return body
+    return _as_new_proposal(body)
+
+
+def _as_new_proposal(body: JsonObject) -> JsonObject:
+    """Remove from an exported request what has happened to it, unless it has approvals.
+
+    The operator would reject it as a copy from a backup, which must not run a second time.
+    """
+    is_exported = "uid" in body["metadata"] or ORIGINAL in part(body, "metadata", "annotations")
+    entries = listed(body["spec"], "signatures")
+    if not is_exported or any(entry.get("decision") != "Deny" for entry in entries):
+        return body
+    part(body, "metadata", "annotations").pop(ORIGINAL, None)
+    remove_live_metadata(body)
+    spec = {key: value for key, value in body["spec"].items() if key not in MUTABLE_SPEC_FIELDS}
+    return {key: value for key, value in body.items() if key != "status"} | {"spec": spec}
 
 
 def has_objects(files: Sequence[ManifestFile]) -> bool:

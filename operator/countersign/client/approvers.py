@@ -136,11 +136,18 @@ def objection(request: ApprovalRequest, person: Person) -> str | None:
         return _PROPOSED
     if plan is None or not missing or request.spec.dry_run or request.spec.cancelled:
         return "it is not waiting for approval"
-    if entry is not None and entry.why_not_for(plan) is None:
+    if entry is not None and (why := request.why_ignored(entry)) and entry.is_from_git:
+        return f"your approval in Git does not count, because {why}. {how_to_correct(plan.digest)}"
+    if entry is not None and request.why_ignored(entry) is None:
         return "you have already approved it"
     if not any(each.accepts(person.name, person.groups) for each in missing):
         return "it needs approval from other users"
     return None
+
+
+def how_to_correct(digest: str) -> str:
+    """Explain to an approver how to change an entry that a GitOps controller has recorded."""
+    return f"Correct your entry there, with plan: {digest}, or remove it and then approve directly"
 
 
 async def is_target_deleted(client: Client, request: ApprovalRequest) -> bool:

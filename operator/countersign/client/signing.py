@@ -10,7 +10,7 @@ from http import HTTPStatus
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import Phase
 from countersign.client.api import Client, Person, command_name
-from countersign.client.approvers import signature_of
+from countersign.client.approvers import how_to_correct, signature_of
 from countersign.client.errors import ClientError, NotFoundError
 from countersign.cluster.interface import JsonObject, PatchType
 from countersign.errors import ApiError
@@ -64,6 +64,11 @@ def digest_to_sign(request: ApprovalRequest, person: Person, expected: str | Non
         )
     if request.spec.dry_run:
         raise ClientError(f"{request.key} is a dry run and cannot be approved or denied.")
+    if (entry := signature_of(request, person.name)) is not None and entry.is_from_git:
+        raise ClientError(
+            f"{entry.recorded_by} has recorded your decision on {request.key} from Git, and would "
+            f"write it again. {how_to_correct(plan.digest)}."
+        )
     if expected is not None and plan.digest != expected:
         raise _changed(request)
     return plan.digest

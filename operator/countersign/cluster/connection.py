@@ -21,7 +21,7 @@ from urllib.parse import quote, urlencode
 from countersign.cluster.interface import JsonObject, ServiceAccount
 from countersign.cluster.objects import part
 from countersign.cluster.server_warnings import collect_warnings
-from countersign.errors import ApiError, is_transient
+from countersign.errors import ApiError, ExpiredListError, is_transient
 from countersign.schema.resources import REQUEST_EXTRA
 from countersign.timing.clock import ServerClock
 
@@ -260,7 +260,12 @@ async def pages(connection: Connection, call: Call, size: int = 500) -> AsyncIte
     """Yield each page of a list, with up to ``size`` items. Raises ``ApiError``."""
     query = first = (("limit", str(size)), *call.query)
     while True:
-        page = await connection.request(replace(call, query=query))
+        try:
+            page = await connection.request(replace(call, query=query))
+        except ApiError as error:
+            if error.code != HTTPStatus.GONE or query is first:
+                raise
+            raise ExpiredListError(str(error), code=error.code, reason=error.reason) from error
         yield page
         if not (token := part(page, "metadata").get("continue")):
             return

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from countersign.cluster.interface import JsonObject
+from countersign.cluster.kinds import built_in
 from countersign.cluster.objects import listed, part, strings
 
 TEMPLATE_HASH = "pod-template-hash"
@@ -43,6 +44,13 @@ def controller_of(live: JsonObject) -> JsonObject | None:
     """Return the owner reference of an object's controller."""
     owners = listed(part(live, "metadata"), "ownerReferences")
     return next((owner for owner in owners if owner.get("controller")), None)
+
+
+def custom_owner_of(live: JsonObject) -> str | None:
+    """Return the kind of a custom resource that owns an object, even if not as its controller."""
+    owners = listed(part(live, "metadata"), "ownerReferences")
+    kinds = ((str(owner.get("kind")), owner.get("apiVersion")) for owner in owners)
+    return next((kind for kind, version in kinds if built_in(kind, version) is None), None)
 
 
 def owner_of(live: JsonObject) -> Workload | None:

@@ -14,7 +14,7 @@ from countersign.operations.model.change import APPROVAL_TIME, Change, compact, 
 from countersign.operations.model.first_format import NEW_OBJECT, is_shortened
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import PlanStep
-from countersign.operations.objects.differences import ABSENT, EMPTIED, differences
+from countersign.operations.objects.differences import ABSENT, EMPTIED, text_of
 from countersign.operations.objects.fields import value_at
 from countersign.operations.objects.revisions import TEMPLATE_GENERATION
 from countersign.operations.objects.secrets import HIDDEN
@@ -127,8 +127,7 @@ def _texts(value: Any) -> set[str | None]:
         return {None, "null", "false"}
     if isinstance(value, (dict, list)):
         return {compact(value)}
-    written = {change.after for change in differences(ABSENT, value)} - {HIDDEN}
-    return written | {value} if isinstance(value, str) else written
+    return {text_of(value), value} if isinstance(value, str) else {text_of(value)}
 
 
 def _value(live: JsonObject, field: str) -> Any:

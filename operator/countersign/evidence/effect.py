@@ -7,13 +7,17 @@ from dataclasses import dataclass
 from typing import Literal
 
 from countersign.cluster.interface import FIELD_MANAGER, JsonObject
+from countersign.cluster.metadata import controller_of
 from countersign.cluster.objects import number, part
 from countersign.evidence.drift import Drift, How, drift
+from countersign.operations.bases.stamp import stamps_on
 from countersign.operations.holds.exclusions import cannot_last
 from countersign.operations.holds.marks import record_on
 from countersign.operations.model.change import REPLICAS, Change, keys_of
 from countersign.operations.model.plan import PlanStep
-from countersign.operations.objects.fields import managers
+from countersign.operations.objects.differences import ABSENT
+from countersign.operations.objects.fields import managers, value_at
+from countersign.operations.objects.gitops import gitops_managers, is_applied_by_helm
 from countersign.operations.objects.managed_fields import is_autoscaled
 from countersign.operations.objects.secrets import HIDDEN
 
@@ -31,6 +35,7 @@ State = Literal[
     "gone",
     "ended",
     "recreated",
+    "consumed",
     "handed-back",
     "not-held",
 ]
@@ -42,11 +47,12 @@ class Effect:
 
     ``scaled-further``: the replicas have moved on in the direction of the change.
     ``autoscaled-back``, ``autoscaled``: an autoscaler has set the old number, or a third one.
-    ``reverted``: an old value is back, or a controller has recreated a deleted object.
+    ``reverted``: an old value is back, or Argo CD or Flux has recreated a deleted object.
     ``restored``: a later request, or the end of a hold, has brought an old value back.
     ``changed``: a field has a third value. ``replaced``: another object has the target's name.
     ``ended``: the target is gone, as pods and Jobs are meant to be at some time.
-    ``recreated``: a deleted object exists again, and no controller is known to manage it.
+    ``recreated``: another program, such as its owner, has created a deleted object again.
+    ``consumed``: the step has only set annotations, and a controller may have acted on them.
     ``handed-back``: any of these, after a later step has changed the owner of the target.
     ``not-held``: the step has only fields that its hold leaves out, and one is overwritten.
 
@@ -91,13 +97,18 @@ def _effect(
     if step.is_deletion:
         if live is None or live["metadata"].get("uid") == step.target.uid:
             return IN_EFFECT
-        return Effect("reverted" if is_managed else "recreated")
+        return Effect("reverted" if is_managed and gitops_managers(live) else "recreated")
     if live is None:
         is_short_lived = (step.target.api_version, step.target.kind) in _SHORT_LIVED
         return Effect("ended" if is_short_lived else "gone")
     drifts = list(drift(step, live, written))
+    only_annotates = all(map(_sets_annotation, step.in_full))
     if any(difference.how == "replaced" for difference in drifts):
-        return Effect("replaced")
+        return Effect("consumed" if only_annotates and controller_of(live) else "replaced")
+    consumed = [difference for difference in drifts if _is_consumed(step, difference, live)]
+    if only_annotates and drifts and drifts == consumed:
+        return Effect("consumed")
+    drifts = [difference for difference in drifts if difference not in consumed]
     record = record_on(live, request_uid)
     hold = record.state if record else None
     # A controller owns held fields although they have the new values.
@@ -105,6 +116,18 @@ def _effect(
         drifts += _taken_over(step, live)
     is_expected = hold in ("Superseded", "Ended")
     return _of_drifts(step, live, drifts, is_managed=is_managed, is_expected=is_expected)
+
+
+def _sets_annotation(change: Change) -> bool:
+    return change.after is not None and keys_of(change.field)[:2] == ("metadata", "annotations")
+
+
+def _is_consumed(step: PlanStep, difference: Drift, live: JsonObject) -> bool:
+    """Whether an annotation of the step was removed, other than by a sync of the whole object."""
+    if gitops_managers(live) and not any(stamps_on(live)):
+        return False
+    is_set = any(c.field == difference.field and _sets_annotation(c) for c in step.in_full)
+    return is_set and value_at(live, keys_of(difference.field)) is ABSENT
 
 
 def _of_drifts(
@@ -151,7 +174,8 @@ def _of_field(
     is_taken = is_hidden and is_managed and bool(names) and FIELD_MANAGER not in names
     if how != "reverted" and not is_taken:
         return Effect("changed", change, manager)
-    is_chosen = is_expected or FIELD_MANAGER in names
+    is_released = not names and change.before is not None and is_applied_by_helm(live)
+    is_chosen = is_expected or is_released or FIELD_MANAGER in names
     return Effect("restored" if is_chosen else "reverted", change, manager)
 
 

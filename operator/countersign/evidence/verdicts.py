@@ -72,11 +72,13 @@ _EFFECTS: dict[State, _Row] = {
     "handed-back": _UNVERIFIED,
     "not-held": _UNVERIFIED,
     "recreated": _UNVERIFIED,
+    "consumed": _UNVERIFIED,
 }
 _CLAUSES: dict[State, str] = {
     "gone": "the target was deleted in the meantime",
     "replaced": "the target was deleted and created again",
     "handed-back": "it was changed again after a later step had changed its owner",
+    "consumed": "the annotation was removed, as controllers do after they act on one",
     "not-held": "a field that is not held was overwritten",
 }
 
@@ -238,7 +240,7 @@ def _clause(effect: Effect) -> str:
 def _sentence(target: str, effect: Effect) -> str:
     if effect.state in ("gone", "ended"):
         return f"{target} was deleted after this request."
-    if effect.state in ("handed-back", "not-held"):
+    if effect.state in ("handed-back", "not-held", "consumed"):
         return f"{target}: {_clause(effect)}."
     if effect.change is None:
         return f"{target} was created again."

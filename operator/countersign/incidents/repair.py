@@ -28,8 +28,9 @@ from countersign.incidents.links import LINK_POLICY, locate_incident, was_checke
 from countersign.incidents.playbooks import extended_playbook, extract_playbook, with_outcome
 from countersign.incidents.status import NO_INCIDENT, incident_name, resolved, without_repair
 from countersign.incidents.trust import follows, is_part_of
+from countersign.operations.objects.secrets import HIDDEN
 from countersign.parsing.render import action_text
-from countersign.parsing.request_secrets import public_action
+from countersign.parsing.request_secrets import public_action, public_request
 
 log = structlog.get_logger()
 _INCIDENT_TIMEOUT = 5.0
@@ -112,7 +113,7 @@ class ExecutedRequest:
         incident = await self.incident()
         if incident is None or not self.request.successful:
             return incident
-        status = resolved(incident, self.request, self.action, self.now)
+        status = resolved(incident, public_request(self.request), self.action, self.now)
         return incident.model_copy(update={"status": status})
 
     async def extracted_playbook(self) -> tuple[str, PlaybookSpec] | None:
@@ -120,7 +121,7 @@ class ExecutedRequest:
         incident = await self.resolved_incident()
         if incident is None or self.request.spec.undoes is not None:
             return None
-        if await self.is_part_of_playbook():
+        if self.action == HIDDEN or await self.is_part_of_playbook():
             return None
         return extract_playbook(incident, self.request, self.now)
 
@@ -133,7 +134,7 @@ class ExecutedRequest:
 
 async def save_knowledge(executed: ExecutedRequest) -> TaskResult:
     """Write the knowledge entry and the record of the execution."""
-    request, now, name = executed.request, executed.now, executed.incident_name
+    request, now, name = public_request(executed.request), executed.now, executed.incident_name
     incident = extracted = None
     try:
         async with asyncio.timeout(_INCIDENT_TIMEOUT):
@@ -165,7 +166,7 @@ async def resolve_incident(executed: ExecutedRequest) -> TaskResult:
         return _skipped("The repair did not help.")
     if await executed.undoes_repair():
         return _skipped("Undoing a repair does not resolve its incident.")
-    status = resolved(incident, executed.request, executed.action, executed.now)
+    status = resolved(incident, public_request(executed.request), executed.action, executed.now)
     return await _save_incident(executed, incident, status)
 
 
@@ -270,6 +271,8 @@ async def _why_no_playbook(executed: ExecutedRequest) -> str:
         return "An undo does not become a playbook."
     if not request.successful:
         return "The repair did not help."
+    if executed.action == HIDDEN:
+        return "A value that looks like a password does not become part of a playbook."
     if await executed.is_part_of_playbook():
         return "One step of a playbook does not become a playbook."
     return "The repair has no steps that a playbook could hold."

@@ -179,6 +179,9 @@ class RequestTools(Tools):
         observe_seconds: Observation = None,
         verify_timeout_seconds: VerifyTimeout = None,
         hold_minutes: Hold = None,
+        not_passwords: Annotated[
+            tuple[str, ...], Field(description="Names that were wrongly rejected as passwords.")
+        ] = (),
         brief: Brief = False,
     ) -> RequestAnswer:
         """Propose a change to the cluster. Approvers review its plan and approve or deny it.
@@ -192,6 +195,7 @@ class RequestTools(Tools):
         """
         spec = _common_fields(reason, links, verify_timeout_seconds, hold_minutes)
         spec |= {"incident": incident.lower(), "confidence": confidence}
+        spec |= {"notPasswords": list(not_passwords) or None}
         async with self.client(context) as client:
             spec |= _safeguards(observe_seconds, rollback=rollback_on_failure)
             proposed = steps.read_steps(action if isinstance(action, list) else [action])

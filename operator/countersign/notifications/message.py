@@ -23,6 +23,7 @@ from countersign.notifications.news import News, NewsKind, named_news
 from countersign.notifications.summary import RequestSummary
 from countersign.operations.model.plan import MeasuredRadius
 from countersign.operations.objects.secrets import HIDDEN, without_secrets
+from countersign.parsing.request_secrets import public_request
 from countersign.schema.models import Model, Time
 from countersign.text.untrusted import clip, one_line
 from countersign.view.model import NetChange, RequestView
@@ -158,6 +159,7 @@ def message_of(
 
 def message_about(item: News, request: ApprovalRequest, action: str, now: datetime) -> Notification:
     """An approval is reported even after the execution, with the status that it had then."""
+    request = public_request(request)
     if item.kind is NewsKind.APPROVED:
         request = _as_approved(request)
     message = _notification(_STEPS[item.kind], item.name, request, action, now)

@@ -137,6 +137,9 @@ class Apply(DryRunOperation):
     def form(self) -> PatchType:
         return PatchType.APPLY
 
+    def written(self) -> object:
+        return _manifest(self)
+
     def body(self, live: JsonObject | None, context: str) -> JsonObject:
         """The manifest with the stamp, and the version of an existing object as a precondition."""
         if live is not None and self.is_test:
@@ -249,7 +252,7 @@ class Apply(DryRunOperation):
         if metadata:
             fields["metadata"] = metadata
         new = Change(field=NEW_OBJECT, after=clip(self.one.described), signed=("new",))
-        return (new, *differences({}, fields))
+        return (new, *differences({}, fields, written=fields))
 
     def undo(self, live: JsonObject | None, after: JsonObject) -> Operation | None:
         """Delete a new object, or restore the fields of an existing one."""

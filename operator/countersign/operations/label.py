@@ -13,7 +13,7 @@ from typing import Any, ClassVar
 from pydantic import Field, ValidationError, field_validator
 
 from countersign.cluster.interface import JsonObject, PatchType
-from countersign.cluster.metadata import controller_of, labels_of
+from countersign.cluster.metadata import controller_of, custom_owner_of, labels_of
 from countersign.cluster.objects import part
 from countersign.errors import RejectedError
 from countersign.i18n.phrase import Phrase
@@ -168,26 +168,24 @@ class _MetadataOperation(PatchOperation):
 
     def changes(self, live: JsonObject) -> tuple[Change, ...]:
         now = self._entries(live)
-        return tuple(
-            Change(
-                field=entry_path(f"metadata.{self.entries}", key),
-                before=_shown(key, now.get(key)),
-                after=_shown(key, value),
-            )
-            for key, value in self._edits(live).items()
-        )
+        changes = []
+        for key, value in self._edits(live).items():
+            field = entry_path(f"metadata.{self.entries}", key)
+            change = Change(field=field, before=_shown(key, now.get(key)), after=_shown(key, value))
+            changes.append(change if change.after == value else change.with_after(value))
+        return tuple(changes)
 
     def patch(self, live: JsonObject, approved_at: datetime) -> JsonObject:
         return {"metadata": {self.entries: self._edits(live)}}
 
     def undo(self, live: JsonObject) -> Operation | None:
-        """Restore the old entries; None if kubectl apply owns one, or one is too long."""
+        """Restore the old entries; None if one is too long or hidden, or kubectl apply owns it."""
         now, edits = self._entries(live), self._edits(live)
         if not edits or LAST_APPLIED in edits:
             return None
         put = {key: now[key] for key in edits if key in now}
         removed = tuple(key for key in edits if key not in now)
-        if any(len(value) > LONGEST_TEXT for value in put.values()):
+        if any(len(value) > LONGEST_TEXT for value in put.values()) or contains_secret(put):
             return None
         back = {"set": put, "remove": removed, "overwrite": True}
         try:
@@ -295,6 +293,13 @@ class Annotate(_MetadataOperation):
     )
     entries = "annotations"
     what = "annotation"
+
+    def risk(self, live: JsonObject | None) -> Reason:
+        """Return the risk: an annotation can tell an operator to restart pods or to delete data."""
+        if (owner := custom_owner_of(live or {})) is None:
+            return super().risk(live)
+        reason = f"the controller of its {owner} may act on the annotation"
+        return highest(super().risk(live), (Risk.MEDIUM, reason))
 
     def affected_pods(self, changes: Sequence[Change], live: JsonObject) -> AffectedPods:
         return that_use(self.one, changes)

@@ -111,6 +111,9 @@ class Patch(DryRunOperation):
     def form(self) -> PatchType:
         return _FORMS[self.parameters.type]
 
+    def written(self) -> object:
+        return _read(self)
+
     def body(self, live: JsonObject | None, context: str) -> JsonObject | list[JsonObject]:
         metadata = part(live, "metadata")
         if self.form() is PatchType.JSON:

@@ -156,6 +156,17 @@ class SetEnv(TemplateOperation):
             return None
         return _set(self, container.name, {edit.name: edit.value for edit in edits})
 
+    def unmet(self, planned: Sequence[Change], live: JsonObject) -> dict[str, str | None] | None:
+        """Leave out the hidden values that are as requested, which ``changes`` always includes."""
+        met = {
+            f"{container.field}.env[{edit.name}].value"
+            for container, edits in _edits(self, live)
+            for edit in edits
+            if edit.value == edit.after
+        }
+        unmet = super().unmet(planned, live)
+        return unmet and {field: value for field, value in unmet.items() if field not in met}
+
     def summary(self, live: JsonObject) -> str:
         parameters, edited = self.parameters, _edits(self, live)
         scope = scope_described(self, parameters.container)

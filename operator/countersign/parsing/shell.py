@@ -61,6 +61,10 @@ _WRITES_FILE = (
     "The shell operator {} writes a file, which a request cannot do. Run that line yourself first, "
     "or remove the redirection."
 )
+_FOLDED = (
+    "A word starts with a backslash and a space, as when YAML joins the lines below >. Write "
+    "action: | instead, or remove the backslash."
+)
 _JSON_PATH = "{} is not quoted. Write it in single quotes."
 _ERRORS = (
     (r"\Z", "MALFORMED", "The command has an unclosed quote. Close it."),
@@ -139,6 +143,8 @@ def split(text: str) -> list[Word]:
             raise ParseError(message, RejectionClass.COMPOUND)
         elif ended:
             raise ParseError(f"The action has a second line. {USE_STEPS}", RejectionClass.COMPOUND)
+        elif part[0] == "\\ " and not parts:
+            raise ParseError(_FOLDED)
         else:
             quoted = quoted or part.lastgroup != "literal"
             parts.append(_unquoted(part))

@@ -116,9 +116,12 @@ class Assessment:
             approval = self.request.status.approval
             return None if approval and relayed.signer in approval.signers else UNCHECKED
         why = self.context.relayed.get(relayed.signer, UNCHECKED)
-        if why is None and relayed.decision == "Approve" and self.barred_from_chat:
-            return f"no policy allows approving {self.barred_from_chat} in chat"
-        return why
+        if why is not None or relayed.decision != "Approve":
+            return why
+        if self.request.spec.not_passwords:
+            return "chat does not show values that look like passwords"
+        barred = self.barred_from_chat
+        return barred and f"no policy allows approving {barred} in chat"
 
     @cached_property
     def safeguards(self) -> Safeguards:
@@ -247,6 +250,8 @@ class Assessment:
         if self.request.spec.required_signatures is not None:
             own = "The request itself requires approval (spec.requiredSignatures)."
             return (Objection(own),)
+        if self.request.spec.not_passwords:
+            return (Objection("An approver has to confirm that it contains no password."),)
         if gap := _gap_in_safeguards(self.plan, self.safeguards):
             return (Objection(gap),)
         found = tuple(

@@ -12,7 +12,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.duration import format_duration
 from countersign.api.phase import Phase
 from countersign.api.signature import Signature
-from countersign.api.status import Approvers, MissingSignatures
+from countersign.api.status import Approvers, IgnoredSignature, MissingSignatures
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import Safeguards
 from countersign.policy.approval_policy import earliest
@@ -46,13 +46,6 @@ class AppliedPolicy(Model):
     problem: str | None = Field(default=None, description="Why the policy is invalid, if it is.")
 
 
-class Ignored(Model):
-    """An approval that does not count."""
-
-    signer: str
-    why: str
-
-
 class Rights(Model):
     """The RBAC permission that signers need."""
 
@@ -78,7 +71,7 @@ class Explanation(Model):
     approvers: Approvers | None = Field(
         default=None, description="Who can give the missing approvals, if known."
     )
-    ignored: tuple[Ignored, ...] = ()
+    ignored: tuple[IgnoredSignature, ...] = ()
     obstructions: tuple[Blocker, ...] = Field(
         default=(), description="What blocks the request, other than missing approvals."
     )
@@ -163,7 +156,7 @@ def _requirements(found: Assessment) -> dict[str, object]:
         "met": _met(found),
         "missing": found.missing,
         "approvers": found.request.status.approvers,
-        "ignored": tuple(Ignored(signer=who, why=why) for who, why in quorum.ignored),
+        "ignored": quorum.ignored,
         "obstructions": (*found.blockers, *found.delays),
         "rights": Rights(subresource=found.facts.risk, namespace=found.request.metadata.namespace),
         "comment_required": any(each.require.comment for each in found.policies),

@@ -14,6 +14,7 @@ UNDO = "Undo"
 """The reason of the advice to undo a request, which releases up to 0.5.0 stored in results."""
 NOT_HELD = "NotHeld"
 """The reason of the warning that a hold leaves out a field."""
+NOT_A_PASSWORD = "NotAPassword"  # noqa: S105 - it is the reason of a warning
 MERGE_UNSEEN = "MergeUnseen"
 """The reason of the advice to end a request's own hold after the merge."""
 VERIFIED_TOGETHER = "VerifiedTogether"

@@ -25,9 +25,8 @@ def actor(name: str, namespace: str) -> Actor:
 
 
 def approvals(request: ApprovalRequest, language: Language) -> Iterator[ApprovalView]:
-    plan = request.current_plan
     for each in request.spec.signatures:
-        ignored = None if plan is None else each.why_not_for(plan)
+        ignored = request.why_ignored(each)
         yield ApprovalView(
             actor=actor(each.signer, request.metadata.namespace),
             approves=each.decision == "Approve",

@@ -14,6 +14,7 @@ from countersign.operations.model.affected_pods import POD_CONTROLLERS
 from countersign.operations.model.phrases import REPLACES, unless_zero
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.view.affected import indirect_effects
+from countersign.view.changes.rows import leaves_its_pods
 
 _WITH_PODS = (*POD_CONTROLLERS, "Pod", "Job")
 
@@ -56,8 +57,10 @@ def _consequences(plan: Plan, language: Language) -> Iterator[Phrase]:
 
 def _direct_effects(plan: Plan, steps: list[PlanStep], pods: int) -> Iterator[Phrase]:
     """Yield what the steps do to their targets. ``pods`` is how many the whole plan affects."""
-    if any(map(_starts_pods, steps)):
-        yield Phrase("Starts new pods.")
+    orphaned = [step.target.key for step in steps if leaves_its_pods(step)]
+    for step in filter(_starts_pods, steps):
+        adopts = Phrase("Adopts the existing pods, and replaces those that differ.")
+        yield adopts if step.target.key in orphaned else Phrase("Starts new pods.")
     if plan.is_ordered and len(steps) > 1:
         yield from _ordered_effects(steps, pods)
     else:  # All steps have the same operation.

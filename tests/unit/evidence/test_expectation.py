@@ -152,12 +152,14 @@ async def test_a_change_that_a_controller_may_revert_is_watched_for_some_seconds
 
 
 @in_virtual_time
-async def test_an_object_that_a_controller_creates_again_was_not_deleted_for_good() -> None:
+async def test_an_object_that_argo_cd_creates_again_was_not_deleted_for_good() -> None:
     harness = await approved("kubectl delete deployment/web", manager="argocd-controller")
     other = harness.cluster.put(workload(name="other"))
 
     def create_again(_: JsonObject) -> None:
-        harness.cluster.put(workload(uid="another"))
+        again = workload(uid="another")
+        managed(again, "argocd-controller")
+        harness.cluster.put(again)
 
     harness.later(10, create_again, other)
     await harness.reconcile()

@@ -87,6 +87,7 @@ NO_SENTENCES = {
     "cannot impersonate",
     "denied request",
     "does not contain declared merge key",
+    "exceeded quota",
     "failed to create typed patch object",
     "is attempting to grant RBAC permissions not currently held",
     "more than one PodDisruptionBudget",

@@ -21,7 +21,6 @@ from countersign.operations.model.plan import MAX_STEPS
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.documents import DocumentError, documents
 from countersign.operations.objects.fields import SET_BY_SERVER
-from countersign.operations.objects.secrets import secret_field
 from countersign.schema.models import is_plainly_several_lines
 from countersign.text.files import FILE_LIMIT
 
@@ -67,18 +66,12 @@ def combined(files: Sequence[ManifestFile]) -> str:
 
 
 def _checked(manifest: Any, file: ManifestFile) -> Any:
-    """Remove what ``kubectl get`` adds to an object, and reject passwords."""
+    """Remove what ``kubectl get`` adds to an object, and reject a kustomization."""
     if not isinstance(manifest, dict):
         return manifest
     if manifest.get("kind") == "Kustomization" and "kustomize.config" in compact(manifest):
         raise kustomization_error(file.name)
     remove_live_metadata(manifest)
-    if manifest.get("kind") != "Secret" and (field := secret_field(manifest)):
-        raise ClientError(
-            f"Nothing was sent: {field} in {file.name} looks like a password or token, which "
-            "anyone who can read requests could read. Move the value to a Secret. If it is not "
-            'secret, change other fields with: kubectl countersign propose "kubectl patch …".'
-        )
     return manifest
 
 

@@ -115,6 +115,7 @@ def planned(
         "required_signatures": quorum.required,
         "signed": quorum.signed,
         "missing_signatures": found.missing,
+        "ignored_signatures": quorum.ignored,
         "blocks": found.blocks,
         "policies": found.references,
         "expires_at": found.expires_at,
@@ -230,6 +231,7 @@ def _assessed_fields(assessment: Assessment) -> dict[str, Any]:
         "signed": assessment.quorum.signed,
         "required_signatures": assessment.quorum.required,
         "missing_signatures": assessment.missing,
+        "ignored_signatures": assessment.quorum.ignored,
         "blocks": assessment.blocks,
         "policies": assessment.references,
         "approvers": None,
@@ -285,6 +287,7 @@ def ended_unapproved(
                 {"actor": by, "role": "policy"} if by_policy else {"actor": (by,), "role": "signer"}
             )
             if decision.assessment is not None:
+                draft.fields["signed"] = decision.assessment.quorum.signed
                 draft.fields["policies"] = decision.assessment.references
                 draft.fields["denials"] = _denials(decision.assessment) if by_policy else ()
         case Expire(at=at, was_delayed=True):

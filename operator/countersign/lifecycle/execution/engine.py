@@ -41,6 +41,7 @@ from countersign.lifecycle.execution.actions import (
     Weigh,
 )
 from countersign.lifecycle.execution.health_watch import stay_up_of
+from countersign.lifecycle.execution.helm_fields import release_helm_fields
 from countersign.lifecycle.execution.journal import Journal, TakenOverError, journal_of
 from countersign.lifecycle.execution.looking import look_at_neighbors, recheck
 from countersign.lifecycle.execution.next_action import finished_tests, next_action
@@ -151,12 +152,12 @@ class Engine:
         if isinstance(execution.error, StaleError):
             self._meter.decided("Stale")
         attempt = self._attempt(started, execution.error)
-        holds = await self._defeating_holds(execution)
+        warnings = [*await self._defeating_holds(execution), *await release_helm_fields(execution)]
         note = note_of(
             journal.request,
             journal.plan,
             journal.progress,
-            holds,
+            warnings,
             journal.workloads,
             now=self._clock.now(),
         )

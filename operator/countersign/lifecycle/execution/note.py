@@ -41,19 +41,19 @@ def note_of(
     request: ApprovalRequest,
     plan: Plan,
     progress: ExecutionProgress,
-    holds: Sequence[Notice],
+    warnings: Sequence[Notice],
     records: Sequence[WorkloadRecord] = (),
     *,
     now: datetime,
 ) -> ResultNote:
     """Return the result of a request that has ended.
 
-    ``holds`` are the warnings about holds of other requests, and ``records`` the latest pod counts.
+    ``warnings`` become advice, such as about other requests' holds. ``records`` has the pod counts.
     """
     if progress.failure is not None:
-        return _failure_note(plan, progress, progress.failure, holds, records, now)
+        return _failure_note(plan, progress, progress.failure, warnings, records, now)
     is_unexplained = progress.has_failing_url and not only_stops_workloads(plan.steps)
-    advice = (_CHECK_URL, *holds) if is_unexplained else tuple(holds)
+    advice = (_CHECK_URL, *warnings) if is_unexplained else tuple(warnings)
     return ResultNote(
         state=_joined(*_success(request, plan, progress, records), missing_pods(records, now)),
         needs_attention=bool(progress.outages) or progress.has_failing_url,
@@ -65,7 +65,7 @@ def _failure_note(
     plan: Plan,
     progress: ExecutionProgress,
     failure: Failure,
-    holds: Sequence[Notice],
+    warnings: Sequence[Notice],
     records: Sequence[WorkloadRecord],
     now: datetime,
 ) -> ResultNote:
@@ -94,7 +94,7 @@ def _failure_note(
     unfinished = tuple(_unfinished(plan, progress, failure))
     observed = progress.observation if failure.step is not None and not unfinished else None
     events = (_event(plan, progress, failure), *steps, *workloads, observed)
-    advice = dict.fromkeys((*_advice(plan, progress, failure), *holds))
+    advice = dict.fromkeys((*_advice(plan, progress, failure), *warnings))
     hold = HOLD_ENDS if _ends_hold(plan, progress) else ""
     urls = _current_urls(plan, progress)
     is_left = is_left or any(url.is_failing for url in urls)

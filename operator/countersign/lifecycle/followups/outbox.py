@@ -7,6 +7,7 @@ logged and retried here: they cannot change the outcome of a request.
 from __future__ import annotations
 
 import asyncio
+from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Protocol
 
@@ -30,6 +31,7 @@ from countersign.lifecycle.followups.tasks import TASKS, Task, with_check, with_
 from countersign.notifications.events import warnings_since
 from countersign.notifications.notifier import Notifier
 from countersign.notifications.outgoing import OutgoingMessages
+from countersign.parsing.request_secrets import public_text
 from countersign.policy.approval_policy import earliest
 from countersign.telemetry.metrics import PrometheusMeter
 from countersign.timing.backoff import FIRST_RETRY, Backoff
@@ -256,7 +258,10 @@ class Outbox:
         """Post Events. Failures are not retried."""
         for event_draft in events:
             try:
-                await self._status_writer.post(request, event_draft)
+                note = event_draft.note
+                if isinstance(request, ApprovalRequest):
+                    note = public_text(request, note)
+                await self._status_writer.post(request, replace(event_draft, note=note))
             except Exception as error:  # noqa: BLE001 - Events are not essential
                 self._meter.failed_task("event")
                 log.warning("event could not be posted", step=event_draft.step, error=str(error))

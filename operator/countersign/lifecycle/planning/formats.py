@@ -16,12 +16,14 @@ from countersign.operations.model.plan import (
 from countersign.operations.reverse.dependencies import referring_steps
 
 
-def with_format(plan: Plan, builder: PlanBuilder, *, needs_format_6: bool) -> Plan:
+def with_format(
+    plan: Plan, builder: PlanBuilder, *, needs_format_6: bool, has_statement: bool
+) -> Plan:
     """Return the plan in the oldest format that it can have, with the digest of that format."""
     if not plan.is_sequence:
         return plan
     later_format = TESTS_FORMAT if needs_format_6 else _later_format(plan, builder)
-    if plan.safeguards.url_checks:
+    if plan.safeguards.url_checks or has_statement:  # 0.6.0 could approve that automatically.
         later_format = URLS_FORMAT
     if later_format is None:
         return plan

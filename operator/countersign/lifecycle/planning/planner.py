@@ -45,7 +45,7 @@ from countersign.operations.model.safeguards import NO_SAFEGUARDS, Safeguards
 from countersign.operations.model.wait import Wait, awaited
 from countersign.parsing.characters import look_alike
 from countersign.parsing.runbook import ReadOnly
-from countersign.schema.notices import Notice
+from countersign.schema.notices import NOT_A_PASSWORD, Notice
 from countersign.text.untrusted import clip, clip_before, code_point
 
 _MAX_MEASUREMENTS = 4
@@ -94,7 +94,8 @@ class Planner:
         Raises ``RejectedError`` if the request has to be changed, ``ApiError`` if a retry may help.
         """
         safeguards.ensure_fits()
-        is_sequence |= request.spec.steps is not None or safeguards != NO_SAFEGUARDS
+        stated = request.spec.not_passwords
+        is_sequence |= bool(request.spec.steps or stated) or safeguards != NO_SAFEGUARDS
         api = self._cluster.acting_as(request.service_account)
         rollbacks = self._rollbacks(request, safeguards)
         builder = PlanBuilder(api, rollbacks, is_sequence=is_sequence)
@@ -113,6 +114,7 @@ class Planner:
         steps = _with_limits_of_tests(request, with_held_fields(request, steps, objects))
         doomed = self._why_it_would_fail(request, zip(steps, drafts, strict=True), safeguards)
         notices = (
+            *_statement(stated or ()),
             *doomed,
             *_ignored_urls(steps, safeguards),
             *holds,
@@ -139,7 +141,8 @@ class Planner:
         needs_format_6 = bool(waits.own_timeouts) or any(step.is_test for step in steps)
         if (plan.replaces_stuck_pods or needs_format_6) and not is_sequence:  # Formats 5 and 6.
             return await self.plan(request, wanted, revision, now, safeguards, is_sequence=True)
-        return _of_limited_size(with_format(plan, builder, needs_format_6=needs_format_6)), risk
+        plan = with_format(plan, builder, needs_format_6=needs_format_6, has_statement=bool(stated))
+        return _of_limited_size(plan), risk
 
     def _rollbacks(self, request: ApprovalRequest, safeguards: Safeguards) -> RollbackPlanner:
         is_verified = request.spec.verify.under(safeguards).enabled
@@ -276,6 +279,12 @@ class Planner:
         accounts = filter(None, {account_of_new_code(*drafted) for drafted in builder.assessed})
         writers = [sa for sa in accounts if self._is_writer and await self._is_writer(sa)]
         return Assessor(impact.radius, impact.using, writers, impact.has_all_pods)
+
+
+def _statement(not_passwords: Sequence[str]) -> Iterator[Notice]:
+    if names := ", ".join(not_passwords):
+        text = f"The requester states that {names} is no password. Check the value."
+        yield Notice.of(NOT_A_PASSWORD, text)
 
 
 def _ignored_urls(steps: Sequence[PlanStep], safeguards: Safeguards) -> Iterator[Notice]:

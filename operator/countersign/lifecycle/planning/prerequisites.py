@@ -65,7 +65,7 @@ class Anticipating:
             return submitted
 
     def _may_explain(self, error: ApiError) -> bool:
-        return bool(self.earlier) and not (is_transient(error) or is_denial(error))
+        return bool(self.earlier) and not is_transient(error)
 
     def _explain(self, error: ApiError, path: ObjectPath, submitted: JsonObject) -> _Values:
         """Note the earlier step that removes the cause of an error, or else raise the error.
@@ -75,6 +75,11 @@ class Anticipating:
         """
         for operation, draft in self.earlier if self._may_explain(error) else ():
             name = draft.target.described
+            if _is_exceeded(error, path, draft):  # Admission checks quotas after everything else.
+                self.assumed = f"an earlier step changes {name}"
+                return set()
+            if is_denial(error):
+                continue
             if operation.is_deletion and (freed := _conflicts(error, submitted, draft)):
                 self.assumed = f"an earlier step deletes {name}"
                 return freed
@@ -83,6 +88,13 @@ class Anticipating:
                 self.assumed = f"an earlier step {verb} {name}"
                 return set()
         raise error
+
+
+def _is_exceeded(error: ApiError, path: ObjectPath, changed: Draft) -> bool:
+    """Whether the error is that a quota is full, and the draft changes that quota."""
+    target = changed.target
+    is_quota = (target.kind, target.namespace) == ("ResourceQuota", path.namespace)
+    return is_quota and bool(changed.changes) and f"exceeded quota: {target.name}," in str(error)
 
 
 def _conflicts(error: ApiError, submitted: JsonObject, deleted: Draft) -> _Values:

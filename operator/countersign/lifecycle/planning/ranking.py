@@ -8,6 +8,7 @@ from countersign.operations.model.plan import MAX_WARNINGS, Plan
 from countersign.schema.notices import (
     MAX_NOTICES,
     MERGE_UNSEEN,
+    NOT_A_PASSWORD,
     NOT_HELD,
     VERIFIED_TOGETHER,
     Notice,
@@ -16,6 +17,7 @@ from countersign.schema.notices import (
 from countersign.text.untrusted import clip_words
 
 _REASONS = (
+    NOT_A_PASSWORD,  # Approvers have to confirm it.
     "HeldElsewhere",  # It reports success without having its effect.
     *("SideEffect", "RollbackDeletesData"),  # It does more than its changes show.
     *("WillFail", "UrlsIgnored", "DoubtfulCheck", "EndsHold", "ReplicasNotRestored"),

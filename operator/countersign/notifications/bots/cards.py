@@ -25,7 +25,7 @@ from countersign.notifications.text.layout import (
     heading,
     with_body,
 )
-from countersign.parsing.request_secrets import public_action
+from countersign.parsing.request_secrets import public_action, public_request
 from countersign.text.untrusted import one_line
 from countersign.view.headline import headline, is_only_planned
 from countersign.view.offers import advised_undo
@@ -41,6 +41,7 @@ def present(
         return None
     message = message_about(item, request, public_action(request), now)
     if request.phase in MOVING:  # ``message_about`` has restored the time of the approval.
+        request = public_request(request)
         text = one_line(request.status.message or "")
         update = {"approval_request": request, "phase": request.phase, "message": text}
         message = message.model_copy(update=update)

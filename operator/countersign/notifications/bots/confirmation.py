@@ -13,12 +13,14 @@ from countersign.notifications.summary import diff_lines
 from countersign.notifications.text import content
 from countersign.notifications.text.layout import ChatMessage, heading, room_in
 from countersign.operations.model.first_format import is_shortened
+from countersign.operations.objects.secrets import HIDDEN
 from countersign.policy.assessment import Assessment
 from countersign.text.untrusted import escape, one_line
 from countersign.view.model import NetChange, RequestView
 
 CLOSED = Phrase("Requests of this risk cannot be decided in chat in this namespace.")
 NEEDS_COMMENT = Phrase("A policy requires a comment.")
+NOT_SHOWN = Phrase("Chat does not show values that look like passwords.")
 TOO_LONG = Phrase("This plan is too long to confirm in chat.")
 
 
@@ -40,6 +42,8 @@ class ChatLimits:
         """Why the request cannot be approved with a bot; None if it can."""
         if not self.is_open:
             return CLOSED
+        if message.action == HIDDEN:
+            return NOT_SHOWN
         if self.barred_operation:
             barred = Phrase("No policy allows approving {operation} in chat.")
             return barred.of(operation=self.barred_operation)

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import secrets
 from collections.abc import AsyncIterator, Callable, Sequence
 from contextlib import asynccontextmanager
 from datetime import datetime
@@ -46,6 +47,7 @@ log = structlog.get_logger()
 _SILENT = logging.getLogger("countersign.slack-sdk")
 _SILENT.setLevel(logging.CRITICAL + 1)  # The SDK logs payloads and the secret URL of the socket.
 _TIMEOUT, _CHECK_SECONDS = 10, 5
+_HISTORY_PAGES = 25
 _OUTSIDERS = ("deleted", "is_bot", "is_restricted", "is_ultra_restricted", "is_stranger")
 Json = dict[str, Any]
 _NO_MARKUP = {"parse": "none", "unfurl_links": False, "unfurl_media": False}
@@ -106,17 +108,21 @@ class SlackBot(Bot):
 
     async def find(self, uid: str, since: datetime) -> str | None:
         query = {"channel": self.config.chat, "oldest": f"{since.timestamp():.0f}", "limit": 200}
-        try:
-            found = await self._call("conversations.history", query=query)
-        except ChatError as error:
-            if error.retry_after:
-                raise
-            return None  # The scopes for reading are optional.
-        own = (await self._self())["bot_id"]
-        for each in found["messages"]:
-            blocks = (block.get("block_id", "") for block in each.get("blocks", ()))
-            if each.get("bot_id") == own and uid in blocks:
-                return str(each["ts"])
+        for _ in range(_HISTORY_PAGES):
+            try:
+                page = await self._call("conversations.history", query=query)
+            except ChatError as error:
+                if error.retry_after:
+                    raise
+                return None  # The scopes for reading are optional.
+            own = (await self._self())["bot_id"]
+            for message in page["messages"]:
+                ids = (block.get("block_id", "") for block in message.get("blocks", ()))
+                if message.get("bot_id") == own and any(id_.startswith(uid) for id_ in ids):
+                    return str(message["ts"])
+            if not (cursor := (page.get("response_metadata") or {}).get("next_cursor")):
+                break
+            query |= {"cursor": cursor}
         return None
 
     async def close(self) -> None:
@@ -327,7 +333,9 @@ def _body(card: Card) -> Json:
             kind = "usergroup" if mention.startswith("S") else "user"
             words += [{"type": "text", "text": " "}, {"type": kind, f"{kind}_id": mention}]
     parts = [{"type": "rich_text_section", "elements": words}, *_code("\n".join(card.text.diff))]
-    return {"type": "rich_text", "elements": parts} | ({"block_id": card.uid} if card.uid else {})
+    block = {"type": "rich_text", "elements": parts}
+    # ``find`` looks for the UID. Slack asks for a new ID in each version of a message.
+    return block | ({"block_id": f"{card.uid}.{secrets.token_hex(4)}"} if card.uid else {})
 
 
 def _prompt(card: Card) -> list[Json]:

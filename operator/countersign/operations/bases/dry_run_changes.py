@@ -12,13 +12,17 @@ from countersign.operations.objects.fields import SET_BY_SERVER, is_allocated, i
 _ALLOCATED = "what the API server allocates"
 
 
-def changes_between(kind: str, live: JsonObject, after: JsonObject) -> tuple[Change, ...]:
+def changes_between(
+    kind: str, live: JsonObject, after: JsonObject, written: object = None
+) -> tuple[Change, ...]:
     """The fields that differ, without those that every write changes.
 
     The status is included, because a write can change it if the kind has no status subresource.
+    ``written`` is as in ``differences``.
     """
     before, then = (_without_empty(_comparable(each)) for each in (live, after))
-    return differences(before, then, kind, str(part(live, "metadata").get("resourceVersion", "")))
+    version = str(part(live, "metadata").get("resourceVersion", ""))
+    return differences(before, then, kind, version, written)
 
 
 def without_record(changes: tuple[Change, ...]) -> tuple[Change, ...]:

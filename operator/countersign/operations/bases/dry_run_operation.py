@@ -82,6 +82,10 @@ class DryRunOperation(Operation):
         """The type of the patch."""
 
     @abstractmethod
+    def written(self) -> object:
+        """The parsed patch or manifest. Raises ``RejectedError``."""
+
+    @abstractmethod
     def body(self, live: JsonObject | None, context: str) -> JsonObject | list[JsonObject]:
         """The patch with preconditions and the new value of the stamp.
 
@@ -107,7 +111,7 @@ class DryRunOperation(Operation):
 
     def changes(self, live: JsonObject | None, after: JsonObject) -> tuple[Change, ...]:
         """The fields that the dry run has changed."""
-        changes = changes_between(self.one.kind, live or {}, after)
+        changes = changes_between(self.one.kind, live or {}, after, self.written())
         if self.one.kind != "Service":
             return changes
         return without_placeholders(changes, self._requested)

@@ -10,14 +10,17 @@ from countersign.cluster.interface import FIELD_MANAGER, Api, JsonObject, Object
 from countersign.cluster.metadata import Workload, controller_of, name_of, owner_of
 from countersign.cluster.objects import number, part, strings
 from countersign.errors import ApiError
+from countersign.operations.bases.stamp import stamps_on
 from countersign.operations.model.affected_pods import loses_label
 from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.operation import Draft, Operation
-from countersign.operations.objects.fields import is_only_moved
+from countersign.operations.objects.fields import is_only_moved, managers
 from countersign.operations.objects.gitops import (
     GITOPS_MANAGERS,
+    HELM,
     TRACKING_ID,
     gitops_managers,
+    is_applied_by_helm,
     may_restore,
 )
 from countersign.operations.objects.managed_fields import entries_of
@@ -188,28 +191,34 @@ def _source(live: JsonObject) -> Workload | None:
 
 def _helm(operation: Operation, draft: Draft) -> Iterator[Caution]:
     """What the next upgrade of a Helm release does. Until then, Helm changes nothing."""
-    helm = [entry for entry in entries_of(draft.live or {}) if entry.get("manager") == "helm"]
-    if not helm:
+    live, where = draft.live or {}, operation.one.described
+    if not any(entry.get("manager") == HELM for entry in entries_of(live)):
         return
-    where = operation.one.described
     if operation.is_deletion:
         text = f"Helm manages {where}, and the next helm upgrade may create it again."
         yield Caution(Notice.of("Helm", text, where))
         return
-    # An earlier request may have taken a field from Helm. Annotations are usually our own.
-    taken = (field for field in _overwritten(draft, FIELD_MANAGER) if "annotations" not in field)
-    if field := next(chain(_overwritten(draft, "helm"), taken), None):
-        text = f"{_next_upgrade(helm, where, field)} Update the release as well."
-        yield Caution(Notice.of("Helm", text, where))
-
-
-def _next_upgrade(entries: Sequence[JsonObject], where: str, field: str) -> str:
-    if any(each.get("operation") == "Apply" for each in entries):  # The default of Helm 4.
-        return (
-            f"Helm manages {where}, and the next helm upgrade may fail with a conflict on {field}. "
-            "With --force-conflicts, it overwrites this change."
+    field = next(chain(_overwritten(draft, HELM), _taken_from_helm(draft)), None)
+    if field is None or draft.is_reverse:
+        return
+    text = f"Helm manages {where}, and the next helm upgrade may overwrite {field}."
+    if is_applied_by_helm(live):
+        text = (
+            f"Helm manages {where}. If this change stays, a helm upgrade with another value for "
+            f"{field} needs --force-conflicts, and then overwrites it."
         )
-    return f"Helm manages {where}, and the next helm upgrade may overwrite {field}."
+    yield Caution(Notice.of("Helm", f"{text} Update the release as well.", where))
+
+
+def _taken_from_helm(draft: Draft) -> Iterator[str]:
+    """Yield the fields that an earlier request owns or has released. Annotations are its own."""
+    live = draft.live or {}
+    changes = (change for change in draft.changes if "annotations" not in change.field)
+    for change in changes if any(stamps_on(live)) else ():
+        if change.before is not None and {*managers(live, keys_of(change.field))} <= {
+            FIELD_MANAGER
+        }:
+            yield change.field
 
 
 def _owner(operation: Operation, changes: Sequence[Change], live: JsonObject) -> Iterator[Caution]:
@@ -225,4 +234,6 @@ def _owner(operation: Operation, changes: Sequence[Change], live: JsonObject) ->
         )
         yield Caution(Notice.of("SideEffect", text, where))
     text = f"{where} belongs to {name}, whose controller may undo this. Change {name} instead."
+    if operation.is_deletion:
+        text = f"{where} belongs to {name}, whose controller may create it again."
     yield Caution(Notice.of("Owned", text, where), name, owner=owner_of(live))

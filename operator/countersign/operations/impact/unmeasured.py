@@ -7,9 +7,10 @@ this module lists the kind and the change as measured.
 from __future__ import annotations
 
 from countersign.cluster.kinds import built_in
-from countersign.cluster.metadata import controller_of
+from countersign.cluster.metadata import controller_of, custom_owner_of
 from countersign.cluster.objects import number, part
 from countersign.operations.model.affected_pods import POD_CONTROLLERS, loses_label, of_unknown_kind
+from countersign.operations.model.change import touches
 from countersign.operations.model.operation import Draft, Operation
 
 _MEASURED = POD_CONTROLLERS | {
@@ -52,10 +53,11 @@ def _is_measured(operation: Operation, draft: Draft) -> bool:
     if operation.is_deletion:
         return kind in _MEASURED_DELETIONS
     fields = [each.field for each in draft.changes]
+    may_be_command = custom_owner_of(live) and touches(draft.changes, "metadata.annotations")
+    if may_be_command or any(each.startswith("metadata.ownerReferences") for each in fields):
+        return False  # Its owner's controller, or the garbage collector, may delete it.
     if kind == "Service":  # A load balancer's controller reads its annotations.
         return all(each.startswith("spec.") for each in fields)
-    if any(each.startswith("metadata.ownerReferences") for each in fields):
-        return False  # The garbage collector may delete it.
     if kind == "Pod":  # Services and network policies may select it by a new label.
         return not any(each.startswith("metadata.labels") for each in fields)
     is_released = controller_of(live) is not None and loses_label(draft.changes)

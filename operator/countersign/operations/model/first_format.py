@@ -25,6 +25,7 @@ MORE_CHANGES = "…"
 """The field of the last change in a plan that is too large to list them all."""
 _SHORTENED_AS_A_WHOLE = {"Annotate", "SetEnv"}
 """Operations whose texts are not reduced to the lines that change."""
+_HIDDEN = "(hidden)"
 _ENDS_WITH_DIGEST = re.compile(r" \(sha256:[0-9a-f]+\)$")
 
 
@@ -44,6 +45,8 @@ def is_shortened(text: str | None) -> bool:
 
 def _written(change: Change, *, by_lines: bool) -> Change:
     before, after = change.before, change.after
+    if (change.signed or ())[2:] == (_HIDDEN,):  # Later versions show what the requester wrote.
+        after = _HIDDEN
     if by_lines and before is not None and after is not None and "\n" in before + after:
         before, after = _changed_lines(before, after)
     return Change(

@@ -42,7 +42,7 @@ BASELINE_FORMAT = 5
 TESTS_FORMAT = 6
 """Like format 5, for plans with a test, or with the ``--timeout`` of a drain or deletion."""
 URLS_FORMAT = 7
-"""Like format 6, for plans with URL checks."""
+"""Like format 6, for plans with URL checks, or of a request with ``spec.notPasswords``."""
 SEVERAL_OPERATIONS = "Steps"
 """The type of a plan of these formats that has several steps."""
 _SEQUENCES = (STEPS_FORMAT, WAITS_FORMAT, BASELINE_FORMAT, TESTS_FORMAT, URLS_FORMAT)

@@ -7,6 +7,7 @@ the same manifest may have to provide, such as the first consumer of a claim.
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import has_condition, listed, number, part
@@ -40,6 +41,8 @@ def status_progress(planned: PlannedChange, live: JsonObject) -> Progress:
         case "v1", "PersistentVolumeClaim":
             grows = not is_new and any(each.field == _STORAGE for each in planned.changes)
             return _claim(live) if grows else UNVERIFIED
+        case "v1", "ResourceQuota":
+            return _quota(live)
         case _:
             return _reconciled(live, is_new=is_new)
 
@@ -115,6 +118,13 @@ def _claim(live: JsonObject) -> Progress:
     return Progress("underway", f"its capacity is still {capacity}")
 
 
+def _quota(live: JsonObject) -> Progress:
+    """Judge a quota. Admission enforces the limits in its status, which a later step may need."""
+    if part(live, "status", "hard") == part(live, "spec", "hard"):
+        return Progress("done", "")
+    return replace(NOT_SEEN, inconclusive=True)
+
+
 def _reconciled(live: JsonObject, *, is_new: bool) -> Progress:
     """Judge an object by ``Ready``, which is only trusted with an ``observedGeneration``."""
     spec, ready = part(live, "spec"), _condition(live, "Ready")
@@ -125,9 +135,11 @@ def _reconciled(live: JsonObject, *, is_new: bool) -> Progress:
         return NOT_SEEN
     if has_condition(live, "Stalled"):
         return Progress("degraded", f"it is stalled ({_why(_condition(live, 'Stalled'))})")
-    if not ready:
-        return Progress("unverified", "its controller has seen the change")
-    return _readiness(live, ready, is_new=is_new)
+    if ready:
+        return _readiness(live, ready, is_new=is_new)
+    if error := next(filter(_reports_error, _current_conditions(live)), None):
+        return Progress("underway", _reported(error))
+    return Progress("unverified", "its controller has seen the change")
 
 
 def _readiness(live: JsonObject, ready: JsonObject, *, is_new: bool) -> Progress:
@@ -149,9 +161,13 @@ def _readiness(live: JsonObject, ready: JsonObject, *, is_new: bool) -> Progress
         return Progress("underway", f"it reports {unfinished[0]['type']} ({_why(unfinished[0])})")
     for error in filter(_reports_error, _current_conditions(live)):
         # It can be older than the change, so only ``has_new_error`` makes it a failure.
-        state = clip(f"{error.get('type')}={error.get('status')}", _MESSAGE_LIMIT)
-        return Progress("underway", f"it reports {state} ({_why(error)})", inconclusive=not is_new)
+        return Progress("underway", _reported(error), inconclusive=not is_new)
     return Progress("done", "it is ready")
+
+
+def _reported(error: JsonObject) -> str:
+    state = clip(f"{error.get('type')}={error.get('status')}", _MESSAGE_LIMIT)
+    return f"it reports {state} ({_why(error)})"
 
 
 def has_new_error(live: JsonObject, earlier: JsonObject) -> bool:
@@ -162,10 +178,12 @@ def has_new_error(live: JsonObject, earlier: JsonObject) -> bool:
 
 
 def _reports_error(condition: JsonObject) -> bool:
-    """Recognize ``ReconcileError=True``, and ``Synced=False`` with a reason that names an error."""
+    """Recognize ``ReconcileError=True``, and ``Synced=False`` with an error or no reason."""
     type_, reason = str(condition.get("type")), str(condition.get("reason"))
-    if _ERROR.search(type_) and not _NEGATED.search(type_):
+    if type_ == "NotReady" or (_ERROR.search(type_) and not _NEGATED.search(type_)):
         return condition.get("status") == "True"
+    if type_ == "Synced" and not condition.get("reason"):
+        return condition.get("status") == "False"
     error = _ERROR.search(reason)
     is_error = error is not None and not _NEGATED.search(reason[: error.end()])
     return is_error and condition.get("status") != "True"

@@ -143,37 +143,45 @@ def is_same(before: Any, after: Any) -> bool:
     return isinstance(before, bool) == isinstance(after, bool) and bool(before == after)
 
 
-def differences(before: Any, after: Any, kind: str = "", version: str = "") -> tuple[Change, ...]:
+def differences(
+    before: Any, after: Any, kind: str = "", version: str = "", written: Any = None
+) -> tuple[Change, ...]:
     """Return the differences as changes of a plan.
 
     Users who can read a request may not have permission to read the object. So passwords are
     hidden, and so are the old values of Secrets and ConfigMaps, which are replaced by the object's
-    ``version``.
+    ``version``. A new value is shown if it is in ``written``, the requester's patch or manifest.
     """
-    return tuple(_change(each, kind, version) for each in compare(before, after))
+    known = set(map(compact, _values(written)))
+    return tuple(_change(difference, kind, version, known) for difference in compare(before, after))
 
 
-def _change(difference: Difference, kind: str, version: str) -> Change:
-    path, before, after = difference.path, _text(difference.before), _text(difference.after)
+def _change(difference: Difference, kind: str, version: str, known: set[str]) -> Change:
+    path, before, after = difference.path, text_of(difference.before), text_of(difference.after)
     is_copy, is_value = LAST_APPLIED in path, len(path) > 1 and is_data(kind, path[0])
     if before is not None and is_value:
         before = f"{HIDDEN} version {version}".removesuffix(" version ")
-    elif before is not None and (is_copy or _is_secret(path, difference.before)):
+    elif before is not None and (is_copy or contains_secret(difference.before, path)):
         before = HIDDEN
-    if after is not None and (
-        is_copy or (is_value and kind == "Secret") or _is_secret(path, difference.after)
-    ):
-        after = HIDDEN
-    return Change(field=path_text(path), before=before, after=after)
+    is_withheld = is_copy or (is_value and kind == "Secret")
+    if after is None or not (is_withheld or contains_secret(difference.after, path)):
+        return Change(field=path_text(path), before=before, after=after)
+    hidden = Change(field=path_text(path), before=before, after=HIDDEN)
+    is_known = not is_withheld and compact(difference.after) in known
+    return hidden.with_after(after) if is_known else hidden
 
 
-def _is_secret(path: Path, value: Any) -> bool:
-    """Whether the name of the field, or of an environment variable, is that of a secret."""
-    names = [each for each in path if each != "value"]
-    return contains_secret({names[-1]: value} if names else value)
+def _values(value: Any) -> Iterator[Any]:
+    """Yield the parts of a JSON value that a ``Difference`` can have as a whole."""
+    if isinstance(value, dict) or (isinstance(value, list) and not _is_flat(value)):
+        for item in value.values() if isinstance(value, dict) else value:
+            yield from _values(item)
+    else:
+        yield value
 
 
-def _text(value: Any) -> str | None:
+def text_of(value: Any) -> str | None:
+    """Write a value as plans do; None if it is missing."""
     if value is ABSENT:
         return None
     if value is ...:

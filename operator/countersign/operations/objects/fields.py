@@ -88,6 +88,18 @@ def managers(live: JsonObject, keys: Sequence[str]) -> list[str]:
     return [str(entry.get("manager")) for entry in owners(live, keys)]
 
 
+def disown(fields: JsonObject, value: Any, keys: Sequence[str]) -> None:
+    """Remove a field of ``value`` from a manager's ``fields``, with what only leads to it."""
+    is_list, child = isinstance(value, list), value_at(value, keys[:1])
+    below = element_entry(fields, child) if is_list else fields.get(f"f:{keys[0]}")
+    if below is None:
+        return
+    if below and keys[1:]:
+        disown(below, child, keys[1:])
+    if not keys[1:] or below.keys() <= ({".", "f:name"} if is_list else {"."}):
+        del fields[next(key for key in fields if fields[key] is below)]
+
+
 def is_generated(change: Change, requested: str) -> bool:
     """Whether the new value of a change differs between a dry run and the write.
 

@@ -16,6 +16,7 @@ from countersign.operations.objects.managed_fields import entries_of
 from countersign.schema.models import is_our_key
 
 ARGO_CD, ARGO_CD_REPLACING = "argocd-controller", "argocd-application-controller"
+HELM = "helm"
 _BOOKKEEPING = ("kubectl.kubernetes.io/", "deployment.kubernetes.io/")
 TRACKING_ID = "argocd.argoproj.io/tracking-id"
 GITOPS_MANAGERS = {
@@ -40,6 +41,12 @@ def gitops_managers(live: JsonObject) -> list[str]:
     name = part(live, "metadata").get("name")
     is_tracked = f"/{live.get('kind')}:" in tracking_id and tracking_id.endswith(f"/{name}")
     return names or ([ARGO_CD] if is_tracked else [])
+
+
+def is_applied_by_helm(live: JsonObject) -> bool:
+    """Whether Helm applies an object server-side, as Helm 4 does, and no GitOps program has it."""
+    writers = {(entry.get("manager"), entry.get("operation")) for entry in entries_of(live)}
+    return (HELM, "Apply") in writers and not gitops_managers(live)
 
 
 def synced_manifest(live: JsonObject) -> JsonObject | None:

@@ -1,20 +1,26 @@
-"""Finds passwords and tokens in proposals and in the output of programs.
+"""Finds passwords and tokens in proposals, in objects and in the output of programs.
 
 Anyone who can read a request can read all of it. So a proposal with a password is rejected, and
-output is shown without passwords. They are recognized by the name next to a value. This prevents
-accidents, but does not stop a user from publishing a secret on purpose.
+old values and output are shown without passwords. They are recognized by the name next to a value.
+This prevents accidents, but does not stop a user from publishing a secret on purpose.
+
+A requester can overrule a wrong guess with ``spec.notPasswords``, so rare cases need no rule here.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
-from typing import Any
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from itertools import takewhile
+from typing import Any, NamedTuple
 
 from countersign.operations.objects.documents import DocumentError, documents
 
 HIDDEN = "(hidden)"
 """Replaces a secret value."""
+PRIVATE_KEY = "a private key"
+"""The name of a ``Password`` that is recognized by its form, wherever it is."""
 
 _NAME = (
     r"(?=[acempst])"  # The first letters of all names. This makes the search three times faster.
@@ -22,8 +28,9 @@ _NAME = (
     r"|(?:access|account|api|auth|encryption|master|private|secret|shared|signing)[-_]?key)"
 )
 _IS = r"""(?:\\?["'])?[ \t]?[:=][ \t]?"""
+_SETTING = r"(?:true|false|yes|no|none|null|required|\d{1,5})"
 _VALUE = (
-    r"""((?!(?:true|false|yes|no|none|null|required|\d{1,5})\b)"""
+    rf"((?!{_SETTING}\b)"
     r"""(?:"[^"\n]+"|'[^'\n]+'|\\?["']?[^\s"',;&|$/{}()\[\]\\][^\s"',;&|\\]*))"""
 )
 _CLIENTS = (
@@ -47,7 +54,7 @@ _VALUES = tuple(
     for before in (
         rf"{_NAME}{_IS}",  # DB_PASSWORD=…, "password": …, --token=…
         rf"(?:^|\s)--?[\w.-]{{0,40}}{_NAME}[ \t](?!-)",  # --password …
-        rf"(?:authorization|cookie){_IS}(?:(?:basic|bearer)[ \t])?",
+        rf"(?:authorization|cookie){_IS}(?:(?:apikey|basic|bearer|token)[ \t])?+",
         r"\bbearer[ \t](?=[\w.~+/=-]{20})",
         r"://[^/\s:@]{0,64}:(?=[^/\s@]{1,256}@)",  # postgres://web:…@db
         r"(?:^|\s)(?:-[a-z]{0,4}u|--user)[ =]?[\w.@-]{1,64}:",  # curl -u admin:…
@@ -60,95 +67,140 @@ _VALUES = tuple(
         ),
     )
 )
-_PRIVATE_KEY = re.compile(r"(-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----)((?:[^-]|-(?!----))+)")
-_SECRETS = (*_VALUES, _PRIVATE_KEY)
-_QUOTE = r"""(?:\\?["'])?"""
-_OBJECT_NAME = rf"""{_QUOTE}[a-z0-9][-a-z0-9./]{{0,316}}(?![^\s"',}}\\]){_QUOTE}"""
-_REFERENCE = re.compile(
-    # Annotations that name a Secret: nginx.ingress.kubernetes.io/auth-secret.
-    rf"[/-](?:auth|ca|ca-from|cert|pull|ssl|tls)-secret(?={_IS}{_OBJECT_NAME})"
-    # The hash of a Secret, with which Helm charts restart pods.
-    rf"|checksum/[\w.-]{{1,63}}(?={_IS}{_QUOTE}[0-9a-f]{{64}}\b)"
-    # The key of a Secret, as Strimzi names it: passwordSecret: {secretName: …, password: KEY}.
-    rf"|passwordSecret{_QUOTE}:\s{{0,80}}\{{?\s{{0,80}}"
-    rf"(?:{_QUOTE}secretName{_IS}{_OBJECT_NAME},?\s{{0,80}})?{_QUOTE}password"
+_PRIVATE_KEY = re.compile(
+    r"(-----BEGIN [A-Z ]{0,20}PRIVATE KEY(?: BLOCK)?-----"
+    r"|LS0tLS1CRUdJTiB(?:QUklWQVRF|SU0EgUFJJ|FQyBQUklW|PUEVOU1NI))"  # The same in base64.
+    r"((?:[^-]|-(?!----))+)"
 )
-"""Names of fields that look like those of passwords, but whose values only refer to one."""
-_NAME_OR_COUNT = re.compile(
-    rf"(?<![a-z])(?:ca|cert|existing|pull|ssl|tls)[-_]?secret(?={_IS}(?-i:{_OBJECT_NAME}))"
-    rf"""|(?<!erlang_)cookie(?={_IS}{_QUOTE}(?-i:[a-z][a-z_-]{{0,19}})(?![^\s"',}}\\]))"""
-    rf"""|(?<![a-z])(?:max|min|num)[\w-]{{0,24}}token(?={_IS}{_QUOTE}[0-9]{{1,9}}(?![^\s"',}}\\]))""",
-    re.IGNORECASE,
+_NO_LITERAL = re.compile(
+    r"""[\s\\"']*+(?:"""
+    r"\$[{(A-Z_]|\$\w++(?![!#$%*+?^])|\{\{|`|%\w+%"  # Variables of shells and templates.
+    rf"""|(?:(?i:{_SETTING})|/[a-z._][\w./-]*|[*{{}}\[\]]*|\(hidden\))[\s\\"']*$)"""
 )
-"""Fields that most likely hold the name of a Secret or cookie, or a number of tokens."""
-_FIELD = re.compile(
-    rf"[\w./-]*(?:{_NAME}|authorization|cookie)(?=(?:{_IS}(?:\w+ )?|[ \t])$)"
-    rf"|[\w.-]+(?={_IS}{_QUOTE}[\w+:]+://[^/\s]*$)",  # The variable that holds a URL.
-    re.IGNORECASE,
+_QUOTES = "\\\"'"
+_OBJECT_NAME = r"[a-z]{1,30}|[a-z0-9]{1,20}(?:[-._/][a-z0-9]{1,20})+"
+_REFERENCES = tuple(
+    (re.compile(name), re.compile(value))
+    for name, value in (
+        (r"(?i:(?<![a-z])(?:ca|ca-from|cert|existing|pull|ssl|tls)[-_]?secret)$", _OBJECT_NAME),
+        (r"[a-z](?:CA|Cert|Pull|SSL|TLS)Secret$|[.a-z]/auth-secret$|-by-cookie$", _OBJECT_NAME),
+        (r"passwordSecret/password$", _OBJECT_NAME),  # Strimzi
+        (r"[sS]pec/data/(?:match/)?secretKey$", r".*"),  # External Secrets
+        (r"encryptedData/", r"[A-Za-z0-9+/]{300,}=*"),  # Sealed Secrets
+        (r"checksum/", r"[0-9a-f]{64}"),  # With this, Helm charts restart pods.
+        (r"(?<![A-Za-z])(?i:max|min|num)(?:[-_]|[A-Z][a-z])", r"[0-9]{1,9}"),
+    )
 )
-_LONGEST_FIELD = 100
+"""The names or paths of fields, and their values, that only refer to a secret or count tokens."""
+_SECRET_KEY = re.compile(rf"{_NAME}$", re.IGNORECASE)
+_WORD = re.compile(r"[\w./-]*", re.ASCII)
+_URL_HOLDER = re.compile(r"""([\w./-]+)["']?[ \t]?[:=][ \t]?["']?[\w+:]+$""", re.ASCII)
+_QUOTED_OR_COMMENT = re.compile(r"""'[^'\n]*+'?|"(?:[^"\\\n]|\\.)*+"?|(#[^\n\\]*)""")
+LONGEST_NAME = 100
+_DOCUMENT_LEVELS = 2
+"""A manifest, and a JSON text in it."""
+
+
+class Password(NamedTuple):
+    """A value that looks secret, and the name next to it, such as a field, a flag or a program."""
+
+    name: str
+    value: str
 
 
 def without_secrets(text: str) -> str:
-    """Replace each password or token by ``(hidden)``."""
-    for pattern in _SECRETS:
+    """Replace each password or token by ``(hidden)``. In doubt, it hides a value."""
+    for pattern in (*_VALUES, _PRIVATE_KEY):
         text = pattern.sub(rf"\1{HIDDEN}", text)
     return text
 
 
-def contains_secret(value: Any) -> bool:
-    """Whether a text, or any field of a JSON value, may hold a password, and must be hidden."""
-    return _first_secret(_as_text(value)) is not None
+def passwords_in(value: Any, path: Sequence[str] = ()) -> Iterator[Password]:
+    """Yield the passwords in a text or a JSON value, which is at ``path`` in its object."""
+    text = "\n".join(_texts(value, _joined("", path), _DOCUMENT_LEVELS))
+    for match in _PRIVATE_KEY.finditer(text):
+        if not _NO_LITERAL.match(match[2]):
+            yield Password(PRIVATE_KEY, match[2])
+    for match in (match for pattern in _VALUES for match in pattern.finditer(text)):
+        password = Password(_name_of(match), match[2].strip(_QUOTES))
+        if not (_NO_LITERAL.match(match[2]) or _is_reference(*password)):
+            yield password
 
 
-def secret_field(value: Any) -> str | None:
-    """Name the first password or token for which a proposal is rejected; None if there is none.
-
-    The result is the name next to the value, or "a value" if it has none, never the value itself.
-    It accepts more than ``contains_secret``, because users cannot override a rejection.
-    """
-    return _first_secret(_NAME_OR_COUNT.sub("-", _as_text(value)))
+def contains_secret(value: Any, path: Sequence[str] = ()) -> bool:
+    return any(passwords_in(value, path))
 
 
-def _as_text(value: Any) -> str:
-    return _REFERENCE.sub("-", value if isinstance(value, str) else "\n".join(_texts(value)))
+def comments_in(text: str) -> str:
+    """Return the comments of a command or of YAML, which are stored although they mean nothing."""
+    return "\n".join(filter(None, _QUOTED_OR_COMMENT.findall(text)))
 
 
-def _first_secret(text: str) -> str | None:
-    for pattern in _SECRETS:
-        if found := pattern.search(text):
-            name = _FIELD.search(text[: found.end(1)][-_LONGEST_FIELD:])
-            return name[0] if name else "a value"
-    return None
+def _is_reference(name: str, value: str) -> bool:
+    return any(names.search(name) and values.fullmatch(value) for names, values in _REFERENCES)
 
 
-def _texts(value: Any, *, parse: bool = True) -> Iterator[str]:
-    """Yield each field of a JSON value as ``name=value``, and the strings of each list as one text.
+def _name_of(match: re.Match[str]) -> str:
+    """Return the whole first word of a match, or the field that holds its URL."""
+    start = match.end(1) - len(match[1].lstrip(" \t\n;"))
+    before = match.string[max(start - LONGEST_NAME, 0) : start]
+    if match[1].startswith("://"):
+        return holder[1] if (holder := _URL_HOLDER.search(before)) else "URL"
+    left, right = (_WORD.findall(part)[0] for part in (before[::-1], match[1].lstrip(" \t\n;")))
+    return f"{left[::-1]}{right}"[-LONGEST_NAME:]
 
-    With ``parse``, this includes the fields of patches and manifests.
+
+def _joined(path: str, keys: Sequence[Any]) -> str:
+    """Append keys to a path, without the indexes of lists and the ``value`` of a variable."""
+    names = (key for key in map(str, keys) if not key.isdecimal() and key not in ("", "-", "value"))
+    return "\0".join((*filter(None, [path]), *names))
+
+
+def _texts(value: Any, path: str, levels: int) -> Iterator[str]:
+    """Yield each field of a JSON value as ``name=value``, and the words of each list as one text.
+
+    ``levels`` is how many documents within documents are parsed.
     """
     if isinstance(value, dict):
-        for field in ("name", "path"):  # An environment variable, or a step of a JSON patch.
-            yield f"{value.get(field)}={value.get('value')}"
-        for key, each in value.items():
-            if key == "passwordSecret" and isinstance(each, dict) and "secretName" in each:
-                yield from _texts({k: v for k, v in each.items() if k != "password"}, parse=parse)
-                continue
-            if isinstance(each, str):
-                yield f"{key}={each}"
-            if parse and isinstance(each, str) and key in ("patch", "manifest"):
-                yield from _texts(_read(each), parse=False)
-            else:
-                yield from _texts(each, parse=parse)
+        for key, item in value.items():
+            yield from _texts(item, _joined(path, _keys_of(key, value)), levels)
     elif isinstance(value, (list, tuple)):
-        yield " ".join(each for each in value if isinstance(each, str))
-        for each in value:
-            yield from _texts(each, parse=parse)
+        yield " ".join(str(item) for item in value if _is_word(item))
+        for item in (item for item in value if not _is_word(item)):
+            yield from _texts(item, path, levels)
+    elif not _is_reference(path.replace("\0", "/"), str(value)):
+        yield from _field_texts(path, str(value), levels)
 
 
-def _read(text: str) -> Any:
-    """Parse a patch or manifest; None if it is invalid, which is rejected elsewhere."""
-    try:
-        return documents(text)
-    except DocumentError:
-        return None
+def _keys_of(key: str, entry: dict[str, Any]) -> Sequence[Any]:
+    """Return the field that a member of a map is about: usually its own key.
+
+    The ``value`` of a variable, of a JSON patch or of a reverse patch belongs to another field.
+    """
+    path = entry.get("path")
+    if key == "value" and "name" in entry:
+        return [entry["name"]]
+    if key == "value" and isinstance(path, str):
+        return [part.replace("~1", "/") for part in path.split("/")]
+    if not isinstance(path, list) or key not in ("path", "value", "was", "after"):
+        return [key]
+    if key == "path":  # It selects elements of the list at its beginning.
+        return list(takewhile(lambda part: isinstance(part, str), path))
+    return [part.get("name", "") if isinstance(part, dict) else part for part in path]
+
+
+def _is_word(item: Any) -> bool:
+    return isinstance(item, int) or (isinstance(item, str) and not item.startswith(("{", "[")))
+
+
+def _field_texts(path: str, text: str, levels: int) -> Iterator[str]:
+    key = path.rpartition("\0")[2]
+    if _SECRET_KEY.search(key) and "\n" not in text.strip():  # It can start with any character.
+        yield '{}="{}"'.format(key, text.strip().replace('"', "'"))
+    if levels and (text.startswith(("{", "[")) or key in ("patch", "manifest")):
+        with suppress(DocumentError):
+            parsed = documents(text)
+            yield comments_in(text)
+            yield from _texts(parsed, "", levels - 1)
+            return
+    yield f"{key}={text}" if key else text

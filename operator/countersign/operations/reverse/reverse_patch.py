@@ -118,7 +118,8 @@ def _storable(kind: str, old: JsonObject, new: JsonObject, *, has_copy: bool) ->
         if is_hidden:
             del stored["value"]
             stored["saved"] = True
-        if isinstance(was, str) and (len(was) > _LONGEST_VALUE or not inner):
+        is_withheld = not inner or contains_secret(was, path)
+        if isinstance(was, str) and (len(was) > _LONGEST_VALUE or is_withheld):
             stored["wasDigest"] = digest_of(stored.pop("was"))
         yield stored
 

@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from itertools import groupby
 
-from countersign.operations.objects.secrets import secret_field
+from countersign.operations.objects.secrets import contains_secret
 from countersign.parsing import shell
 from countersign.parsing.characters import MAX_TEXT
 from countersign.parsing.rejection import ParseError, RejectionClass, quote
@@ -66,10 +66,10 @@ class Variables:
             )
         if any(token.text == "~" for token in word):
             raise ParseError("A shell can expand ~ in a variable. Write the full path.")
-        if secret_field(text):  # Without its name, the value would not be recognized later.
+        if contains_secret(text):  # Without its name, the value would not be recognized later.
             raise ParseError(
                 f"{quote(name)} looks like a password or token, which anyone who can read requests "
-                "would see. Read it from a Secret instead."
+                "would see. Read it from a Secret instead. If it is no password, rename it."
             )
         return name, value
 

@@ -10,11 +10,12 @@ from pydantic import Field
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.signature import MAX_SIGNATURES, Signature
-from countersign.api.status import MissingSignatures
+from countersign.api.status import IgnoredSignature, MissingSignatures
 from countersign.operations.model.plan import Plan
 from countersign.policy.requirement import GROUP_NAME, MAX_GROUPS, Requirement, with_rules
 from countersign.policy.requirements.chat import UNCHECKED
 from countersign.schema.models import LeanModel, rule, schema
+from countersign.text.untrusted import clip
 
 _MAX_USERS = 32
 _NO_COMMENT = "it must have a comment"
@@ -175,18 +176,15 @@ class RequiredDigest(Requirement):
 
 @dataclass(frozen=True)
 class Quorum:
-    """The valid signatures, and those that are missing.
-
-    ``ignored`` are the signers of invalid approvals, each with the reason.
-    """
+    """The valid signatures, and those that are missing or do not count."""
 
     required: int
     approvals: tuple[Signature, ...] = ()
     denials: tuple[Signature, ...] = ()
     missing: tuple[MissingSignatures, ...] = ()
-    ignored: tuple[tuple[str, str], ...] = ()
-    relayed: frozenset[str] = frozenset()
-    """The signers of entries from chat."""
+    ignored: tuple[IgnoredSignature, ...] = ()
+    recorded: frozenset[str] = frozenset()
+    """The signers of entries from chat or from Git."""
 
     @property
     def signers(self) -> str:
@@ -214,9 +212,9 @@ class Quorum:
         wanted = f": {', '.join(each.described for each in named)}" if named else ""
         # Other reasons are reported when the user approves, or when the plan becomes stale.
         ignored = "".join(
-            f" {signer}'s approval does not count: {why}."
-            for signer, why in self.ignored
-            if why == _NO_COMMENT or signer in self.relayed
+            f" {entry.signer}'s approval does not count: {entry.why}."
+            for entry in self.ignored
+            if entry.why == _NO_COMMENT or entry.signer in self.recorded
         )
         counted = f"{self.required - self.to_come} of {self.required}"
         return f"Waiting for approval ({counted}{so_far}){wanted}.{ignored}"
@@ -259,8 +257,12 @@ def count_signatures(
         approvals=approvals,
         denials=tuple(each for each in counted.values() if each.decision == "Deny"),
         missing=tuple(missing),
-        ignored=tuple((who, why) for who, why in ignored.items() if who not in counted),
-        relayed=frozenset(each.signer for each in request.spec.signatures if each.chat_link),
+        ignored=tuple(
+            IgnoredSignature(signer=signer, why=clip(why))
+            for signer, why in ignored.items()
+            if signer not in counted
+        ),
+        recorded=frozenset(entry.signer for entry in request.spec.signatures if entry.recorded_by),
     )
 
 

@@ -32,7 +32,7 @@ _NAMES = (
     (r"env\[(.*)\]\.valueFrom\.(.*)", r"env \1 \2"),
     (r"metadata\.(label|annotation)s[.\[](.*?)\]?", r"\1 \2"),
     (r"template\.metadata\.(label|annotation)s[.\[](.*?)\]?", r"pod \1 \2"),
-    (r"(?:data|binaryData|stringData)[.\[](.*?)\]?", r"\1"),
+    (r"(?:data|binaryData|stringData)[.\[]([^\[\]]*)\]?", r"\1"),
     (r"(?:securityContext|strategy\.rollingUpdate)\.(.*)", r"\1"),
 )
 _KEY = re.compile(r"[^\s:=]++(?:\s*+[:=]\s*+|\s++)(?=\S++$)")

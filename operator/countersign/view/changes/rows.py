@@ -12,7 +12,7 @@ from typing import Literal
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import dangers_of_step
-from countersign.operations.model.change import Change, keys_of
+from countersign.operations.model.change import SCALED_REPLICAS, Change, keys_of
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.objects.differences import is_data, unquoted
 from countersign.operations.objects.secrets import HIDDEN
@@ -40,7 +40,7 @@ def step_view(step: PlanStep, language: Language, old_values: Mapping[str, str])
     by_path = {keys_of(danger.field): danger.rule.note for danger in dangers}
     notes = {c.field: by_path.get(keys_of(c.field)) for c in step.in_full if by_path}
     changes = sorted(
-        step.in_full,
+        (c for c in step.in_full if c.field != SCALED_REPLICAS or not leaves_its_pods(step)),
         key=lambda c: (notes.get(c.field) is None, operation.in_words(c), c.after is not None),
     )
     rows = []
@@ -53,6 +53,9 @@ def step_view(step: PlanStep, language: Language, old_values: Mapping[str, str])
         rows.append(row if note is None else replace(row, mark=language.word(note)))
     if step.is_deletion and (content := old_values.get(DELETED_CONTENT)):
         rows.append(_deleted_row(content, language))
+    if has_hidden_result(step) and (patch := operation.flat_parameters().get("patch")):
+        label = language.word(Phrase("patch as proposed"))
+        rows.append(_row(Change(field=label, after=patch), label, language, in_words=False))
     return StepView(
         target=step.described,
         summary=_summary(step, language),
@@ -82,8 +85,17 @@ def _new_object(step: PlanStep) -> str:
     """The manifest of an object that the step creates; empty if the plan hides a part of it."""
     if step.target.uid is not None or not step.changes:
         return ""
-    hides = any(change.after == HIDDEN for change in step.in_full)
-    return "" if hides else step.operation.manifest
+    return "" if has_hidden_result(step) else step.operation.manifest
+
+
+def leaves_its_pods(step: PlanStep) -> bool:
+    """Whether a step deletes an object without its dependents. The plan still lists replicas."""
+    return step.operation.flat_parameters().get("cascade") == "orphan"
+
+
+def has_hidden_result(step: PlanStep) -> bool:
+    """Whether a plan hides a new value, such as arguments that also contain an old password."""
+    return not step.operation.values_from and any(c.after == HIDDEN for c in step.in_full)
 
 
 def without_quotes(step: PlanStep, change: Change, *, is_text: bool = False) -> Change:

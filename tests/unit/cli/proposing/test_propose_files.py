@@ -85,7 +85,6 @@ def test_options_mean_the_same_as_a_command() -> None:
         ("kubectl apply -f base", "with -k"),
         ("kubectl apply -f large.yaml", "too large for one request"),
         ("kubectl apply -f a.yaml -f mode.yaml", "mode.yaml: line 4: .* is ambiguous"),
-        ("kubectl apply -f login.yaml", "DB_PASSWORD in login.yaml looks like a password"),
         ("kubectl patch cm a --patch-file", "requires a value"),
     ],
 )
@@ -93,7 +92,6 @@ def test_what_cannot_be_proposed_is_rejected(command: str, says: str) -> None:
     write("base/kustomization.yaml", "resources: []")
     write("large.yaml", config("large", f"{{a: {'x' * 90_000}}}"))
     write("mode.yaml", config("mode", "{mode: off}"))
-    write("login.yaml", config("login", "{DB_PASSWORD: hunter22}"))
     with pytest.raises(ClientError, match=says):
         body(command, namespace="shop")
 

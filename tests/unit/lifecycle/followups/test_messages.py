@@ -108,7 +108,7 @@ async def test_a_password_in_a_proposal_is_in_no_message_status_or_event() -> No
         links=[{"name": "graph", "url": "https://grafana.example/d?token=hunter2"}],
     )
     await operator.propose()
-    assert "contains a password or token" in operator.message
+    assert "seems to contain a password or token" in operator.message
     [message] = operator.notifier.messages
     assert message.action_title == "(hidden)"
     assert "hunter2" not in repr((operator.request.status, message, operator.status_writer.posted))

@@ -152,9 +152,9 @@ async def test_helm_is_named_but_does_not_count_as_a_controller() -> None:
     harness = ReconcilerHarness(action=SCALE)
     assert await warnings(managedFields=written_by("helm"), harness=harness) == [
         (
-            "Helm manages Deployment shop/web, and the next helm upgrade may fail with a conflict on "
-            "spec.replicas. With --force-conflicts, it overwrites this change. Update the release as "
-            "well."
+            "Helm manages Deployment shop/web. If this change stays, a helm upgrade with another "
+            "value for spec.replicas needs --force-conflicts, and then overwrites it. Update the "
+            "release as well."
         )
     ]
     plan = harness.request.status.plan
@@ -164,7 +164,9 @@ async def test_helm_is_named_but_does_not_count_as_a_controller() -> None:
     assert "--force-conflicts" not in client_side
     rest = written_by("helm")[0] | {"fieldsV1": {"f:spec": {"f:selector": {}}}}
     assert await warnings(managedFields=[rest]) == []
-    assert len(await warnings(managedFields=[rest, *written_by("countersign")])) == 1
+    stamp = {"countersign.dev/executed": "an-earlier-request"}
+    for taken in (written_by("countersign"), []):  # An undo leaves the field without an owner.
+        assert len(await warnings(managedFields=[rest, *taken], annotations=stamp)) == 1
 
 
 async def test_the_plan_names_controllers_and_an_older_plan_has_only_its_warnings() -> None:

@@ -9,7 +9,7 @@ import yaml
 from countersign.cluster.interface import JsonObject
 from countersign.operations.apply import ApplyParameters
 from countersign.operations.objects.differences import LAST_APPLIED
-from countersign.operations.objects.secrets import secret_field
+from countersign.operations.objects.secrets import passwords_in
 from countersign.operations.objects.three_way_merge import apply_patch
 from tests.support.for_each import for_each
 
@@ -83,7 +83,7 @@ HASH = "ab" * 32
 )
 def test_the_name_of_a_secret_is_not_a_password(text: str, field: str | None) -> None:
     for written in (text, json.dumps(yaml.safe_load(text))):
-        assert secret_field({"manifest": written}) == field
+        assert next((p.name for p in passwords_in({"manifest": written})), None) == field
 
 
 @for_each(

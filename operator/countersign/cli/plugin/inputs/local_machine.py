@@ -11,12 +11,14 @@ from typing import TYPE_CHECKING
 
 from countersign.cli.plugin.inputs import editor, generators, kustomization, manifest_files
 from countersign.cli.plugin.inputs.manifest_files import read_file
+from countersign.client import actions
 from countersign.client.errors import ClientError
 from countersign.client.proposing.apply_command import FileOptions
 from countersign.client.proposing.equivalents import command_with
 from countersign.client.proposing.manifests import ManifestFile
 from countersign.client.steps import Machine, ProposedStep
 from countersign.operations.objects.documents import DocumentError, document
+from countersign.parsing.characters import MAX_TEXT
 from countersign.parsing.pasted.outline import Command
 from countersign.parsing.runbook import kubectl_call
 
@@ -58,8 +60,11 @@ class LocalMachine(Machine):
         )
 
 
-def with_patch_inline(text: str) -> str:
-    """Replace ``--patch-file`` by ``-p`` with the file's content. Raises ``ClientError``."""
+def with_patch_inline(text: str) -> ProposedStep | str:
+    """Replace ``--patch-file`` by ``-p`` with the file's content. Raises ``ClientError``.
+
+    If that is too long for a command, it returns the operation.
+    """
     verb, arguments = kubectl_call(text)
     if verb != "patch" or "patch-file" not in arguments.flags:
         return text
@@ -71,4 +76,13 @@ def with_patch_inline(text: str) -> str:
         patch = json.dumps(document(file.text), ensure_ascii=False, separators=(",", ":"))
     except DocumentError as error:
         raise ClientError(f"Cannot read {file.name}: {error}.") from error
-    return command_with(["patch", *arguments.positionals, "-p", patch], arguments)
+
+    def command(inline: str) -> str:
+        return command_with(["patch", *arguments.positionals, "-p", inline], arguments)
+
+    if len(command(patch)) <= MAX_TEXT:
+        return command(patch)
+    short = '[{"op": "remove", "path": "/a"}]' if patch.startswith("[") else "{}"
+    operation = actions.from_text(command(short)).to_json()
+    operation["patch"]["patch"] = patch
+    return ProposedStep.of(actions.from_json(operation))

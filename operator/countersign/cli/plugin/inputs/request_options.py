@@ -127,6 +127,14 @@ class RequestFields:
             "example 4h, while you update Git. Requires Kubernetes 1.36 or later.",
         ),
     ] = None
+    not_password: Annotated[
+        list[str] | None,
+        typer.Option(
+            metavar="NAME",
+            help="State that the value of this field is no password, although it was rejected as "
+            "one. Approvers see the statement. May be repeated.",
+        ),
+    ] = None
     dry_run: Annotated[
         bool, typer.Option("--dry-run", help="Plan the request, but never execute it.")
     ] = False
@@ -155,6 +163,7 @@ class RequestFields:
             if self.verify_timeout is None
             else {"timeout": positive_duration(self.verify_timeout, "--verify-timeout")},
             "hold": None if self.hold is None else positive_duration(self.hold, "--hold"),
+            "notPasswords": self.not_password or None,
             "dryRun": self.dry_run or None,
         }
 
