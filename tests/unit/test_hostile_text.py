@@ -43,6 +43,9 @@ FRAGMENTS = (
     "auth",
     'password="',
     "://a:",
+    "://a:b@ ",
+    "tls_secret=a ",
+    '\\"#',
     "中",
 )
 

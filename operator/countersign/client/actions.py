@@ -162,17 +162,21 @@ def from_files(
 
 
 def _as_new_proposal(body: JsonObject) -> JsonObject:
-    """Remove from an exported request what has happened to it, unless it has approvals.
+    """Remove from an exported request who has proposed it and what has happened to it.
 
     The operator would reject it as a copy from a backup, which must not run a second time.
     """
-    is_exported = "uid" in body["metadata"] or ORIGINAL in part(body, "metadata", "annotations")
-    entries = listed(body["spec"], "signatures")
-    if not is_exported or any(entry.get("decision") != "Deny" for entry in entries):
+    is_marked = part(body, "metadata", "annotations").pop(ORIGINAL, None) is not None
+    if not is_marked and "uid" not in body["metadata"]:
         return body
-    part(body, "metadata", "annotations").pop(ORIGINAL, None)
+    if any(entry.get("decision") != "Deny" for entry in listed(body["spec"], "signatures")):
+        raise ClientError(
+            "The file is an export of a request with approvals, which count only for that request. "
+            "Remove spec.signatures, and choose a new name with --name."
+        )
     remove_live_metadata(body)
-    spec = {key: value for key, value in body["spec"].items() if key not in MUTABLE_SPEC_FIELDS}
+    past = (*MUTABLE_SPEC_FIELDS, "requestedBy", "requesterGroups", "submittedBy")
+    spec = {key: value for key, value in body["spec"].items() if key not in past}
     return {key: value for key, value in body.items() if key != "status"} | {"spec": spec}
 
 

@@ -17,7 +17,6 @@ from countersign.schema.notices import MERGE_UNSEEN, VERIFIED_TOGETHER, Notice
 from countersign.view import approvals
 from countersign.view.affected import affected_warnings
 from countersign.view.changes.net import net_change
-from countersign.view.changes.rows import has_hidden_result
 from countersign.view.checks import check_reports, checked_summary
 from countersign.view.dangers import dangers, outages
 from countersign.view.effect import consequences
@@ -69,7 +68,6 @@ def view_of(
     bad_news = filter(None, [no_help(request, language)])
     net, first = net_change(plan, language, old_values or {}), steps[0]
     has_more = first.waits or first.waits_before or rollback_limits(request)
-    is_exact = net.is_exact and not has_hidden_result(plan.steps[0])
     checked = checked_summary(request, plan, language)
     return replace(
         view,
@@ -82,7 +80,7 @@ def view_of(
         checked=language.word(checked) if checked else "",
         net_change=net,
         steps=steps,
-        shows_steps=len(steps) > 1 or not is_exact or bool(has_more),
+        shows_steps=len(steps) > 1 or not net.is_exact or bool(has_more),
         reported_steps=() if request.is_single_action else steps,
         warnings=(*bad_news, *map(language.word, _data_loss(plan, language)), *warnings),
         notices=notices,

@@ -88,6 +88,20 @@ def test_its_operator_executes_no_part_of_a_sequence(upgraded, release):
     assert team.get("Deployment", "web")["metadata"]["generation"] == 1
 
 
+def test_the_operator_of_0_6_0_runs_nothing_with_a_value_that_is_stated_to_be_no_password(upgraded):
+    team = Team.new(upgraded, "all")
+    team.add(workload("Deployment"))
+    spec = {"action": "kubectl set env deployment/web TOKEN=eos", "notPasswords": ["TOKEN"]}
+    team.propose("planned", **spec)
+    team.planned("planned")
+    with upgraded.operators_stopped(), released.operator(upgraded, "0.6.0"):
+        team.approve("planned")
+        team.propose("new", **spec)
+        ended = team.all_ended()
+    assert [request["status"]["phase"] for request in ended.values()] == ["Failed"] * 2
+    assert team.get("Deployment", "web")["metadata"]["generation"] == 1
+
+
 def test_the_operator_of_0_6_0_executes_no_part_of_a_plan_with_a_url_check(upgraded):
     """It plans new requests without the check, as the downgrade notes say."""
     team = Team.new(upgraded, "all")

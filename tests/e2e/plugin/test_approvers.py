@@ -9,6 +9,7 @@ from typing import IO
 
 import pytest
 
+from tests.support.cluster.caller import request_object
 from tests.support.cluster.plugin import People, Said
 from tests.support.cluster.policies import apply_policy, delete_policies
 
@@ -116,3 +117,39 @@ def test_changes_can_be_watched_in_a_pipe(people: People) -> None:
         team.propose("two", action=RESTART)
         assert next(rows) == ["two", "Pending"], "nothing more of what has ended"
         assert "  phase: Succeeded\n" in documents
+
+
+def test_an_approver_is_told_why_an_approval_in_git_does_not_count(people: People) -> None:
+    team = people.team
+    entries = [
+        {"signer": name, "decision": "Approve", "recordedBy": "gitops"}
+        for name in ("carol", "erin")
+    ]
+    spec = {"action": "kubectl scale deployment/web --replicas=0", "requestedBy": "bob"}
+
+    def sync() -> None:
+        body = request_object("stop", signatures=entries, **spec)
+        team.by("gitops").apply(body, team.namespace, manager="gitops").accepted()
+
+    sync()
+    digest = team.when("stop", lambda status: "does not count" in status.get("message", ""))[
+        "plan"
+    ]["digest"]
+    for command in (("show",), ("approve", "-y")):
+        said = people.run("carol", *command, "stop")
+        assert f"Correct your entry there, with plan: {digest}" in " ".join(
+            (said.out + said.err).split()
+        )
+    entries = [entry | {"plan": digest} for entry in entries]
+    sync()
+    assert team.ended("stop")["phase"] == "Succeeded"
+
+
+def test_an_approval_that_became_a_denial_is_not_counted(people: People) -> None:
+    team = people.team
+    team.propose("stop", action="kubectl scale deployment/web --replicas=0")
+    digest = team.planned("stop")["plan"]["digest"]
+    team.sign("stop", user="carol", plan=digest)
+    team.when("stop", lambda status: status["signed"] == "1/2")
+    team.sign("stop", user="carol", plan=digest, decision="Deny")
+    assert team.ended("stop")["signed"] == "0/2"

@@ -139,8 +139,7 @@ def test_names_and_counts_are_not_passwords(shop):
     status = shop.executed("fix", **steps(*actions, rollbackOnFailure=True, observeFor="1s"))
     assert status["phase"] == "Succeeded", status["message"]
     assert env_of(shop.get("Deployment", "web")) == {"TLS_SECRET": "web-tls", "MAX_TOKEN": "128000"}
-    shop.propose("next", action="kubectl set env deployment/web TLS_SECRET-")
-    assert "web-tls" not in json.dumps(shop.planned("next"))
+    assert all(step.get("undo") for step in planned_steps(status))
 
 
 def test_a_patch_can_be_as_large_as_a_manifest(shop):
@@ -230,3 +229,39 @@ def test_a_patch_can_take_the_node_port_of_a_deleted_service(shop):
     status = shop.executed("fix", **steps(*actions))
     assert status["phase"] == "Succeeded", status["message"]
     assert node_port(shop.get("Service", "new")) == port
+
+
+def quota(name: str, config_maps: int) -> JsonObject:
+    spec = {"hard": {"count/configmaps": str(config_maps)}}
+    return {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": name}, "spec": spec}
+
+
+@pytest.mark.parametrize("raised", ["full", "other"])
+def test_a_step_can_use_the_quota_that_an_earlier_one_raises(shop, raised):
+    shop.create(
+        quota("full", 0), quota("other", 5), shop.binding("RoleBinding", "countersign-can-quotas")
+    )
+    shop.becomes("ResourceQuota", "full", lambda live: live["status"].get("used"), "to count")
+    shop.becomes("ResourceQuota", "other", lambda live: live["status"].get("used"), "to count")
+    more = f"kubectl patch quota {raised} -p '{json.dumps({'spec': quota('', 9)['spec']})}'"
+    create = {"type": "Apply", "apply": {"manifest": json.dumps(config_map("new"))}}
+    shop.propose("fix", steps=[{"action": more}, {"operation": create}])
+    if raised == "other":
+        assert "exceeded quota: full" in shop.ended("fix")["message"]
+        return
+    assert planned_steps(shop.planned("fix"))[1]["needsEarlierStep"]
+    shop.approve("fix")
+    assert shop.ended("fix")["phase"] == "Succeeded"
+    assert shop.find("ConfigMap", "new")
+
+
+def test_an_orphaning_deletion_is_not_shown_as_replacing_pods(shop):
+    shop.add(db := workload("StatefulSet", "db", replicas=2))
+    create = {"type": "Apply", "apply": {"manifest": json.dumps(db)}}
+    orphan = {"action": "kubectl delete statefulset db --cascade=orphan"}
+    shop.propose("fix", steps=[orphan, {"operation": create}])
+    shop.planned("fix")
+    shown = " ".join(People(shop).run("carol", "show", "fix").out.split())
+    assert "Adopts the existing pods" in shown
+    assert "Starts new pods" not in shown
+    assert "replicas - 2 + 0" not in shown

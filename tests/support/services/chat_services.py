@@ -144,7 +144,11 @@ class FakeSlack(Service):
 
     def _conversations_history(self, given: Json) -> Json:
         ours = [each for each in self.messages if each["channel"] == given["channel"]]
-        return {"messages": [each for each in ours if not each.get("thread_ts")]}
+        newest_first = [each for each in reversed(ours) if not each.get("thread_ts")]
+        start = int(given.get("cursor") or 0)
+        end = start + int(given["limit"])
+        cursor = str(end) if end < len(newest_first) else ""
+        return {"messages": newest_first[start:end], "response_metadata": {"next_cursor": cursor}}
 
     def _views_open(self, given: Json) -> Json | str:
         if given["trigger_id"] not in self.triggers:

@@ -16,12 +16,13 @@ from kmock import RawHandler, Server
 from kubernetes.aio.client import Configuration
 
 from countersign.cluster import connection as connection_module
-from countersign.cluster.connection import Call, Connection, Response
+from countersign.cluster.connection import Call, Connection, Response, pages
 from countersign.cluster.interface import PatchType, ServiceAccount
 from countersign.cluster.server_warnings import collected_warnings
 from countersign.cluster.transport.https import HttpsConnection
 from countersign.errors import ApiError, is_transient
 from countersign.timing.clock import ServerClock
+from tests.support.fakes.connection import Server as ScriptedServer
 from tests.support.for_each import for_each
 from tests.support.virtual_time import START, in_virtual_time, settle
 
@@ -624,3 +625,14 @@ async def test_large_responses_are_parsed_in_separate_turns_of_the_event_loop() 
 
     await asyncio.gather(read(), read(), read())
     assert order[:5] == ["parsed", "next turn", "parsed", "next turn", "parsed"]
+
+
+@pytest.mark.parametrize("earlier_pages", [0, 1])
+async def test_only_an_expired_continue_token_makes_a_410_transient(earlier_pages: int) -> None:
+    page = {"items": [], "metadata": {"continue": "token"}}
+    server = ScriptedServer(
+        *[page] * earlier_pages, ApiError("too old", code=410, reason="Expired")
+    )
+    with pytest.raises(ApiError) as raised:
+        _ = [page async for page in pages(server, Call("GET", "/api/v1/pods"))]
+    assert (raised.value.code, is_transient(raised.value)) == (410, bool(earlier_pages))

@@ -167,3 +167,9 @@ def test_a_test_on_a_named_node_is_led_to_a_node_selector():
     test = parse(SMOKE.replace("-i ", """-i --overrides='{"spec":{"nodeName":"a"}}' """))
     with pytest.raises(RejectedError, match="set nodeSelector"):
         read_manifest(test.manifest)
+
+
+def test_a_backslash_that_folded_yaml_has_left_is_rejected() -> None:
+    test = "kubectl run smoke --rm -i --restart=Never --image=curl -- curl -f"
+    assert "Write action: | instead" in parse(f"{test} \\ http://api/health").message
+    assert parse(f"{test} my\\ file") == parse(f"{test} 'my file'")

@@ -5,6 +5,7 @@ from countersign.mcp import answers
 from countersign.notifications.message import message_of
 from countersign.operations.objects.differences import differences
 from countersign.operations.objects.secrets import HIDDEN
+from countersign.view.changes.fields import field_name
 from countersign.view.request import view_of
 from tests.support.for_each import for_each
 from tests.support.harnesses.terminals import plain
@@ -164,3 +165,8 @@ def test_the_heading_names_a_container_that_has_a_name_of_its_own(container, end
     planned = step("Patch", with_={"patch": "{}"}, changes=[change | {"before": '"a:1"'}])
     [changed] = view_of(with_steps(planned)).net_change.objects
     assert changed.heading.endswith(ending)
+
+
+def test_a_list_called_data_keeps_its_name() -> None:
+    assert field_name("spec.data[0].remoteRef.key") == "data[0].remoteRef.key"
+    assert field_name("data[app.yaml]") == "app.yaml"

@@ -283,7 +283,7 @@ class Planner:
 
 def _statement(not_passwords: Sequence[str]) -> Iterator[Notice]:
     if names := ", ".join(not_passwords):
-        text = f"The requester states that {names} is no password. Check the value."
+        text = f"The requester states that there is no password in {names}. Check that."
         yield Notice.of(NOT_A_PASSWORD, text)
 
 

@@ -82,10 +82,6 @@ class DryRunOperation(Operation):
         """The type of the patch."""
 
     @abstractmethod
-    def written(self) -> object:
-        """The parsed patch or manifest. Raises ``RejectedError``."""
-
-    @abstractmethod
     def body(self, live: JsonObject | None, context: str) -> JsonObject | list[JsonObject]:
         """The patch with preconditions and the new value of the stamp.
 

@@ -196,6 +196,10 @@ class Operation(Definition, ABC):
         """The parameters as ``countersign parse`` prints them: a flat map without defaults."""
         return self.parameters.to_json()
 
+    def written(self) -> object:
+        """The values that the requester has written, parsed. Raises ``RejectedError``."""
+        return self.parameters.to_json()
+
     # --- What approvers are shown -----------------------------------------------------------------
 
     def title(self, planned: PlannedChange) -> Phrase:

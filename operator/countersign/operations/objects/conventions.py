@@ -24,6 +24,10 @@ NOT_SEEN = Progress("underway", "its controller has not seen the change yet")
 _MESSAGE_LIMIT = 300
 _UNFINISHED = ("Reconciling", "Degraded", "Failed")
 _ERROR = re.compile("fail(?!over|back|safe)|error|invalid|backoff|degraded", re.IGNORECASE)
+_REJECTED = re.compile(
+    "Unsupported|Unable|Cannot|Denied|Forbidden|Rejected|Missing|NotFound|Exception"
+)
+"""Other reasons of ``Ready=False`` that no change is meant to cause."""
 _NEGATED = re.compile(r"(?:No|Not|Without|Zero)(?![a-z])|(?:Free|Ready|Available|Healthy|Met)$")
 """Matches names such as NoErrors, which mention an error without reporting one."""
 _STORAGE = "spec.resources.requests.storage"
@@ -154,7 +158,7 @@ def _readiness(live: JsonObject, ready: JsonObject, *, is_new: bool) -> Progress
         if condition.get("type") in _UNFINISHED and condition.get("status") == "True"
     ]
     if ready.get("status") != "True":
-        is_error = _ERROR.search(str(ready.get("reason"))) is not None
+        is_error = any(words.search(str(ready.get("reason"))) for words in (_ERROR, _REJECTED))
         may_be_meant = ready.get("status") == "False" and not (is_new or is_error or unfinished)
         return Progress("underway", f"it is not ready ({_why(ready)})", inconclusive=may_be_meant)
     if unfinished:

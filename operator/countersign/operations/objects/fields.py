@@ -13,7 +13,7 @@ from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.operations.model.change import Change, keys_of
 from countersign.operations.objects.differences import ABSENT
-from countersign.operations.objects.managed_fields import element_entry, entries_of
+from countersign.operations.objects.managed_fields import element_entry, entries_of, list_keys
 
 SET_BY_SERVER = ("managedFields", "resourceVersion", "generation", "uid", "creationTimestamp")
 """The metadata fields that the API server sets in every object."""
@@ -94,9 +94,11 @@ def disown(fields: JsonObject, value: Any, keys: Sequence[str]) -> None:
     below = element_entry(fields, child) if is_list else fields.get(f"f:{keys[0]}")
     if below is None:
         return
-    if below and keys[1:]:
+    identity = (list_keys(fields) or ()) if is_list else ()
+    is_whole = not keys[1:] or keys[1] in identity  # With another key, it was another element.
+    if below and not is_whole:
         disown(below, child, keys[1:])
-    if not keys[1:] or below.keys() <= ({".", "f:name"} if is_list else {"."}):
+    if is_whole or below.keys() <= {".", *(f"f:{key}" for key in identity)}:
         del fields[next(key for key in fields if fields[key] is below)]
 
 

@@ -23,8 +23,9 @@ PRIVATE_KEY = "a private key"
 """The name of a ``Password`` that is recognized by its form, wherever it is."""
 
 _NAME = (
-    r"(?=[acempst])"  # The first letters of all names. This makes the search three times faster.
-    r"(?:passw(?:or)?d|passphrase|(?<![a-z])pass|(?<=[_-])pwd|token|(?<!existing)secret|credentials?"
+    r"(?=[acemprst])"  # The first letters of all names. This makes the search three times faster.
+    r"(?:passw(?:or)?d|passphrase|(?<![a-z])pass|requirepass|(?<=[_-])pwd|token|credentials?"
+    r"|(?<!existing)(?<!\d:)secret"  # The ARN of a secret has the number of an account before it.
     r"|(?:access|account|api|auth|encryption|master|private|secret|shared|signing)[-_]?key)"
 )
 _IS = r"""(?:\\?["'])?[ \t]?[:=][ \t]?"""
@@ -73,8 +74,9 @@ _PRIVATE_KEY = re.compile(
     r"((?:[^-]|-(?!----))+)"
 )
 _NO_LITERAL = re.compile(
-    r"""[\s\\"']*+(?:"""
-    r"\$[{(A-Z_]|\$\w++(?![!#$%*+?^])|\{\{|`|%\w+%"  # Variables of shells and templates.
+    r"\?|-\}|[\w.]++(?:[(\[]|\(\))$"  # The end of ${TOKEN:?} or ${TOKEN:-}, or a function call.
+    r"""|[\s\\"']*+(?:(?i:basic|bearer|token) )?(?:"""
+    r"\$[{(A-Z_]|\$\w++(?![!#$%*+?^])|\{\{|<%|`|%\w+%|vault:"  # Variables of shells and templates.
     rf"""|(?:(?i:{_SETTING})|/[a-z._][\w./-]*|[*{{}}\[\]]*|\(hidden\))[\s\\"']*$)"""
 )
 _QUOTES = "\\\"'"

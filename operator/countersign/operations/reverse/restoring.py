@@ -124,7 +124,7 @@ def _restored(live: Any, edit: Edit) -> Any:
     if is_same(live, value):
         return live
     if "wasDigest" in edit:
-        if isinstance(live, str) and digest_of(live) == edit["wasDigest"]:
+        if live is not ABSENT and digest_of(live) == edit["wasDigest"]:
             return value
     elif _is_as_written(live, was, path, is_new=value is ABSENT):
         return value

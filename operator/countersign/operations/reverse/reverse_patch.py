@@ -50,7 +50,9 @@ def reverse_of(
     if operation.values_from:
         return None  # Its conditions would show the saved values.
     kind, old, new = operation.one.kind, _written(before), _written(after)
-    if is_one_way(kind, old, new) or _hides_a_value(kind, _live_fields(old), _live_fields(new)):
+    if is_one_way(kind, old, new):
+        return None
+    if _hides_a_value(kind, _live_fields(old), _live_fields(new), operation.written()):
         return None
     edits = list(_storable(kind, old, new, has_copy=copy is not None))
     needs_copy = any("saved" in edit for edit in edits)
@@ -92,10 +94,13 @@ def _live_fields(version: JsonObject) -> JsonObject:
     return {**version, "metadata": {**part(version, "metadata"), "annotations": annotations}}
 
 
-def _hides_a_value(kind: str, before: JsonObject, after: JsonObject) -> bool:
+def _hides_a_value(
+    kind: str, before: JsonObject, after: JsonObject, written: object = None
+) -> bool:
     """Whether a plan hides a changed value, other than the data of a ConfigMap or Secret."""
     old, new = ({k: v[k] for k in v if not is_data(kind, k)} for v in (before, after))
-    return any(HIDDEN in (change.before, change.after) for change in differences(old, new))
+    changes = differences(old, new, written=written)
+    return any(HIDDEN in (change.before, change.after) for change in changes)
 
 
 def _storable(kind: str, old: JsonObject, new: JsonObject, *, has_copy: bool) -> Iterator[Edit]:
@@ -118,8 +123,8 @@ def _storable(kind: str, old: JsonObject, new: JsonObject, *, has_copy: bool) ->
         if is_hidden:
             del stored["value"]
             stored["saved"] = True
-        is_withheld = not inner or contains_secret(was, path)
-        if isinstance(was, str) and (len(was) > _LONGEST_VALUE or is_withheld):
+        is_long = isinstance(was, str) and (len(was) > _LONGEST_VALUE or not inner)
+        if is_long or (edit["op"] == "restore" and contains_secret(was, path)):
             stored["wasDigest"] = digest_of(stored.pop("was"))
         yield stored
 

@@ -32,7 +32,7 @@ from countersign.view.changes.fields import (
     field_name,
     short_value,
 )
-from countersign.view.changes.rows import without_quotes
+from countersign.view.changes.rows import has_hidden_result, without_quotes
 from countersign.view.model import NetChange, NetLine, NetObject, Rank
 
 COMMAND = re.compile(r"(.*[cC]ontainers\[[^\]]*\])\.(command|args)")
@@ -101,7 +101,8 @@ def object_lines(
             fields = _not_covered(fields, parts)
     for history in fields:
         lines += field_lines(history, field_name(history.path, with_container=several), language)
-    if any(step.operation.takes_ownership for step in steps):  # Only the step reports that.
+    # Only the step shows these.
+    if any(step.operation.takes_ownership or has_hidden_result(step) for step in steps):
         lines = [replace(line, is_exact=False) for line in lines]
     return sorted(lines or [NetLine(_title(steps[0], language))], key=lambda line: line.order)
 

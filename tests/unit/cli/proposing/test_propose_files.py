@@ -180,3 +180,39 @@ def test_an_empty_file_is_reported_as_empty(text: str) -> None:
     write("nothing.yaml", text)
     with pytest.raises(ClientError, match="There is nothing to propose: the input is empty"):
         body(file=["nothing.yaml"])
+
+
+@for_each("form", ["merge", "json"])
+def test_a_patch_file_can_be_longer_than_a_command(form: str) -> None:
+    def proposed(size: int):
+        patch = {"data": {"a": "x" * size}}
+        patch = patch if form == "merge" else [{"op": "add", "path": "", "value": patch}]
+        write("patch.json", json.dumps(patch))
+        return patch, body(f"kubectl patch cm a -n shop --type={form} --patch-file patch.json")
+
+    patch, sent = proposed(60_000)
+    written = sent["spec"]["operation"]["patch"]
+    assert (written["type"], json.loads(written["patch"])) == (form, patch)
+    assert sent["metadata"]["namespace"] == "shop"
+    with pytest.raises(ClientError, match="65536"):
+        proposed(66_000)
+
+
+@for_each("decision", [None, "Deny", "Approve"])
+def test_an_exported_request_is_a_new_proposal_unless_it_has_approvals(decision) -> None:
+    entries = {"signatures": [{"signer": "alice", "decision": decision}]} if decision else {}
+    exported = {
+        "apiVersion": "countersign.dev/v1alpha1",
+        "kind": "ApprovalRequest",
+        "metadata": {"name": "again", "uid": "1", "annotations": {"countersign.dev/original": "1"}},
+        "spec": {"action": "kubectl cordon a", "cancelled": True, "requestedBy": "bob", **entries},
+        "status": {"phase": "Cancelled"},
+    }
+    write("request.json", json.dumps(exported))
+    if decision == "Approve":
+        with pytest.raises(ClientError, match=r"Remove spec\.signatures, and choose a new name"):
+            body(file=["request.json"])
+    else:
+        sent = body(file=["request.json"])
+        assert sent["metadata"] == {"name": "again", "annotations": {}}
+        assert (sent["spec"], sent.get("status")) == ({"action": "kubectl cordon a"}, None)

@@ -23,6 +23,7 @@ from countersign.settings import Settings
 from devcluster.system.ports import free_port
 from tests.support.objects.messages import HOSTILE, hostile, wanted
 from tests.support.services.chat_services import (
+    CHANNEL,
     GROUP,
     TOKENS,
     FakeSlack,
@@ -31,6 +32,7 @@ from tests.support.services.chat_services import (
     buttons,
     nodes,
 )
+from tests.support.virtual_time import START
 
 pytestmark = pytest.mark.usefixtures("plain_http")
 Services = tuple[FakeSlack, FakeTelegram]
@@ -221,3 +223,15 @@ def test_a_wrong_configuration_is_explained(bot: Any, route: Any, said: str) -> 
     sre = {"service": "slack", "chat": "C0SRE", "token": {"env": "T"}, **bot}
     with pytest.raises(ConfigError, match=said):
         parse_config(json.dumps({"bots": {"sre": sre}, "routes": [{"channels": ["sre"], **route}]}))
+
+
+async def test_slack_finds_an_edited_message_beyond_the_first_page(services, both) -> None:
+    slack, bot = services[0], both[0]
+    card = card_of(wanted(), bot)
+    posted = await bot.post(card)
+    first_id = slack.messages[0]["blocks"][0]["block_id"]
+    await bot.edit(posted, card)
+    assert slack.messages[0]["blocks"][0]["block_id"] != first_id
+    slack.messages += [{"channel": CHANNEL, "ts": f"{number}.5"} for number in range(450)]
+    assert await bot.find(card.uid, START) == posted
+    assert await bot.find("another", START) is None

@@ -201,3 +201,10 @@ async def test_a_port_that_flux_manages_has_the_same_warning_as_any_field(name) 
     assert await of_ports({"port": 81, "protocol": "TCP"}, port) == [], "it is only moved"
     [warning] = await of_ports(port | {"targetPort": 9090})
     assert warning.startswith(f"Flux manages spec.ports[{name.get('name', 0)}].targetPort of")
+
+
+async def test_deleting_an_owned_object_does_not_advise_to_change_its_owner() -> None:
+    owner = {"apiVersion": "example.com/v1", "kind": "Shop", "name": "main", "controller": True}
+    assert await warnings(ownerReferences=[owner], action="kubectl delete deployment/web") == [
+        "Deployment shop/web belongs to Shop main, whose controller may create it again."
+    ]

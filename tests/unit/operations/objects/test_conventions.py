@@ -82,6 +82,11 @@ def test_a_new_claim_does_not_wait_for_its_first_consumer() -> None:
         ({"observedGeneration": 2} | having("Ready", observedGeneration=1), "underway"),
         ({"observedGeneration": 2} | having("Ready", "False"), "underway"),
         ({"observedGeneration": 2} | having("Stalled"), "degraded"),
+        ({"observedGeneration": 2} | having("NotReady"), "underway"),
+        ({"observedGeneration": 2} | having("NotReady", observedGeneration=1), "unverified"),
+        ({"observedGeneration": 2} | having("Synced", "False"), "underway"),
+        ({"observedGeneration": 2} | having("Synced", "False", reason="Paused"), "unverified"),
+        ({"observedGeneration": 2} | having("Warning", reason="UnknownFields"), "unverified"),
         ({"observedGeneration": 2} | having("Ready"), "done"),
         (having("Ready", observedGeneration=2), "done"),
     ],
@@ -97,6 +102,8 @@ def test_another_kind_has_to_be_ready_at_its_generation(status: JsonObject, expe
         ({"Ready": "False"}, "1", ("underway", True)),
         ({"Ready": "False"}, None, ("underway", False)),
         ({"Ready": "False/UpgradeFailed"}, "1", ("underway", False)),
+        ({"Ready": "False/UnsupportedVersion"}, "1", ("underway", False)),
+        ({"Ready": "False/VMINotExists"}, "1", ("underway", True)),
         ({"Ready": "False", "Reconciling": "True"}, "1", ("underway", False)),
         ({"Ready": "True", "Reconciling": "True"}, "1", ("underway", False)),
         ({"Ready": "True", "Reconciling": "False"}, "1", ("done", False)),
@@ -121,3 +128,11 @@ def test_a_change_of_metadata_is_done_without_a_remark() -> None:
     change = OTHER.model_copy(update={"field": "metadata.finalizers"})
     progress = change_progress(PlannedChange("Patch", target, (change,), None), {})
     assert (progress.state, progress.message) == ("done", "")
+
+
+def test_a_quota_is_complete_when_admission_enforces_it() -> None:
+    for enforced, expected in (("1", "underway"), ("2", "done")):
+        assert (
+            state("ResourceQuota", OTHER, {"hard": {"pods": enforced}}, hard={"pods": "2"})
+            == expected
+        )

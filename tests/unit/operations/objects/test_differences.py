@@ -132,3 +132,14 @@ def test_two_changes_are_listed_alike_only_if_they_are_equal(
 ) -> None:
     if changes_of({"o": before}, {"o": one}) == changes_of({"o": before}, {"o": other}):
         assert json.dumps(one, sort_keys=True) == json.dumps(other, sort_keys=True)
+
+
+def test_a_new_value_that_looks_secret_is_shown_only_if_the_requester_has_written_it() -> None:
+    before = {"token": "old", "args": ["--token", "old"]}
+    after = {"token": "new", "args": ["--token", "old", "-v"], "password": "generated"}
+    written = {"token": "new", "guesses": ["old", "-v"]}
+    assert [(c.field, c.before, c.after) for c in differences(before, after, written=written)] == [
+        ("args", "(hidden)", "(hidden)"),
+        ("password", None, "(hidden)"),
+        ("token", "(hidden)", "new"),
+    ]

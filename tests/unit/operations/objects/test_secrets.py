@@ -2,10 +2,19 @@
 
 from __future__ import annotations
 
+import json
+import shlex
 from typing import Any
 
-from countersign.operations.objects.secrets import contains_secret, without_secrets
-from countersign.parsing.request_secrets import exposed_secret, public_action
+import yaml
+
+from countersign.operations.objects.secrets import (
+    PRIVATE_KEY,
+    contains_secret,
+    passwords_in,
+    without_secrets,
+)
+from countersign.parsing.request_secrets import exposed_secret, public_action, secret_problem
 from tests.support.for_each import for_each
 from tests.support.objects.builders import request
 
@@ -134,6 +143,10 @@ PROPOSALS: dict[str, dict[str, Any]] = {
             },
         }
     },
+    "a comment in a manifest": {
+        "operation": {"type": "Apply", "apply": {"manifest": "kind: Pod  # password: hunter2"}}
+    },
+    "a comment after a patch": {"action": "kubectl patch cm a -p '{data: {a: b}}' # token=hunter2"},
     "a file in a manifest": {
         "operation": {
             "type": "Apply",
@@ -156,3 +169,131 @@ def test_a_reference_to_a_secret_contains_none() -> None:
     proposal = request(operation={"type": "Patch", "target": TARGET, "patch": patch})
     assert not exposed_secret(proposal)
     assert "secretKeyRef" in public_action(proposal)
+
+
+HASH = "ab" * 32
+
+
+@for_each(
+    ("text", "field"),
+    [
+        ("nginx.ingress.kubernetes.io/auth-secret: staff-logins", None),
+        ("nginx.ingress.kubernetes.io/auth-tls-secret: 'shop/ca'", None),
+        ("vault.hashicorp.com/tls-secret: vault-tls", None),
+        (f"checksum/secret: {HASH}", None),
+        ("passwordSecret:\n  secretName: kafka-user\n  password: my-key", None),
+        ("passwordSecret: {password: my-key, secretName: kafka-user}", None),
+        ("example.com/client-secret: hunter22", "example.com/client-secret"),
+        ("example.com/auth-secret: Hunter+22", "example.com/auth-secret"),
+        ("checksum/secret: hunter22", "checksum/secret"),
+        ("auth-secret: hunter22", "auth-secret"),
+        ("passwordSecret: {secretName: a, password: key}\npassword: hunter22", "password"),
+        ("url: postgres://web:hunter22@db", "url"),
+        ("args: [mysql, -phunter22]", "mysql"),
+        ("args: [backup, --db-password, hunter22]", "--db-password"),
+        ("nginx.ingress.kubernetes.io/canary-by-cookie: beta", None),
+        ("cookie: session=hunter22", "cookie"),
+        ("SESSION_COOKIE: f00d4ca7", "SESSION_COOKIE"),
+        ("RABBITMQ_ERLANG_COOKIE: secretcookie", "RABBITMQ_ERLANG_COOKIE"),
+        ("TLS_SECRET: web-tls", None),
+        ("TLS_SECRET: Hunter+22", "TLS_SECRET"),
+        ("TLS_SECRET: Xk9fQ2mZp7Lw4Rt8", "TLS_SECRET"),
+        ("EXISTING_SECRET: postgres-auth", None),
+        ("JWT_SECRET: changeme", "JWT_SECRET"),
+        ("MAX_TOKEN: '128000'", None),
+        ("API_TOKEN: '48291047'", "API_TOKEN"),
+        ("PASSWORD: '12345678'", "PASSWORD"),
+        ("DB_PASSWORD: hunter2", "DB_PASSWORD"),
+        ("RELEASE_COOKIE: secretcookie", "RELEASE_COOKIE"),
+        ("MINIO_TOKEN: '12345678'", "MINIO_TOKEN"),
+        ("CA_SECRET: 3f2a9c1b7d4e8f60a1b2c3d4e5f60718", "CA_SECRET"),
+        ("AUTH_SECRET: changeme", "AUTH_SECRET"),
+        ("serverCASecret: db-ca", None),
+        ("args: [--requirepass, hunter22]", "--requirepass"),
+        ("password: '?x9Kq'", "password"),
+        ("""otel.yaml: 'Authorization: "Bearer ${env:TOKEN}"'""", None),
+        ("""settings.py: 'SECRET_KEY = os.environ["SECRET_KEY"]'""", None),
+        ("""database.yml: 'password: <%= ENV.fetch("DB_PASSWORD") %>'""", None),
+        ("id: arn:aws:secretsmanager:eu-west-1:123456789012:secret:prod/db-AbCdEf", None),
+        ("password: 12345678", "password"),
+        ("password: '$uper$ecret!'", "password"),
+        ("password: '(x9&Kq'", "password"),
+        ("password: '{{ .password }}'", None),
+        ("ALLOW_EMPTY_PASSWORD: 'yes'", None),
+        ("""app.yaml: 'password: "${DB_PASSWORD}"'""", None),
+        ("""app.json: '{"password": "", "user": "web"}'""", None),
+        ("""app.json: '{"db": {"password": "hunter22"}}'""", "password"),
+        ('script: "TOKEN=\\n  echo done"', None),
+        ("headers: [{name: Authorization, value: Bearer $(TOKEN)}]", None),
+        ("env: [{name: DB_URL, value: 'postgres://web:hunter22@db'}]", "DB_URL"),
+        ("spec: {data: [{secretKey: username, remoteRef: {key: db}}]}", None),
+        ("spec: {data: [{match: {secretKey: API_KEY}}]}", None),
+        ("data: {secretKey: hunter22}", "secretKey"),
+        (f"encryptedData: {{password: {'AgB+' * 90}}}", None),
+        ("encryptedData: {password: hunter22}", "password"),
+        (f"data: {{password: {'AgB+' * 90}}}", "password"),
+        ("key: LS0tLS1CRUdJTiBSU0EgUFJJVkFURSBLRVktLS0tLQpNSUlF", PRIVATE_KEY),
+        ("key: '-----BEGIN PRIVATE KEY----- {{ .key }}'", None),
+    ],
+)
+def test_the_name_of_a_secret_is_not_a_password(text: str, field: str | None) -> None:
+    for written in (text, json.dumps(yaml.safe_load(text))):
+        assert next((p.name for p in passwords_in({"manifest": written})), None) == field
+
+
+@for_each(
+    "script",
+    [
+        'curl -H "Authorization: Bearer $TOKEN" web',
+        'curl -H "Authorization: token ${GITHUB_TOKEN}" web',
+        'curl -H "Authorization: Bearer "$TOKEN "http://web"',
+        'curl -H "Authorization: Bearer $(cat /run/token)" web',
+        'curl -u "admin:$PASSWORD" web',
+        "PGPASSWORD=`cat /run/pw` psql",
+        'PGPASSWORD="$pw" psql',
+        "psql -c \"ALTER USER web PASSWORD '$NEW'\"",
+        'mysql -p"${MYSQL_ROOT_PASSWORD:?}" -e "${API_TOKEN:-}"',
+        'redis-cli -a "$REDIS_PASSWORD" ping',
+        'psql "postgres://web:$PW@db/shop"',
+    ],
+)
+def test_a_variable_is_no_password_in_any_spelling(script: str) -> None:
+    for command in ("exec web-0", "run smoke --rm -i --restart=Never --image=curl"):
+        assert not secret_problem({"action": f"kubectl {command} -- sh -c {shlex.quote(script)}"})
+
+
+@for_each(
+    ("action", "names"),
+    [
+        ("kubectl set env deploy/web A_TOKEN=eos B_COOKIE=sid", ["A_TOKEN", "B_COOKIE"]),
+        ("kubectl exec web-0 -- mysql -pretty", ["mysql"]),
+        ("kubectl exec web-0 -- tool --page-token next", ["--page-token"]),
+        ("kubectl exec web-0 -- curl ftp://anonymous:guest@mirror", ["URL"]),
+        ("kubectl annotate deploy web example.com/token=eos", ["example.com/token"]),
+        ("""kubectl patch cm a -p '{"data": {"a.ini": "x\\nstop_token = eos"}}'""", ["stop_token"]),
+        (
+            """kubectl patch cm a --type=json -p '[{op: add, path: /data/token, value: eos}]'""",
+            ["token"],
+        ),
+    ],
+)
+def test_the_error_names_what_a_statement_has_to_list(action: str, names: list[str]) -> None:
+    options = " ".join(f"--not-password={name}" for name in names)
+    assert f"add {options}, or" in secret_problem({"action": action})
+    assert secret_problem({"action": action, "notPasswords": [*names[1:], "other"]})
+    assert secret_problem({"steps": [{"action": action}], "notPasswords": names}) is None
+
+
+@for_each(
+    ("spec", "says"),
+    [
+        ({"action": "kubectl patch secret a -p 'stringData: {token: eos}'"}, "Secrets cannot"),
+        (
+            {"action": "kubectl set env deploy/web 'token=-----BEGIN PRIVATE KEY----- MII'"},
+            PRIVATE_KEY,
+        ),
+        ({"action": "kubectl cordon a", "description": "token=eos"}, "spec.description"),
+    ],
+)
+def test_a_statement_admits_only_values_of_ordinary_fields(spec: dict[str, Any], says: str) -> None:
+    assert says in secret_problem(spec | {"notPasswords": ["token", PRIVATE_KEY]})

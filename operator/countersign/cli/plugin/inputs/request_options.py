@@ -163,7 +163,7 @@ class RequestFields:
             if self.verify_timeout is None
             else {"timeout": positive_duration(self.verify_timeout, "--verify-timeout")},
             "hold": None if self.hold is None else positive_duration(self.hold, "--hold"),
-            "notPasswords": self.not_password or None,
+            "notPasswords": ",".join(self.not_password).split(",") if self.not_password else None,
             "dryRun": self.dry_run or None,
         }
 

@@ -1,0 +1,85 @@
+"""A controller that does its job has reverted nothing, so the rest of a request stays."""
+
+from __future__ import annotations
+
+from countersign.api.phase import Phase
+from countersign.operations.bases.stamp import STAMP
+from countersign.view.request import view_of
+from tests.support.for_each import for_each
+from tests.support.harnesses.reconciler import SCALE, ReconcilerHarness
+from tests.support.objects.builders import roll_out, workload
+from tests.support.virtual_time import LoopClock, in_virtual_time
+
+OWNER = {"apiVersion": "example.com/v1", "kind": "Shop", "name": "main", "controller": True}
+ANNOTATE = "kubectl annotate deployment/worker example.com/restart=true"
+ARGO_CD = [{"manager": "argocd-controller", "fieldsV1": {"f:spec": {"f:paused": {}}}}]
+
+
+def worker(**metadata):
+    live = workload(name="worker")
+    live["metadata"] |= {"uid": "first", "ownerReferences": [OWNER], **metadata}
+    return live
+
+
+async def after_scaling(action, **metadata):
+    steps = [{"action": SCALE}, {"action": action}]
+    harness = ReconcilerHarness(
+        clock=LoopClock(), action=None, steps=steps, rollback_on_failure=True
+    )
+    path = harness.cluster.put(worker(**metadata))
+    await harness.approve()
+    harness.later(1, roll_out)
+    return harness, path
+
+
+def assert_kept_and_observed(harness):
+    assert (harness.phase, harness.replicas) == (Phase.SUCCEEDED, 5), harness.message
+    assert harness.condition("Verified") is None
+    assert "Applied, not verified: step 2" in harness.message
+    assert "Observed for 2m" in harness.message
+
+
+@for_each("action", ["kubectl delete deployment/worker", ANNOTATE])
+@in_virtual_time
+async def test_an_owner_can_create_the_target_again(action):
+    harness, _ = await after_scaling(action)
+    harness.later(10, lambda _: harness.cluster.put(worker(uid="second")))
+    await harness.reconcile()
+    assert_kept_and_observed(harness)
+
+
+@for_each("metadata", [{}, {"managedFields": ARGO_CD}])
+@in_virtual_time
+async def test_a_controller_can_remove_an_annotation(metadata):
+    harness, path = await after_scaling(ANNOTATE, **metadata)
+    harness.later(10, lambda live: live["metadata"]["annotations"].pop("example.com/restart"), path)
+    await harness.reconcile()
+    assert_kept_and_observed(harness)
+
+
+@for_each(
+    ("before", "metadata"),
+    [({}, {"managedFields": ARGO_CD}), ({"example.com/restart": "false", STAMP: "other"}, {})],
+)
+@in_virtual_time
+async def test_a_sync_that_replaces_the_object_and_an_old_value_are_still_reverts(before, metadata):
+    harness, path = await after_scaling(f"{ANNOTATE} --overwrite", annotations=before, **metadata)
+    harness.later(10, lambda live: live["metadata"].update(annotations=dict(before)), path)
+    await harness.reconcile()
+    assert (harness.phase, harness.replicas) == (Phase.FAILED, 3)
+    assert "example.com/restart] was changed back" in harness.message
+
+
+@for_each(
+    ("owner", "risk", "effect"),
+    [
+        (OWNER, "medium", "Impact unknown."),
+        (OWNER | {"controller": False}, "medium", "Impact unknown."),
+        (OWNER | {"apiVersion": "v1", "kind": "ConfigMap"}, "low", "Restarts no pods."),
+    ],
+)
+async def test_an_annotation_can_be_a_command_for_a_custom_owner(owner, risk, effect):
+    harness = ReconcilerHarness(action=ANNOTATE)
+    harness.cluster.put(worker(ownerReferences=[owner]))
+    await harness.reconcile()
+    assert (harness.request.status.risk_level, view_of(harness.request).effect) == (risk, effect)
