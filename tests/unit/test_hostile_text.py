@@ -6,6 +6,7 @@ One thread serves the whole cluster, so one slow text would block all requests.
 from __future__ import annotations
 
 import gc
+import json
 import time
 from collections.abc import Callable, Iterator
 from typing import Any
@@ -111,4 +112,11 @@ def test_a_deeply_nested_patch_is_parsed_quickly() -> None:
     operation = {"type": "Apply", "apply": {"manifest": patch_within_patches()}}
     began = time.thread_time()
     assert not exposed_secret(request(operation=operation))
+    assert time.thread_time() - began < SECONDS
+
+
+def test_many_values_below_a_long_key_are_searched_quickly() -> None:
+    manifest = json.dumps({"a" * LENGTH: [{"value": 1}] * 300})
+    began = time.thread_time()
+    assert not exposed_secret(request(operation={"type": "Apply", "apply": {"manifest": manifest}}))
     assert time.thread_time() - began < SECONDS

@@ -10,6 +10,7 @@ A requester can overrule a wrong guess with ``spec.notPasswords``, so rare cases
 from __future__ import annotations
 
 import re
+import shlex
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from itertools import takewhile
@@ -28,7 +29,7 @@ _NAME = (
     r"|(?<!existing)(?<!\d:)secret"  # The ARN of a secret has the number of an account before it.
     r"|(?:access|account|api|auth|encryption|master|private|secret|shared|signing)[-_]?key)"
 )
-_IS = r"""(?:\\?["'])?[ \t]?[:=][ \t]?"""
+_IS = r"""(?:\\?["'])?[ \t]?(?:=|:(?!\?|-\}))[ \t]?"""  # Not ${TOKEN:?} or ${TOKEN:-}.
 _SETTING = r"(?:true|false|yes|no|none|null|required|\d{1,5})"
 _VALUE = (
     rf"((?!{_SETTING}\b)"
@@ -74,9 +75,9 @@ _PRIVATE_KEY = re.compile(
     r"((?:[^-]|-(?!----))+)"
 )
 _NO_LITERAL = re.compile(
-    r"\?|-\}|[\w.]++(?:[(\[]|\(\))$"  # The end of ${TOKEN:?} or ${TOKEN:-}, or a function call.
+    r"[\w.]++(?:[(\[]|\(\))$"  # A function call, up to its first quote.
     r"""|[\s\\"']*+(?:(?i:basic|bearer|token) )?(?:"""
-    r"\$[{(A-Z_]|\$\w++(?![!#$%*+?^])|\{\{|<%|`|%\w+%|vault:"  # Variables of shells and templates.
+    r"""(?:\$\w++)++(?![^\s"'\\/:.])|\$[{(]|`cat\b|\{\{|<%|vault:"""  # Variables and templates.
     rf"""|(?:(?i:{_SETTING})|/[a-z._][\w./-]*|[*{{}}\[\]]*|\(hidden\))[\s\\"']*$)"""
 )
 _QUOTES = "\\\"'"
@@ -87,18 +88,18 @@ _REFERENCES = tuple(
         (r"(?i:(?<![a-z])(?:ca|ca-from|cert|existing|pull|ssl|tls)[-_]?secret)$", _OBJECT_NAME),
         (r"[a-z](?:CA|Cert|Pull|SSL|TLS)Secret$|[.a-z]/auth-secret$|-by-cookie$", _OBJECT_NAME),
         (r"passwordSecret/password$", _OBJECT_NAME),  # Strimzi
-        (r"[sS]pec/data/(?:match/)?secretKey$", r".*"),  # External Secrets
+        (r"[sS]pec/data/(?:match/)?secretKey$", r"[\w.-]+"),  # External Secrets
         (r"encryptedData/", r"[A-Za-z0-9+/]{300,}=*"),  # Sealed Secrets
         (r"checksum/", r"[0-9a-f]{64}"),  # With this, Helm charts restart pods.
         (r"(?<![A-Za-z])(?i:max|min|num)(?:[-_]|[A-Z][a-z])", r"[0-9]{1,9}"),
     )
 )
 """The names or paths of fields, and their values, that only refer to a secret or count tokens."""
-_SECRET_KEY = re.compile(rf"{_NAME}$", re.IGNORECASE)
+_SECRET_KEY = re.compile(rf"(?:{_NAME}|^pwd|authorization|cookie)$", re.IGNORECASE)
 _WORD = re.compile(r"[\w./-]*", re.ASCII)
 _URL_HOLDER = re.compile(r"""([\w./-]+)["']?[ \t]?[:=][ \t]?["']?[\w+:]+$""", re.ASCII)
 _QUOTED_OR_COMMENT = re.compile(r"""'[^'\n]*+'?|"(?:[^"\\\n]|\\.)*+"?|(#[^\n\\]*)""")
-LONGEST_NAME = 100
+LONGEST_NAME, _LONGEST_PATH = 100, 300
 _DOCUMENT_LEVELS = 2
 """A manifest, and a JSON text in it."""
 
@@ -155,7 +156,7 @@ def _name_of(match: re.Match[str]) -> str:
 def _joined(path: str, keys: Sequence[Any]) -> str:
     """Append keys to a path, without the indexes of lists and the ``value`` of a variable."""
     names = (key for key in map(str, keys) if not key.isdecimal() and key not in ("", "-", "value"))
-    return "\0".join((*filter(None, [path]), *names))
+    return "\0".join((*filter(None, [path]), *names))[-_LONGEST_PATH:]
 
 
 def _texts(value: Any, path: str, levels: int) -> Iterator[str]:
@@ -167,7 +168,8 @@ def _texts(value: Any, path: str, levels: int) -> Iterator[str]:
         for key, item in value.items():
             yield from _texts(item, _joined(path, _keys_of(key, value)), levels)
     elif isinstance(value, (list, tuple)):
-        yield " ".join(str(item) for item in value if _is_word(item))
+        words = [str(item) for item in value if _is_word(item)]
+        yield from (" ".join(words), shlex.join(words))  # In quotes, any word can be a value.
         for item in (item for item in value if not _is_word(item)):
             yield from _texts(item, path, levels)
     elif not _is_reference(path.replace("\0", "/"), str(value)):
@@ -192,14 +194,18 @@ def _keys_of(key: str, entry: dict[str, Any]) -> Sequence[Any]:
 
 
 def _is_word(item: Any) -> bool:
-    return isinstance(item, int) or (isinstance(item, str) and not item.startswith(("{", "[")))
+    return isinstance(item, int) or (isinstance(item, str) and not _is_document(item))
+
+
+def _is_document(text: str) -> bool:
+    return text.startswith(("{", "[")) and text.rstrip().endswith(("}", "]"))
 
 
 def _field_texts(path: str, text: str, levels: int) -> Iterator[str]:
     key = path.rpartition("\0")[2]
     if _SECRET_KEY.search(key) and "\n" not in text.strip():  # It can start with any character.
         yield '{}="{}"'.format(key, text.strip().replace('"', "'"))
-    if levels and (text.startswith(("{", "[")) or key in ("patch", "manifest")):
+    if levels and (_is_document(text) or key in ("patch", "manifest")):
         with suppress(DocumentError):
             parsed = documents(text)
             yield comments_in(text)
