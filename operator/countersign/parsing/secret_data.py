@@ -17,7 +17,7 @@ from countersign.parsing.kinds import find_kind
 
 NO_SECRETS = (
     "Secrets cannot be proposed, because anyone who can read requests would see their values. "
-    "The Secret has to be created or changed without a request."
+    "Let a controller write the Secret (docs/guides/secrets.md), or change it without a request."
 )
 
 # All patterns take linear time: repetitions are bounded or cannot match what follows them.

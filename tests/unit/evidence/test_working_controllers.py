@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import json
+
 from countersign.api.phase import Phase
+from countersign.cluster.kinds import Resource
 from countersign.operations.bases.stamp import STAMP
 from countersign.view.request import view_of
 from tests.support.for_each import for_each
@@ -83,3 +86,17 @@ async def test_an_annotation_can_be_a_command_for_a_custom_owner(owner, risk, ef
     harness.cluster.put(worker(ownerReferences=[owner]))
     await harness.reconcile()
     assert (harness.request.status.risk_level, view_of(harness.request).effect) == (risk, effect)
+
+
+async def test_the_name_of_a_sealed_key_does_not_raise_the_risk_above_that_of_a_secret():
+    sealed = {
+        "apiVersion": "bitnami.com/v1alpha1",
+        "kind": "SealedSecret",
+        "metadata": {"name": "db"},
+    }
+    sealed["spec"] = {"encryptedData": {"client-secret": "AgB+" * 90}}
+    apply = {"type": "Apply", "apply": {"manifest": json.dumps(sealed)}}
+    harness = ReconcilerHarness(action=None, operation=apply)
+    harness.cluster.custom.append(Resource("SealedSecret", "bitnami.com/v1alpha1", "sealedsecrets"))
+    await harness.reconcile()
+    assert harness.request.status.risk_level == "high", harness.message

@@ -115,7 +115,7 @@ def planned(
         "required_signatures": quorum.required,
         "signed": quorum.signed,
         "missing_signatures": found.missing,
-        "ignored_signatures": quorum.ignored,
+        "ignored_signatures": found.quorum.ignored,
         "blocks": found.blocks,
         "policies": found.references,
         "expires_at": found.expires_at,

@@ -106,7 +106,9 @@ def _sorted(dangers: Iterable[DangerousChange]) -> list[DangerousChange]:
 def _applying_rules(field: ChangedField) -> Iterator[DangerousChange]:
     """Yield the rules that apply to a field. Of those in one group, only the first one counts."""
     # The keys of a ConfigMap or Secret mean nothing to Kubernetes, whatever their names are.
-    rules = RULES if not is_data(field.kind, field.path[0]) else (_BY_REASON["UsedKeyRemoved"],)
+    is_sealed = (field.kind, *field.path[:2]) == ("SealedSecret", "spec", "encryptedData")
+    is_key = is_sealed or is_data(field.kind, field.path[0])
+    rules = (_BY_REASON["UsedKeyRemoved"],) if is_key else RULES
     groups = set()
     for rule in rules:
         if (rule.raises or rule.reason) not in groups and rule.applies(field):

@@ -132,7 +132,8 @@ def _quota(live: JsonObject) -> Progress:
 def _reconciled(live: JsonObject, *, is_new: bool) -> Progress:
     """Judge an object by ``Ready``, which is only trusted with an ``observedGeneration``."""
     spec, ready = part(live, "spec"), _condition(live, "Ready")
-    seen = max(number(each, "observedGeneration") for each in (part(live, "status"), ready))
+    places = (part(live, "status"), ready, _condition(live, "Synced"))
+    seen = max(number(place, "observedGeneration") for place in places)
     if seen < 1 or spec.get("suspend") or spec.get("paused"):
         return UNVERIFIED
     if number(ready, "observedGeneration", seen) < number(live["metadata"], "generation"):
@@ -141,8 +142,10 @@ def _reconciled(live: JsonObject, *, is_new: bool) -> Progress:
         return Progress("degraded", f"it is stalled ({_why(_condition(live, 'Stalled'))})")
     if ready:
         return _readiness(live, ready, is_new=is_new)
-    if error := next(filter(_reports_error, _current_conditions(live)), None):
-        return Progress("underway", _reported(error))
+    is_custom = "." in str(live.get("apiVersion"))  # An autoscaler without metrics still scales.
+    if is_custom and (error := next(filter(_reports_error, _current_conditions(live)), None)):
+        may_be_unrelated = not (is_new or has_condition(live, "NotReady"))  # See ``has_new_error``.
+        return Progress("underway", _reported(error), inconclusive=may_be_unrelated)
     return Progress("unverified", "its controller has seen the change")
 
 

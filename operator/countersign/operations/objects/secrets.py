@@ -27,7 +27,7 @@ _NAME = (
     r"(?=[acemprst])"  # The first letters of all names. This makes the search three times faster.
     r"(?:passw(?:or)?d|passphrase|(?<![a-z])pass|requirepass|(?<=[_-])pwd|token|credentials?"
     r"|(?<!existing)(?<!\d:)secret"  # The ARN of a secret has the number of an account before it.
-    r"|(?:access|account|api|auth|encryption|master|private|secret|shared|signing)[-_]?key)"
+    r"|(?:access|account|api|auth|encryption|master|private|secret|shared|signing)[-_]?key(?:_base)?)"
 )
 _IS = r"""(?:\\?["'])?[ \t]?(?:=|:(?!\?|-\}))[ \t]?"""  # Not ${TOKEN:?} or ${TOKEN:-}.
 _SETTING = r"(?:true|false|yes|no|none|null|required|\d{1,5})"
@@ -55,7 +55,7 @@ _VALUES = tuple(
     re.compile(f"({before}){_VALUE}", re.IGNORECASE)
     for before in (
         rf"{_NAME}{_IS}",  # DB_PASSWORD=…, "password": …, --token=…
-        rf"(?:^|\s)--?[\w.-]{{0,40}}{_NAME}[ \t](?!-)",  # --password …
+        rf"(?:^|\s)--?+(?!no-)[\w.-]{{0,40}}{_NAME}[ \t](?!-)",  # --password …
         rf"(?:authorization|cookie){_IS}(?:(?:apikey|basic|bearer|token)[ \t])?+",
         r"\bbearer[ \t](?=[\w.~+/=-]{20})",
         r"://[^/\s:@]{0,64}:(?=[^/\s@]{1,256}@)",  # postgres://web:…@db
@@ -77,7 +77,7 @@ _PRIVATE_KEY = re.compile(
 _NO_LITERAL = re.compile(
     r"[\w.]++(?:[(\[]|\(\))$"  # A function call, up to its first quote.
     r"""|[\s\\"']*+(?:(?i:basic|bearer|token) )?(?:"""
-    r"""(?:\$\w++)++(?![^\s"'\\/:.])|\$[{(]|`cat\b|\{\{|<%|vault:"""  # Variables and templates.
+    r"""(?:\$\w++)++(?![^\s"'\\/:.])|\$[{(]|`cat\b|\{\{|<%|vault:|op://"""  # Variables, templates
     rf"""|(?:(?i:{_SETTING})|/[a-z._][\w./-]*|[*{{}}\[\]]*|\(hidden\))[\s\\"']*$)"""
 )
 _QUOTES = "\\\"'"

@@ -22,6 +22,7 @@ def state(
     version = {"Job": "batch/v1", "Widget": "example.com/v1"}.get(kind, "v1")
     target = ObjectReference(api_version=version, kind=kind, name="a", namespace="shop", uid=uid)
     live = {"metadata": {"name": "a", "generation": 2}, "spec": spec, "status": status}
+    live["apiVersion"] = version
     return change_progress(PlannedChange("Patch", target, (change,), None), live).state
 
 
@@ -85,6 +86,8 @@ def test_a_new_claim_does_not_wait_for_its_first_consumer() -> None:
         ({"observedGeneration": 2} | having("NotReady"), "underway"),
         ({"observedGeneration": 2} | having("NotReady", observedGeneration=1), "unverified"),
         ({"observedGeneration": 2} | having("Synced", "False"), "underway"),
+        (having("Synced", observedGeneration=1), "underway"),
+        (having("Synced", "False", reason="ReconcileError", observedGeneration=2), "underway"),
         ({"observedGeneration": 2} | having("Synced", "False", reason="Paused"), "unverified"),
         ({"observedGeneration": 2} | having("Warning", reason="UnknownFields"), "unverified"),
         ({"observedGeneration": 2} | having("Ready"), "done"),
@@ -136,3 +139,23 @@ def test_a_quota_is_complete_when_admission_enforces_it() -> None:
             state("ResourceQuota", OTHER, {"hard": {"pods": enforced}}, hard={"pods": "2"})
             == expected
         )
+
+
+@for_each(
+    ("version", "condition", "expected"),
+    [
+        (
+            "autoscaling/v2",
+            having("ScalingActive", "False", reason="FailedGetResourceMetric"),
+            ("unverified", False),
+        ),
+        ("example.com/v1", having("Backup", "False", reason="BackupFailed"), ("underway", True)),
+        ("example.com/v1", having("NotReady"), ("underway", False)),
+    ],
+)
+def test_an_error_that_may_be_older_than_the_change_does_not_fail_it(version, condition, expected):
+    target = ObjectReference(api_version=version, kind="Widget", name="a", uid="1")
+    status = {"observedGeneration": 2} | condition
+    live = {"apiVersion": version, "metadata": {"generation": 2}, "status": status}
+    progress = change_progress(PlannedChange("Patch", target, (OTHER,), None), live)
+    assert (progress.state, progress.inconclusive) == expected

@@ -211,6 +211,8 @@ HASH = "ab" * 32
         ("serverCASecret: db-ca", None),
         ("args: [--requirepass, hunter22]", "--requirepass"),
         ("password: '?x9Kq'", "password"),
+        ("SECRET_KEY_BASE: 3f1c9a7be02d48c6", "SECRET_KEY_BASE"),
+        ("args: [pg_dump, --no-password, shop]", None),
         ("password: '$Wn%bB$1v'", "password"),
         ("args: [--password, '(x9Kq']", "--password"),
         ("""user.json: '{"user": "web", "pwd": "hunter22"}'""", "pwd"),
