@@ -2361,7 +2361,7 @@ spec:
                   - what
               ignoredSignatures:
                 type: array
-                description: The approvals that do not count.
+                description: 'While the request is Pending: the approvals that do not count.'
                 maxItems: 32
                 items:
                   type: object

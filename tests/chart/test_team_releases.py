@@ -93,6 +93,7 @@ def test_a_restored_port_needs_an_upgrade_with_unchanged_values_first(team, upgr
     path = "/spec/template/spec/containers/0/ports/0/containerPort"
     patch = json.dumps([{"op": "replace", "path": path, "value": 9090}])
     repair = f"kubectl patch deployment/web --type=json -p '{patch}'"
-    team.executed("fix", **steps(repair, FAILS, rollbackOnFailure=True))
+    status = team.executed("fix", **steps(repair, FAILS, rollbackOnFailure=True))
+    assert "can fail, even with --force-conflicts" in str(status["plan"]["warnings"])
     assert upgrade(1).stderr == ""
     assert upgrade(2, port=8081).stderr == ""

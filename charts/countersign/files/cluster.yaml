@@ -3874,7 +3874,8 @@ spec:
                 - until
                 type: object
               ignoredSignatures:
-                description: The approvals that do not count.
+                description: 'While the request is Pending: the approvals that do
+                  not count.'
                 items:
                   description: An approval that does not count.
                   properties:

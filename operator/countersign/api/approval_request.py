@@ -105,7 +105,8 @@ class ApprovalRequest(Model):
         """Why an entry does not count for the current plan; None if it does or there is none."""
         if (plan := self.current_plan) is None:
             return None
-        reasons = (own.why for own in self.status.ignored_signatures if own.signer == entry.signer)
+        ignored = self.status.ignored_signatures if self.phase is Phase.PENDING else ()
+        reasons = (own.why for own in ignored if own.signer == entry.signer)
         return entry.why_not_for(plan) or next(reasons, None)
 
     def is_proposed_by(self, user: str) -> bool:

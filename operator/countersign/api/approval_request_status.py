@@ -153,7 +153,9 @@ class ApprovalRequestStatus(Model):
         max_length=16,
     )
     ignored_signatures: tuple[IgnoredSignature, ...] = Field(
-        default=(), description="The approvals that do not count.", max_length=MAX_SIGNATURES
+        default=(),
+        description="While the request is Pending: the approvals that do not count.",
+        max_length=MAX_SIGNATURES,
     )
     approvers: Approvers | None = Field(
         default=None,

@@ -61,7 +61,14 @@ LEARNED_LATER = {
     "undoneBy": "undo-fix",
     "undoneSteps": [{"step": 0, "by": "undo-fix"}],
 }
-ONLY_WHILE_OPEN = {"missingSignatures", "approvers", "blocks", "nextAttemptAt", "waitingSince"}
+ONLY_WHILE_OPEN = {
+    "missingSignatures",
+    "ignoredSignatures",
+    "approvers",
+    "blocks",
+    "nextAttemptAt",
+    "waitingSince",
+}
 WITH_OWN_RULES = {"uid", "phase", "conditions"}
 
 

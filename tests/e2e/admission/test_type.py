@@ -27,6 +27,7 @@ FIXED: dict[str, tuple[object, object]] = {
     "operation": (OPERATION, {**OPERATION, "target": {"kind": "Deployment", "name": "db"}}),
     "description": ("why", "why not"),
     "leftOut": ([{"lines": "1", "reason": "Read"}], [{"lines": "2", "reason": "Read"}]),
+    "notPasswords": (["STOP_TOKEN"], ["OTHER_TOKEN"]),
     "links": (
         [{"name": "runbook", "url": "https://wiki.example/web"}],
         [{"name": "x", "url": "http://x"}],

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from itertools import chain
 
 from countersign.cluster.interface import FIELD_MANAGER, Api, JsonObject, ObjectPath
 from countersign.cluster.metadata import Workload, controller_of, name_of, owner_of
@@ -28,6 +28,7 @@ from countersign.schema.notices import Notice
 
 _REPLACED = ("Pod", "Job")
 """Kinds whose owners create new objects, but do not change existing ones."""
+_PORT_NUMBER = re.compile(r"ports\[[^\]]+\]\.(?:port|containerPort)$")
 _AUTOSCALERS = ("autoscaling/v2", "horizontalpodautoscalers")
 
 
@@ -198,11 +199,18 @@ def _helm(operation: Operation, draft: Draft) -> Iterator[Caution]:
         text = f"Helm manages {where}, and the next helm upgrade may create it again."
         yield Caution(Notice.of("Helm", text, where))
         return
-    field = next(chain(_overwritten(draft, HELM), _taken_from_helm(draft)), None)
-    if field is None or draft.is_reverse:
+    fields = (*_overwritten(draft, HELM), *_taken_from_helm(draft))
+    if not fields or draft.is_reverse:
         return
+    port = next((field for field in fields if _PORT_NUMBER.search(field)), None)
+    field = port or fields[0]
     text = f"Helm manages {where}, and the next helm upgrade may overwrite {field}."
-    if is_applied_by_helm(live):
+    if port and is_applied_by_helm(live):  # Helm would add a second port with the same name.
+        text = (
+            f"Helm manages {where}. If this change stays, helm upgrade can fail, even with "
+            f"--force-conflicts, until the release has the new value of {field}."
+        )
+    elif is_applied_by_helm(live):
         text = (
             f"Helm manages {where}. If this change stays, a helm upgrade with another value for "
             f"{field} needs --force-conflicts, and then overwrites it."

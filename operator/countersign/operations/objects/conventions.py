@@ -132,12 +132,12 @@ def _quota(live: JsonObject) -> Progress:
 def _reconciled(live: JsonObject, *, is_new: bool) -> Progress:
     """Judge an object by ``Ready``, which is only trusted with an ``observedGeneration``."""
     spec, ready = part(live, "spec"), _condition(live, "Ready")
-    places = (part(live, "status"), ready, _condition(live, "Synced"))
-    seen = max(number(place, "observedGeneration") for place in places)
+    of_object = max(number(place, "observedGeneration") for place in (part(live, "status"), ready))
+    seen = of_object or max((number(c, "observedGeneration") for c in _conditions(live)), default=0)
     if seen < 1 or spec.get("suspend") or spec.get("paused"):
         return UNVERIFIED
     if number(ready, "observedGeneration", seen) < number(live["metadata"], "generation"):
-        return NOT_SEEN
+        return replace(NOT_SEEN, inconclusive=not of_object)  # A condition may be written once.
     if has_condition(live, "Stalled"):
         return Progress("degraded", f"it is stalled ({_why(_condition(live, 'Stalled'))})")
     if ready:

@@ -59,6 +59,7 @@ _VALUES = tuple(
         rf"(?:authorization|cookie){_IS}(?:(?:apikey|basic|bearer|token)[ \t])?+",
         r"\bbearer[ \t](?=[\w.~+/=-]{20})",
         r"://[^/\s:@]{0,64}:(?=[^/\s@]{1,256}@)",  # postgres://web:…@db
+        r"\w:(?=[^\s:@]{1,256}@tcp\()",  # Go's MySQL driver: web:…@tcp(db)
         r"(?:^|\s)(?:-[a-z]{0,4}u|--user)[ =]?[\w.@-]{1,64}:",  # curl -u admin:…
         r"\b(?:password|identified[ \t](?:with[ \t]\w{1,40}[ \t])?by)[ \t](?=['\"])",  # SQL
         rf"""\bpwd{_IS}(?=\\?["'][^/$])|;[ ]?pwd=""",  # MongoDB and ODBC, but not a directory.
@@ -76,8 +77,9 @@ _PRIVATE_KEY = re.compile(
 )
 _NO_LITERAL = re.compile(
     r"[\w.]++(?:[(\[]|\(\))$"  # A function call, up to its first quote.
+    # A variable, a template, a reference to a store, a setting, a path or a placeholder.
     r"""|[\s\\"']*+(?:(?i:basic|bearer|token) )?(?:"""
-    r"""(?:\$\w++)++(?![^\s"'\\/:.])|\$[{(]|`cat\b|\{\{|<%|vault:|op://"""  # Variables, templates
+    r"""(?:\$\w++)++(?![^\s"'\\/:.])|\$[{(]|`cat\b|\{\{|<%|arn:|op:/|vault:"""
     rf"""|(?:(?i:{_SETTING})|/[a-z._][\w./-]*|[*{{}}\[\]]*|\(hidden\))[\s\\"']*$)"""
 )
 _QUOTES = "\\\"'"

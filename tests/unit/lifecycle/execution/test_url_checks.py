@@ -17,6 +17,8 @@ from countersign.api.url_progress import Round, UrlProgress
 from countersign.evidence.urls import result_of as judged
 from countersign.i18n.language import Language, Locale
 from countersign.mcp.answers import details
+from countersign.notifications.message import message_of
+from countersign.notifications.text import payload
 from countersign.policy.facts import past_approval
 from countersign.server.pod_chart import pod_charts
 from countersign.view.headline import headline
@@ -133,6 +135,9 @@ async def test_a_mistyped_url_rolls_nothing_back_and_proves_nothing():
     assert f"A URL is failing. {counts}" in harness.message
     assert harness.request.status.result.note.needs_attention
     assert state_of(harness.request) == ("Succeeded, URL failing", "bad")
+    assert payload.headline(
+        message_of(harness.request, "executed", "", harness.clock.now())
+    ).startswith("⚠️")
     assert ((answer := await helped(harness)).answer, answer.reason) == ("Unknown", "UrlFailing")
 
 

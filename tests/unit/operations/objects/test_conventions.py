@@ -86,7 +86,8 @@ def test_a_new_claim_does_not_wait_for_its_first_consumer() -> None:
         ({"observedGeneration": 2} | having("NotReady"), "underway"),
         ({"observedGeneration": 2} | having("NotReady", observedGeneration=1), "unverified"),
         ({"observedGeneration": 2} | having("Synced", "False"), "underway"),
-        (having("Synced", observedGeneration=1), "underway"),
+        (having("Available", observedGeneration=1), "underway"),
+        (having("Available", observedGeneration=2), "unverified"),
         (having("Synced", "False", reason="ReconcileError", observedGeneration=2), "underway"),
         ({"observedGeneration": 2} | having("Synced", "False", reason="Paused"), "unverified"),
         ({"observedGeneration": 2} | having("Warning", reason="UnknownFields"), "unverified"),
@@ -159,3 +160,9 @@ def test_an_error_that_may_be_older_than_the_change_does_not_fail_it(version, co
     live = {"apiVersion": version, "metadata": {"generation": 2}, "status": status}
     progress = change_progress(PlannedChange("Patch", target, (OTHER,), None), live)
     assert (progress.state, progress.inconclusive) == expected
+
+
+def test_a_condition_that_is_never_updated_fails_nothing() -> None:
+    target = ObjectReference(api_version="example.com/v1", kind="Widget", name="a", uid="1")
+    live = {"metadata": {"generation": 2}, "status": having("Created", observedGeneration=1)}
+    assert change_progress(PlannedChange("Patch", target, (OTHER,), None), live).inconclusive
