@@ -94,7 +94,7 @@ def exposed_secret(request: ApprovalRequest) -> str | None:
     """The error for a stored request that contains a secret value; None if none is found."""
     fields = {*_ACTIONS, "left_out", "description", "links", "not_passwords"}
     problem = secret_problem(request.spec.to_json(only=fields))
-    return problem and f"{problem} A real password is now exposed and must be replaced."
+    return problem and f"{problem} If the value is secret, it is exposed and must be replaced."
 
 
 def public_action(request: ApprovalRequest) -> str:

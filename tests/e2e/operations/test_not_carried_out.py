@@ -70,7 +70,7 @@ def test_a_secret_in_a_request_created_with_kubectl_is_reported_as_exposed(team:
     team.propose(REQUEST, operation={"type": "Apply", "apply": {"manifest": manifest}})
     status = team.ended(REQUEST)
     assert condition(status, "Planned")["reason"] == "Invalid"
-    assert "The value in this request is exposed and must be replaced." in status["message"]
+    assert "it is exposed and must be replaced." in status["message"]
     assert "sk_live_1" not in str(status)
 
 
