@@ -223,9 +223,8 @@ def _taken_from_helm(draft: Draft) -> Iterator[str]:
     live = draft.live or {}
     changes = (change for change in draft.changes if "annotations" not in change.field)
     for change in changes if any(stamps_on(live)) else ():
-        if change.before is not None and {*managers(live, keys_of(change.field))} <= {
-            FIELD_MANAGER
-        }:
+        owners = set(managers(live, keys_of(change.field)))
+        if change.before is not None and owners <= {FIELD_MANAGER}:
             yield change.field
 
 

@@ -73,3 +73,25 @@ async def test_the_value_is_in_no_message_event_entry_or_playbook(action, error)
     assert await operator.entry()
     assert VALUE[:10] not in repr((elsewhere, operator.incident_repository.incidents))
     assert not operator.incident_repository.playbooks
+
+
+@in_virtual_time
+async def test_a_password_that_only_the_plan_names_is_shown_to_approvers_but_not_in_chat():
+    path = "/spec/template/spec/containers/0/env/0/value"
+    patch = f"[{{op: replace, path: {path}, value: {VALUE}}}]"
+    operator = OperatorHarness(action=f"kubectl patch deployment/web --type=json -p '{patch}'")
+    main = {"name": "main", "env": [{"name": "DB_PASSWORD", "value": "hunter2"}]}
+    operator.cluster.put(workload(template={"spec": {"containers": [main]}}))
+    await operator.propose()
+    assert VALUE in repr(view_of(operator.request).net_change)
+    assert VALUE not in repr(card(operator))
+    assert "hunter2" not in repr(operator.request)
+
+
+@in_virtual_time
+async def test_the_undo_of_an_annotation_does_not_store_an_old_password():
+    operator = OperatorHarness(action="kubectl annotate deployment/web token-")
+    operator.cluster.objects[operator.path]["metadata"]["annotations"] = {"token": "hunter2"}
+    await operator.propose()
+    assert operator.request.status.plan.changes_anything
+    assert "hunter2" not in repr(operator.request)
