@@ -34,6 +34,8 @@ _ACTIONS = ("action", "operation", "steps")
 _NAMES_SHOWN = 5
 _RECOGNIZABLE = 8
 """A longer value is also hidden where a message has only its beginning."""
+_MOST_SEARCHED = 64
+"""With more values, a sentence is hidden as a whole, because each value slows the search."""
 _READERS = "which anyone who can read requests would see"
 
 
@@ -126,6 +128,8 @@ def public_request(request: ApprovalRequest) -> ApprovalRequest:
 def _hiding(request: ApprovalRequest) -> Callable[[str], str]:
     steps = _parsed_steps(request.spec.to_json(only=set(_ACTIONS)))
     values = sorted({password.value for step in steps for password in _passwords(*step)})
+    if len(values) > _MOST_SEARCHED:
+        return lambda _: HIDDEN
     patterns = [
         rf"{re.escape(value[:_RECOGNIZABLE])}\S*"
         if len(value) > _RECOGNIZABLE

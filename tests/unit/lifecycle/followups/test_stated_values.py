@@ -95,3 +95,15 @@ async def test_the_undo_of_an_annotation_does_not_store_an_old_password():
     await operator.propose()
     assert operator.request.status.plan.changes_anything
     assert "hunter2" not in repr(operator.request)
+
+
+@in_virtual_time
+async def test_with_very_many_values_whole_sentences_are_hidden_instead_of_searched():
+    values = " ".join(f"STOP_TOKEN={VALUE}{number}" for number in range(100))
+    operator, notifier = await proposed(f"kubectl annotate deployment/web note='{values}'")
+    await operator.sign_it()
+    assert operator.phase is Phase.SUCCEEDED
+    assert {message.message for message in notifier.messages} == {"(hidden)"}
+    sent = [message.model_dump_json() for message in notifier.messages]
+    assert await operator.entry()
+    assert VALUE not in repr((sent, card(operator), vars(operator.store)))
