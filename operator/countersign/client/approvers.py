@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import MOVING, Phase
@@ -70,42 +70,49 @@ async def own_signature(
     async def who() -> Person:
         return person or await client.who()
 
-    tier, moves = tier_of(request), request.phase in MOVING
-    # Anyone who can approve in the namespace can stop an execution.
-    tiers = {replace(tier, risk=str(each)) for each in Risk} if moves else {tier}
-    me, allowed = await gather(who(), client.may_sign(tiers))
-    is_pending, lasting = request.phase is Phase.PENDING, None
-    targets = await look_at_targets(client, request) if is_pending else Targets()
-    known = await notice(client, request, targets) if is_pending else None
+    tier = tier_of(request)
+    me, allowed, (targets, notice) = await gather(
+        who(), allowed_tiers(client, tier.namespace), targets_and_notice(client, request)
+    )
+    lasting = None
     if targets.deleted:
         lasting = TARGET_DELETED
     elif request.is_proposed_by(me.name):
         lasting = _PROPOSED
     elif tier not in allowed:
-        lasting = await missing_role(client, tier)
+        lasting = missing_role(tier, allowed)
     if lasting is not None:
-        may_cancel = bool(allowed) or request.is_proposed_by(me.name)
-        return OwnSignature(me.name, lasting, may_cancel=may_cancel, notice=known)
+        # Anyone who can approve in the namespace can stop an execution.
+        is_approver = bool(allowed) if request.phase in MOVING else tier in allowed
+        may_cancel = is_approver or request.is_proposed_by(me.name)
+        return OwnSignature(me.name, lasting, may_cancel=may_cancel, notice=notice)
     in_group = not set(me.groups).isdisjoint(break_glass_groups)
     breaks_glass = in_group and await client.may_break_glass(tier)
-    return OwnSignature(me.name, objection(request, me), breaks_glass, notice=known)
+    return OwnSignature(me.name, objection(request, me), breaks_glass, notice=notice)
 
 
 async def permissions_on(client: Client, request: ApprovalRequest) -> Permissions:
     """Ask only for the permissions that the offers of a request depend on. Raises ``ApiError``."""
     possible = {*offers(request)}
     create = {**PROPOSE, "namespace": request.metadata.namespace}
-    may_propose = UNDO in possible and await is_allowed(client.connection, create)
+
+    async def may_undo() -> bool:
+        return UNDO in possible and await is_allowed(client.connection, create)
+
     if possible <= {UNDO}:
-        return Permissions(propose=may_propose)
-    return (await own_signature(client, request)).permissions(may_propose=may_propose)
+        return Permissions(propose=await may_undo())
+    own, may_propose = await gather(own_signature(client, request), may_undo())
+    return own.permissions(may_propose=may_propose)
 
 
-async def missing_role(client: Client, tier: Tier) -> str:
+async def allowed_tiers(client: Client, namespace: str) -> set[Tier]:
+    """Return the tiers of a namespace that the user may approve, in one round trip."""
+    return await client.may_sign(Tier(str(risk), namespace) for risk in Risk)
+
+
+def missing_role(tier: Tier, allowed: Collection[Tier]) -> str:
     """Explain that the user may not approve a tier, which ones they may, and what to ask for."""
-    others = [Tier(each, tier.namespace) for each in Risk if each != tier.risk]
-    allowed = await client.may_sign(others)
-    *lower, highest = [each.risk for each in others if each in allowed] or [""]
+    *lower, highest = [str(risk) for risk in Risk if Tier(risk, tier.namespace) in allowed] or [""]
     known = " and ".join(filter(None, (", ".join(lower), highest)))
     rejection = (
         f"approve {known} risk, but not {tier.risk}" if known else f"not approve {tier.risk} risk"
@@ -156,13 +163,18 @@ async def is_target_deleted(client: Client, request: ApprovalRequest) -> bool:
     return (await look_at_targets(client, request)).deleted
 
 
-async def notice(client: Client, request: ApprovalRequest, targets: Targets) -> str | None:
-    """Return a warning for approvers about what the status does not show; None if none."""
-    texts = [f"{targets.change} {_PLANNED_AGAIN}"] if targets.change is not None else []
+async def targets_and_notice(
+    client: Client, request: ApprovalRequest
+) -> tuple[Targets, str | None]:
+    """Read a Pending request's targets, and any warning about what its status does not show."""
+    if request.phase is not Phase.PENDING:
+        return Targets(), None
     body = {"metadata": {"namespace": request.metadata.namespace}, "spec": request.spec.to_json()}
-    if (denied := await denied_like(client, body)) is not None:
+    targets, denied = await gather(look_at_targets(client, request), denied_like(client, body))
+    texts = [f"{targets.change} {_PLANNED_AGAIN}"] if targets.change is not None else []
+    if denied is not None:
         texts.append(f"{denied.key} proposed the same. {denied.status.message}")
-    return " ".join(texts) or None
+    return targets, " ".join(texts) or None
 
 
 async def look_at_targets(client: Client, request: ApprovalRequest) -> Targets:

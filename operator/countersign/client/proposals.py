@@ -22,7 +22,7 @@ from countersign.api.approval_request_spec import (
 from countersign.api.approval_request_status import COMPLETED_ON
 from countersign.api.phase import OPEN, Phase
 from countersign.client.admission_phrases import MISSING_USER_FIELDS
-from countersign.client.api import Client, command_name, in_phases, read_or_none
+from countersign.client.api import Client, command_name, gather, in_phases, read_or_none
 from countersign.client.errors import ClientError
 from countersign.client.proposing.undo_operations import caveats, undo_operations
 from countersign.client.transport.listing import newest
@@ -114,14 +114,13 @@ async def propose_once(client: Client, body: JsonObject) -> Proposal:
 
     A request with a name is always created.
     """
-    same = await _open_requests_like(client, body)
+    same, denied = await gather(_open_requests_like(client, body), denied_like(client, body))
     if same and "name" not in body["metadata"]:
         me = (await client.who()).name
         for item in same:
             if item["spec"].get("requestedBy") == me and _same_terms(item["spec"], body["spec"]):
                 return Proposal(item, created=False)
     other = read_or_none(same[0]) if same else None
-    denied = await denied_like(client, body)
     return Proposal(await _propose(client, body), created=True, other=other, denied=denied)
 
 

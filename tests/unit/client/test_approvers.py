@@ -87,7 +87,7 @@ async def test_own_signature_respects_rbac(
         verb = call.body["spec"]["resourceAttributes"]["verb"]
         return {"status": {"allowed": verb in verbs}}
 
-    found = await own_signature(Server(*[answer] * 7).client, pending(), groups)
+    found = await own_signature(Server(*[answer] * 8).client, pending(), groups)
     assert (found.user, found.objection, found.breaks_glass) == ("alice", why, alone)
 
 
@@ -121,7 +121,7 @@ async def test_approvers_see_what_has_changed_and_earlier_denials_of_the_same_ch
             return {"items": [item(name="first", phase="Denied", status={"message": "Not now."})]}
         return deployment(replicas=8) if call.method == "GET" else {"status": {"allowed": True}}
 
-    found = await own_signature(Server(*[answer] * 3).client, pending(), person=ALICE)
+    found = await own_signature(Server(*[answer] * 6).client, pending(), person=ALICE)
     assert found.notice == (
         "Deployment shop/web has changed since the plan (now: spec.replicas: 8). After the last "
         "approval, it will be planned again and need new approvals. "
@@ -129,12 +129,8 @@ async def test_approvers_see_what_has_changed_and_earlier_denials_of_the_same_ch
     )
 
 
-async def test_an_approver_for_other_risk_levels_sees_which_role_is_missing() -> None:
-    def answer(call: Call) -> Any:
-        risk = call.body["spec"]["resourceAttributes"]["subresource"]
-        return {"status": {"allowed": risk in ("medium", "high")}}
-
-    assert await missing_role(Server(*[answer] * 3).client, Tier("low", "shop")) == (
+def test_an_approver_for_other_risk_levels_sees_which_role_is_missing() -> None:
+    assert missing_role(Tier("low", "shop"), {Tier("high", "shop"), Tier("medium", "shop")}) == (
         "you may approve medium and high risk, but not low; that requires the role "
         "countersign-approver-low"
     )

@@ -1,12 +1,16 @@
-"""``gather``: makes several requests at the same time."""
+"""Uses the time that a request takes for other requests, or for slow imports."""
 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Coroutine
-from typing import TYPE_CHECKING, Any
+from collections.abc import Awaitable, Coroutine
+from typing import TYPE_CHECKING, Any, TypeVar
 
-__all__ = ["gather"]
+__all__ = ["gather", "send"]
+
+Response = TypeVar("Response")
+_SENDING_SECONDS = 0.01
+"""How long the event loop gets to pass a request to kubectl."""
 
 if TYPE_CHECKING:
     from asyncio import gather
@@ -22,3 +26,14 @@ else:
             if isinstance(each, BaseException):
                 raise each
         return tuple(results)
+
+
+async def send(request: Awaitable[Response]) -> asyncio.Future[Response]:
+    """Start a request, and return its future response.
+
+    kubectl logs in and waits in its own process, so the caller can import modules meanwhile.
+    Importing them in a thread instead could deadlock with the imports of the main thread.
+    """
+    response = asyncio.ensure_future(request)
+    await asyncio.wait([response], timeout=_SENDING_SECONDS)
+    return response

@@ -5,7 +5,7 @@ from __future__ import annotations
 import sys
 from dataclasses import dataclass
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING, Annotated, Literal
 
 import typer
 
@@ -15,6 +15,7 @@ from countersign.cli.plugin.options import ClusterOptions, Name, OutputOptions, 
 from countersign.cli.plugin.output.lines import line
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
+from countersign.client.transport.gather import gather, send
 
 if TYPE_CHECKING:
     from countersign.api.approval_request import ApprovalRequest
@@ -76,15 +77,11 @@ async def approve(
     counted it. -m is required if a policy requires comments. The plugin fills in your groups and
     the digest itself, so it also works on Kubernetes versions before 1.36.
     """
-    from countersign.client.signing import Decision
-
     if break_glass and not (options.message or "").strip():
         raise ClientError(
             "--break-glass requires a reason, which is included in notifications. Add -m TEXT."
         )
-    await _sign(
-        name, Decision.BREAK_GLASS if break_glass else Decision.APPROVE, options, where, output
-    )
+    await _sign(name, "BREAK_GLASS" if break_glass else "APPROVE", options, where, output)
 
 
 @command
@@ -96,24 +93,23 @@ async def deny(
     Shows the plan and asks for confirmation. One denial by an authorized approver ends the request
     permanently. Give a reason with -m.
     """
-    from countersign.client.signing import Decision
-
-    await _sign(name, Decision.DENY, options, where, output)
+    await _sign(name, "DENY", options, where, output)
 
 
 async def _sign(
     name: str,
-    decision: Decision,
+    decision_name: Literal["APPROVE", "DENY", "BREAK_GLASS"],
     options: SigningOptions,
     where: ClusterOptions,
     output: OutputOptions,
 ) -> None:
-    from countersign.client import api, signing
-
     screen, comment, changed = Screen(), options.message, None
     async with where.connect() as client:
-        item, me = await api.gather(client.get(name), client.who())
-        request = api.read(item)
+        response = await send(gather(client.get(name), client.who()))
+        from countersign.client import api, signing
+
+        item, me = await response
+        request, decision = api.read(item), signing.Decision[decision_name]
         digest = signing.digest_to_sign(request, me, options.plan)
         if signing.is_signed(request, me, decision, digest, comment):
             screen.info(
@@ -123,9 +119,10 @@ async def _sign(
             await _show_signed(screen, client, item, me, output)
             return
         if not options.yes:
-            await _check_permission(client, request, me, decision, where)
-            if decision is not signing.Decision.DENY:
-                changed = await _check_target(client, request)
+            _, changed = await gather(
+                _check_permission(client, request, me, decision, where),
+                _check_target(client, request, decision),
+            )
         if await signing.lacks_comment(client, request, decision, comment, datetime.now(UTC)):
             raise ClientError(
                 f"A policy requires a comment for {request.key}: add -m TEXT. Without it, your "
@@ -152,11 +149,11 @@ async def _check_permission(
 ) -> None:
     """Raise ``ClientError`` if the user lacks permission to approve or deny."""
     from countersign.client import api, signing
-    from countersign.client.approvers import missing_role, tier_of
+    from countersign.client.approvers import allowed_tiers, missing_role, tier_of
 
     tier, approvers, who = tier_of(request), request.status.approvers, "Ask a user who has it"
-    if not await client.may_sign({tier}):
-        why = await missing_role(client, tier)
+    if tier not in (allowed := await allowed_tiers(client, tier.namespace)):
+        why = missing_role(tier, allowed)
         if approvers is not None and approvers.described:
             who = f"Who can: {' or '.join(approvers.described)}"
     elif decision is signing.Decision.BREAK_GLASS and not await client.may_break_glass(tier):
@@ -169,18 +166,20 @@ async def _check_permission(
     )
 
 
-async def _check_target(client: Client, request: ApprovalRequest) -> str | None:
+async def _check_target(client: Client, request: ApprovalRequest, decision: Decision) -> str | None:
     """Return a notice for approvers, if any. Raises ``ClientError`` if the target is gone."""
     from countersign.client.api import command_name
-    from countersign.client.approvers import TARGET_DELETED, look_at_targets, notice
+    from countersign.client.approvers import TARGET_DELETED, targets_and_notice
 
-    targets = await look_at_targets(client, request)
+    if decision == "Deny":
+        return None
+    targets, notice = await targets_and_notice(client, request)
     if targets.deleted:
         raise ClientError(
             f"{request.key} cannot be executed: {TARGET_DELETED}. To end the request: kubectl "
             f"countersign cancel {command_name(request)}."
         )
-    return await notice(client, request, targets)
+    return notice
 
 
 async def _show_signed(
