@@ -17,7 +17,6 @@ from countersign.client.approvers import PROPOSE
 from countersign.client.inbox import inbox_of
 from countersign.client.namespaces import GRANT_INDEX, PermissionCache, Permitted, read_permitted
 from countersign.client.permitted import PermittedReader
-from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.policy.approval_policy import ParsedPolicy
 from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL
@@ -100,24 +99,21 @@ class Menu:
 async def menu(user: User) -> Menu:
     """Read what every page shows, the most urgent request first. Raises ``ApiError``."""
     reader = PermittedReader(user.client)
-    (pending, read), policies, incidents = await gather(
-        _pending(user), reader.policies(), _has_incidents(user)
+    (pending, read), policies = await gather(_pending(user), reader.policies())
+    inbox, incidents = await gather(
+        inbox_of(user.client, pending, user.person), _has_incidents(reader, read.results)
     )
-    inbox = await inbox_of(user.client, pending, user.person)
     stops = _stops(pending, policies)
     return Menu(
         inbox.requests, stops, read.namespaces, inbox.with_incident, read.lacks_index, incidents
     )
 
 
-async def _has_incidents(user: User) -> bool:
-    async def has_any(namespace: str | None) -> bool:
-        url = ObjectPath(API_VERSION, INCIDENT_PLURAL, namespace).url
-        first = await user.client.connection.request(Call("GET", url, query=(("limit", "1"),)))
-        return bool(first.get("items"))
-
-    permitted = await read_permitted(user.client, has_any, user.permissions, INCIDENT_PLURAL)
-    return any(permitted.results.values())
+async def _has_incidents(reader: PermittedReader, namespaces: Collection[str | None]) -> bool:
+    """Look where the user can list requests: the roles that allow that also include incidents."""
+    paths = (ObjectPath(API_VERSION, INCIDENT_PLURAL, namespace) for namespace in namespaces)
+    lists = await gather(*(reader.get(path, limit="1") for path in paths))
+    return any(incidents and incidents.get("items") for incidents in lists)
 
 
 async def _pending(user: User) -> tuple[list[ApprovalRequest], Permitted[list[JsonObject]]]:

@@ -10,7 +10,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import ENDED, MOVING, Phase
 from countersign.client import playbooks, policies
 from countersign.client.api import Client, gather, read_or_none
-from countersign.client.approvers import own_signature, signature_of
+from countersign.client.approvers import OwnSignature, own_signature, signature_of
 from countersign.client.playbooks import Links
 from countersign.client.records import recent
 from countersign.client.signing import outdated
@@ -45,17 +45,15 @@ async def request(
     """Render a request's page. ``problem`` is why an action with this ``form`` was rejected."""
     client, me = user.client, user.person
     found, now = await client.request(name), datetime.now(UTC)
-    menu, links, earlier, running, old = await gather(
+    menu, (links, explained, own), earlier, running, old, git = await gather(
         pages.menu(user),
-        playbooks.read_links(client, found),
+        _requirements(user, found, now),
         _earlier(client, found),
         rollout(client, found),
         old_values.read(client, found),
+        origins.read(client, found),
     )
-    explained = await policies.explain_request(client, found, now, links.trust(found, now))
-    explanation = explained.explanation
-    own = await own_signature(client, found, explanation.break_glass_groups, me)
-    view = view_of(found, words.current(), old, await origins.read(client, found))
+    view = view_of(found, words.current(), old, git)
     may_undo = UNDO in offers(found) and await user.may_propose_in({found.metadata.namespace})
     offered = offers(found, own.permissions(may_propose=bool(may_undo)))
     return pages.render(
@@ -77,7 +75,7 @@ async def request(
         links=links,
         trust=_trust(links, now),
         earlier=[outcome(each) for each in earlier],
-        explanation=explanation,
+        explanation=explained.explanation,
         unseen=explained.unseen,
         can=[offer.action for offer in offered if offer.command],
         advice=words.current().word(ASK.purpose) if ASK in offered else "",
@@ -92,6 +90,16 @@ async def request(
         problem=problem or outdated(found, me),
         comment=(form or {}).get("comment", "").strip(),
     )
+
+
+async def _requirements(
+    user: User, request: ApprovalRequest, now: datetime
+) -> tuple[Links, policies.RequestExplanation, OwnSignature]:
+    """Read a request's links, what it still needs, and whether the user's approval would count."""
+    links = await playbooks.read_links(user.client, request)
+    explained = await policies.explain_request(user.client, request, now, links.trust(request, now))
+    groups = explained.explanation.break_glass_groups
+    return links, explained, await own_signature(user.client, request, groups, user.person)
 
 
 @dataclass(frozen=True)

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from countersign.api.approval_request_status import COMPLETED_ON
-from countersign.client.api import Client
+from countersign.client.api import Client, gather
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import listed, part
@@ -33,14 +33,14 @@ async def recent(
     client: Client, namespace: str | None, wanted: Callable[[JsonObject], bool], number: int
 ) -> list[JsonObject]:
     """Up to ``number`` wanted recent requests of a namespace or of all (None), the newest first."""
-    return (await _recent(client, namespace, wanted, number)).items
+    return (await _recent(client, namespace, wanted, number, in_parallel=True)).items
 
 
 async def newest(
     client: Client, namespace: str | None, wanted: Callable[[JsonObject], bool], number: int
 ) -> Recent:
     """Like ``recent``, but with the old requests if there are at most ``number`` of them."""
-    found = await _recent(client, namespace, wanted, number)
+    found = await _recent(client, namespace, wanted, number, in_parallel=False)
     if not found.is_cut:
         return found
     others = ",".join(f"{COMPLETED_ON}!={each}" for each in ("", *_days(client)))
@@ -61,8 +61,14 @@ def merged(client: Client, lists: Collection[Recent], number: int) -> Recent:
 
 
 async def _recent(
-    client: Client, namespace: str | None, wanted: Callable[[JsonObject], bool], number: int
+    client: Client,
+    namespace: str | None,
+    wanted: Callable[[JsonObject], bool],
+    number: int,
+    *,
+    in_parallel: bool,
 ) -> Recent:
+    """Read all days ``in_parallel`` if few requests are wanted, or else only as many as needed."""
     kept: list[JsonObject] = []
 
     async def add(day: date | str) -> None:
@@ -70,10 +76,10 @@ async def _recent(
             kept[:] = _newest([*kept, *filter(wanted, page)], number)
 
     await add("")  # First, so that a request that finishes meanwhile is not missed.
-    for day in _days(client):
-        await add(day)
-        # Every request that has not been read was created before this day.
-        if len(kept) == number and _created(kept[-1]) >= day.isoformat():
+    for days in [_days(client)] if in_parallel else [[day] for day in _days(client)]:
+        await gather(*map(add, days))
+        # Every request that has not been read was created before these days.
+        if len(kept) == number and _created(kept[-1]) >= days[-1].isoformat():
             return Recent(kept, is_cut=False)
     return Recent(kept, is_cut=True)
 
