@@ -2141,6 +2141,11 @@ spec:
                 type: boolean
                 description: Set to true in the same update as cancelled to run the approved rollback.
                   The plan must have one.
+              keep:
+                type: boolean
+                description: Set to true in the same update as cancelled to end the observation of a healthy
+                  change as a success that is not verified. Only an approver of the request's risk can
+                  set it, and not together with rollBack.
               signatures:
                 type: array
                 description: 'Approvals and denials, with one entry per approver. You can add, change
@@ -4752,6 +4757,10 @@ spec:
                     type: string
                     description: The result of the observation period, once it has ended without a failure.
                     maxLength: 1024
+                  keptBy:
+                    type: string
+                    description: The approver who ended the observation as a success, with spec.keep.
+                    maxLength: 512
                   outages:
                     type: array
                     description: The other workloads of the namespace that have lost all their ready pods.

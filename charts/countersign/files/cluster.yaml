@@ -1299,6 +1299,12 @@ spec:
                 - message: spec.incident cannot be changed after creation; create
                     a new request.
                   rule: self == oldSelf
+              keep:
+                description: Set to true in the same update as cancelled to end the
+                  observation of a healthy change as a success that is not verified.
+                  Only an approver of the request's risk can set it, and not together
+                  with rollBack.
+                type: boolean
               leftOut:
                 description: The lines of a pasted text that became neither a step
                   nor a check, as the requester's client reports them. Approvers see
@@ -6377,6 +6383,11 @@ spec:
                       type: object
                     maxItems: 32
                     type: array
+                  keptBy:
+                    description: The approver who ended the observation as a success,
+                      with spec.keep.
+                    maxLength: 512
+                    type: string
                   observation:
                     description: The result of the observation period, once it has
                       ended without a failure.
@@ -10653,6 +10664,7 @@ rules:
   - admissionregistration.k8s.io
   resourceNames:
   - countersign-incident-links
+  - countersign-keeping
   resources:
   - validatingadmissionpolicies
   - validatingadmissionpolicybindings
@@ -11284,6 +11296,68 @@ spec:
     name: mayJudge
   - expression: authorizer.group('countersign.dev').resource('incidents') .namespace(object.metadata.namespace).name(object.metadata.name).check('delete').allowed()
     name: mayDelete
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  annotations:
+    helm.sh/resource-policy: keep
+  labels:
+    app.kubernetes.io/component: admission
+    app.kubernetes.io/name: countersign
+    app.kubernetes.io/part-of: countersign
+  name: countersign-keeping
+spec:
+  failurePolicy: Fail
+  matchConditions:
+  - expression: 'oldObject == null ? object.spec.?keep.orValue(false) && !object.spec.?cancelled.orValue(false)
+      : object.spec.?keep.orValue(false) != oldObject.spec.?keep.orValue(false)'
+    name: changes-keep
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+    - apiGroups:
+      - countersign.dev
+      apiVersions:
+      - v1alpha1
+      operations:
+      - CREATE
+      - UPDATE
+      resources:
+      - approvalrequests
+      scope: Namespaced
+  validations:
+  - expression: oldObject != null && object.spec.?cancelled.orValue(false) && !oldObject.spec.?cancelled.orValue(false)
+    message: spec.keep can be set only together with spec.cancelled, and cannot be
+      changed.
+    reason: Forbidden
+  - expression: '!object.spec.?rollBack.orValue(false)'
+    message: spec.keep and spec.rollBack cannot be combined.
+    reason: Forbidden
+  - expression: '!(variables.caller in [object.spec.?requestedBy.orValue(''''), object.spec.?submittedBy.orValue('''')])'
+    messageExpression: variables.caller + ' proposed this request and cannot end it
+      as a success. Ask an approver to keep it.'
+    reason: Forbidden
+  - expression: has(request.userInfo.uid) || !variables.caller.startsWith('system:serviceaccount:')
+    message: Agents cannot end a request as a success. Ask an approver to keep it.
+    reason: Forbidden
+  - expression: authorizer.group('countersign.dev').resource('approvalrequests').subresource(variables.risk)
+      .namespace(object.metadata.namespace).name(object.metadata.name).check('approve').allowed()
+    messageExpression: '''Keeping this change requires the role countersign-approver-''
+      + variables.risk + '' in namespace '' + object.metadata.namespace + '', which
+      '' + variables.caller + '' does not have.'''
+    reason: Forbidden
+  - expression: object.spec.?cancelledBy.orValue('') == variables.caller
+    messageExpression: '''spec.keep requires your name. Add "cancelledBy: '' + variables.caller
+      + ''".'''
+    reason: Forbidden
+  variables:
+  - expression: request.userInfo.username
+    name: caller
+  - expression: 'oldObject == null ? ''critical'' : oldObject.?status.?riskLevel.orValue(''critical'')'
+    name: risk
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -12260,6 +12334,21 @@ metadata:
   name: countersign-incidents
 spec:
   policyName: countersign-incidents
+  validationActions:
+  - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  annotations:
+    helm.sh/resource-policy: keep
+  labels:
+    app.kubernetes.io/component: admission
+    app.kubernetes.io/name: countersign
+    app.kubernetes.io/part-of: countersign
+  name: countersign-keeping
+spec:
+  policyName: countersign-keeping
   validationActions:
   - Deny
 ---

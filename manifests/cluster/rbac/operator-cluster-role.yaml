@@ -36,10 +36,10 @@ rules:
 - apiGroups: [countersign.dev]
   resources: [incidents/status, playbooks/status]
   verbs: [patch, operate]
-# To verify that admission has checked a link to an incident in another namespace.
+# To verify that admission has checked a link to an incident in another namespace, and spec.keep.
 - apiGroups: [admissionregistration.k8s.io]
   resources: [validatingadmissionpolicies, validatingadmissionpolicybindings]
-  resourceNames: [countersign-incident-links]
+  resourceNames: [countersign-incident-links, countersign-keeping]
   verbs: [get]
 # Playbooks are created from repairs that worked, and approved if a user gave the highest score
 # (docs/guides/incidents.md).

@@ -54,7 +54,7 @@ def _add_rules(json_schema: dict[str, Any]) -> None:
 
 
 KEPT = "Kept, not verified"
-"""The outcome if a user has ended the observation. The phase is Failed."""
+"""The outcome if a user has ended the observation. Without ``spec.keep``, the phase is Failed."""
 
 
 class ApprovalRequest(Model):
@@ -210,6 +210,11 @@ class ApprovalRequest(Model):
         return bool(progress and progress.observed_since and progress.failure is None)
 
     @property
+    def kept_by(self) -> str | None:
+        """The approver who ended its observation as a success, if any."""
+        return self.status.progress.kept_by if self.status.progress else None
+
+    @property
     def is_rolling_back(self) -> bool:
         """Whether it has failed, and its rollback is about to start or is running."""
         progress = self.progress
@@ -359,6 +364,8 @@ class ApprovalRequest(Model):
         """Whether it counts neither as a success nor as a failure, at least so far."""
         if self.rollback_outcome is not None:
             return False  # A request that was rolled back has failed, whatever the cause.
+        if self.kept_by:
+            return True  # An approver has decided, not the evidence.
         if self.status.helped is not None:
             return self.status.helped.answer == "Unknown"
         verified = self.status.condition(ConditionType.VERIFIED)
@@ -371,9 +378,11 @@ class ApprovalRequest(Model):
         approved = self.status.condition(ConditionType.APPROVED)
         if approved is not None and approved.reason == DRY_RUN:
             return "planned only"
-        if self._afterward == "change kept" and self.progress and self.progress.was_kept_early:
+        is_stopped = bool(self.progress and self.progress.was_kept_early and not self.spec.keep)
+        afterward = self._afterward
+        if (is_stopped and afterward == "change kept") or (self.kept_by and afterward is None):
             return KEPT
-        return ", ".join(filter(None, (self.phase, self._afterward)))
+        return ", ".join(filter(None, (self.phase, afterward)))
 
     @property
     def _afterward(self) -> str | None:

@@ -32,6 +32,7 @@ MUTABLE_SPEC_FIELDS = (
     "cancelledBy",
     "cancelComment",
     "rollBack",
+    "keep",
     "holdEnded",
     "holdEndedBy",
 )
@@ -472,6 +473,12 @@ class ApprovalRequestSpec(Model):
         description="Set to true in the same update as cancelled to run the approved rollback. "
         "The plan must have one.",
     )
+    keep: bool | None = Field(
+        default=None,
+        description="Set to true in the same update as cancelled to end the observation of a "
+        "healthy change as a success that is not verified. Only an approver of the request's risk "
+        "can set it, and not together with rollBack.",
+    )
     signatures: tuple[Signature, ...] = Field(
         default=(),
         description="Approvals and denials, with one entry per approver. You can add, change or "
@@ -485,7 +492,7 @@ class ApprovalRequestSpec(Model):
     def cancellation(self) -> str:
         """Who cancelled it and why: ``Cancelled by alice (Not needed any more.)``."""
         text = cancelled(self.cancelled_by, self.cancel_comment)
-        return text[0].upper() + text[1:]
+        return ("Kept" if self.keep else "Cancelled") + text.removeprefix("cancelled")
 
     @property
     def all_steps(self) -> tuple[RequestStep, ...]:

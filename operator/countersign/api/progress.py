@@ -9,6 +9,7 @@ from pydantic import Field
 from countersign.api.check_progress import CheckProgress
 from countersign.api.command_output import CommandOutput
 from countersign.api.conditions import STOPPED
+from countersign.api.signature import USER_NAME_LIMIT
 from countersign.api.url_progress import UrlProgress
 from countersign.cluster.interface import OUTPUT_LIMIT
 from countersign.operations.model.change import Change
@@ -212,6 +213,11 @@ class ExecutionProgress(Model):
         description="The result of the observation period, once it has ended without a failure.",
         max_length=VALUE_LIMIT,
     )
+    kept_by: str | None = Field(
+        default=None,
+        description="The approver who ended the observation as a success, with spec.keep.",
+        max_length=USER_NAME_LIMIT,
+    )
     outages: Names | None = Field(
         default=None,
         description="The other workloads of the namespace that have lost all their ready pods.",
@@ -308,6 +314,11 @@ class ExecutionProgress(Model):
     @property
     def has_failing_url(self) -> bool:
         return any(url.result == "StillFailing" for url in self.url_checks)
+
+    @property
+    def has_passed_checks(self) -> bool:
+        """Whether there are metric checks, and all have passed."""
+        return {check.state for check in self.checks} == {"Passed"}
 
     @property
     def was_kept_early(self) -> bool:

@@ -31,10 +31,10 @@ def incident_reference(namespace: str, name: str, seen_from: str) -> str:
     return name if namespace == seen_from else f"{namespace}/{name}"
 
 
-def was_checked(created: datetime, policy: JsonObject, binding: JsonObject) -> bool:
-    """Whether the policy and its binding were in effect for a request created at this time."""
+def was_checked(name: str, created: datetime, policy: JsonObject, binding: JsonObject) -> bool:
+    """Whether the policy of this name, and its binding, were in effect at a request's creation."""
     spec = part(binding, "spec")
-    denies = spec.get("policyName") == LINK_POLICY and "Deny" in spec.get("validationActions", ())
+    denies = spec.get("policyName") == name and "Deny" in spec.get("validationActions", ())
     times = (part(each, "metadata").get("creationTimestamp") for each in (policy, binding))
     return denies and all(
         each and datetime.fromisoformat(each) + ACTIVATION_TIME <= created for each in times

@@ -24,7 +24,7 @@ from countersign.incidents.knowledge import (
     incident_entry,
     knowledge_entry,
 )
-from countersign.incidents.links import LINK_POLICY, locate_incident, was_checked
+from countersign.incidents.links import LINK_POLICY, locate_incident
 from countersign.incidents.playbooks import extended_playbook, extract_playbook, with_outcome
 from countersign.incidents.status import NO_INCIDENT, incident_name, resolved, without_repair
 from countersign.incidents.trust import follows, is_part_of
@@ -81,9 +81,7 @@ class ExecutedRequest:
         """Whether the incident is in the request's namespace, or admission has checked the link."""
         if locate_incident(self.incident_name or "", self.namespace)[0] == self.namespace:
             return True
-        policy = await self.repository.admission_policy(LINK_POLICY)
-        binding = await self.repository.admission_binding(LINK_POLICY)
-        return was_checked(self.request.metadata.creation_timestamp, policy, binding)
+        return await self.repository.is_checked_by(LINK_POLICY, self.request)
 
     async def playbook(self, name: str) -> Playbook | None:
         """Return a playbook, or None if it does not exist."""

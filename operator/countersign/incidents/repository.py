@@ -30,6 +30,7 @@ from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import part
 from countersign.errors import ApiError
 from countersign.incidents.firing_label import FIRING, read_label
+from countersign.incidents.links import was_checked
 from countersign.schema.models import Model, first_problem
 from countersign.schema.resources import (
     API_VERSION,
@@ -75,13 +76,14 @@ class IncidentRepository:
     async def playbook(self, namespace: str, name: str) -> Playbook | None:
         return await self._read(Playbook, namespace, name)
 
-    async def admission_policy(self, name: str) -> JsonObject:
-        """Return a ValidatingAdmissionPolicy; empty if it is missing or reading it is forbidden."""
-        return await self._admission("validatingadmissionpolicies", name)
+    async def is_checked_by(self, policy: str, request: ApprovalRequest) -> bool:
+        """Whether an admission policy has been in effect since the request was created.
 
-    async def admission_binding(self, name: str) -> JsonObject:
-        """Return a ValidatingAdmissionPolicyBinding, like ``admission_policy``."""
-        return await self._admission("validatingadmissionpolicybindings", name)
+        It has not if the policy or its binding is missing, or if reading them is forbidden.
+        """
+        rules = await self._admission("validatingadmissionpolicies", policy)
+        binding = await self._admission("validatingadmissionpolicybindings", policy)
+        return was_checked(policy, request.metadata.creation_timestamp, rules, binding)
 
     async def list_playbooks(self, namespace: str, state: PlaybookState) -> list[Playbook]:
         """Return the playbooks of a namespace that are in this state."""

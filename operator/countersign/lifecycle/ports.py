@@ -38,6 +38,9 @@ class RequestReader(Protocol):
     async def incomplete_requests(self, namespace: str) -> list[ApprovalRequest]:
         """List the requests that have not ended, or that still have follow-up tasks."""
 
+    async def is_checked_by(self, policy: str, request: ApprovalRequest) -> bool:
+        """Whether an admission policy has been in effect since the request was created."""
+
 
 class TrustSource(Protocol):
     """Knows how often the same change has succeeded before."""

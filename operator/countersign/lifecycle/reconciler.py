@@ -35,6 +35,7 @@ from countersign.lifecycle.followups.outbox import Outbox
 from countersign.lifecycle.followups.tasks import with_tasks
 from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.planning.planner import IsWriter, Planner
+from countersign.lifecycle.ports import RequestReader
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.network.prometheus import Prometheus
 from countersign.network.url_rounds import UrlRounds
@@ -91,7 +92,7 @@ class Reconciler:
         outbox: Outbox,
         meter: PrometheusMeter,
         decider: Decider,
-        other_holds: OtherHolds,
+        requests: RequestReader,
         *,
         parallel: int = 32,
         is_writer: IsWriter | None = None,
@@ -109,6 +110,7 @@ class Reconciler:
         self._outbox = outbox
         self._clock = clock
         self._decider = decider
+        other_holds = OtherHolds(cluster, requests)
         planner = Planner(
             cluster,
             other_holds,
@@ -130,6 +132,7 @@ class Reconciler:
             sources=Sources(
                 prometheus,
                 rounds_of=cache(partial(url_rounds, size=ROUND_SIZE)),
+                requests=requests,
                 approvals=lambda: decider.policies.snapshot().past,
             ),
         )

@@ -1062,6 +1062,7 @@ rules:
   - admissionregistration.k8s.io
   resourceNames:
   - countersign-incident-links
+  - countersign-keeping
   resources:
   - validatingadmissionpolicies
   - validatingadmissionpolicybindings
@@ -2179,6 +2180,66 @@ metadata:
     app.kubernetes.io/component: admission
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
+  name: countersign-keeping
+spec:
+  failurePolicy: Fail
+  matchConditions:
+  - expression: 'oldObject == null ? object.spec.?keep.orValue(false) && !object.spec.?cancelled.orValue(false)
+      : object.spec.?keep.orValue(false) != oldObject.spec.?keep.orValue(false)'
+    name: changes-keep
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+    - apiGroups:
+      - countersign.dev
+      apiVersions:
+      - v1alpha1
+      operations:
+      - CREATE
+      - UPDATE
+      resources:
+      - approvalrequests
+      scope: Namespaced
+  validations:
+  - expression: oldObject != null && object.spec.?cancelled.orValue(false) && !oldObject.spec.?cancelled.orValue(false)
+    message: spec.keep can be set only together with spec.cancelled, and cannot be
+      changed.
+    reason: Forbidden
+  - expression: '!object.spec.?rollBack.orValue(false)'
+    message: spec.keep and spec.rollBack cannot be combined.
+    reason: Forbidden
+  - expression: '!(variables.caller in [object.spec.?requestedBy.orValue(''''), object.spec.?submittedBy.orValue('''')])'
+    messageExpression: variables.caller + ' proposed this request and cannot end it
+      as a success. Ask an approver to keep it.'
+    reason: Forbidden
+  - expression: has(request.userInfo.uid) || !variables.caller.startsWith('system:serviceaccount:')
+    message: Agents cannot end a request as a success. Ask an approver to keep it.
+    reason: Forbidden
+  - expression: authorizer.group('countersign.dev').resource('approvalrequests').subresource(variables.risk)
+      .namespace(object.metadata.namespace).name(object.metadata.name).check('approve').allowed()
+    messageExpression: '''Keeping this change requires the role countersign-approver-''
+      + variables.risk + '' in namespace '' + object.metadata.namespace + '', which
+      '' + variables.caller + '' does not have.'''
+    reason: Forbidden
+  - expression: object.spec.?cancelledBy.orValue('') == variables.caller
+    messageExpression: '''spec.keep requires your name. Add "cancelledBy: '' + variables.caller
+      + ''".'''
+    reason: Forbidden
+  variables:
+  - expression: request.userInfo.username
+    name: caller
+  - expression: 'oldObject == null ? ''critical'' : oldObject.?status.?riskLevel.orValue(''critical'')'
+    name: risk
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: admission
+    app.kubernetes.io/name: countersign
+    app.kubernetes.io/part-of: countersign
   name: countersign-playbooks
 spec:
   failurePolicy: Fail
@@ -3127,6 +3188,19 @@ metadata:
   name: countersign-incidents
 spec:
   policyName: countersign-incidents
+  validationActions:
+  - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: admission
+    app.kubernetes.io/name: countersign
+    app.kubernetes.io/part-of: countersign
+  name: countersign-keeping
+spec:
+  policyName: countersign-keeping
   validationActions:
   - Deny
 ---

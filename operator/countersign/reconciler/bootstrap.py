@@ -24,7 +24,6 @@ from countersign.lifecycle.approval.relayed import RelayedEntries
 from countersign.lifecycle.approval.undone_requests import UndoneRequests
 from countersign.lifecycle.followups.old_values import OldValuesExpiry
 from countersign.lifecycle.followups.outbox import Outbox
-from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.reconciler import Reconciler
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.notifications.bots.follower import Follower
@@ -101,7 +100,7 @@ async def assemble(settings: Settings) -> Parts:
         outbox,
         meter,
         _decider(settings, connection, backends, policy_cache),
-        OtherHolds(backends.cluster, repository),
+        repository,
         parallel=settings.parallel,
         is_writer=protection.is_writer,
         keep_old_values=settings.keep_old_values_seconds,

@@ -181,6 +181,7 @@ def test_applying_everything_again_changes_nothing(cluster: Cluster) -> None:
         "deletion",
         "incidents",
         "incident-links",
+        "keeping",
         "playbooks",
         "policies",
         "hints",

@@ -25,6 +25,8 @@ OWN = (
     "/apis/authorization.k8s.io/v1/subjectaccessreviews",
     "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies/countersign-incident-links",
     "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicybindings/countersign-incident-links",
+    "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies/countersign-keeping",
+    "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicybindings/countersign-keeping",
 )
 """Its own kinds, Events, the knowledge base, its Lease, and access reviews."""
 FORBIDDEN = 403

@@ -224,7 +224,8 @@ class TestOperator:
             ("countersign.dev", "playbooks/status", "", "operate,patch"),
             ("", "namespaces", "", "list,watch"),
             *(
-                ("admissionregistration.k8s.io", each, "countersign-incident-links", "get")
+                ("admissionregistration.k8s.io", each, name, "get")
+                for name in ("countersign-incident-links", "countersign-keeping")
                 for each in ("validatingadmissionpolicies", "validatingadmissionpolicybindings")
             ),
             ("events.k8s.io", "events", "", "create"),

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
+from countersign.incidents.links import ACTIVATION_TIME
 from tests.support.cluster.team import JsonObject, Team
 from tests.support.eventually import eventually
 
@@ -58,3 +60,11 @@ def delete_policies(team: Team) -> None:
     for policy in team.every("ApprovalPolicy"):
         if team.namespace in policy["metadata"]["name"]:
             team.delete("ApprovalPolicy", policy["metadata"]["name"])
+
+
+def wait_for_admission_policy(team: Team, name: str) -> None:
+    """Wait until the operator trusts an admission policy for new requests."""
+    path = f"/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicybindings/{name}"
+    created = team.by("admin").ask("GET", path).accepted()["metadata"]["creationTimestamp"]
+    active = datetime.fromisoformat(created) + ACTIVATION_TIME + timedelta(seconds=1)
+    eventually(lambda: datetime.now(UTC) > active, what="the policy to count as active")

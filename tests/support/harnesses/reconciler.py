@@ -25,7 +25,6 @@ from countersign.lifecycle.approval.decider import Decider
 from countersign.lifecycle.approval.policy_cache import PolicyCache
 from countersign.lifecycle.approval.undone_requests import UndoneRequests
 from countersign.lifecycle.followups.outbox import Outbox
-from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.reconciler import Reconciler
 from countersign.network.url_rounds import UrlRounds
 from countersign.notifications.notifier import Notifier
@@ -146,7 +145,7 @@ class ReconcilerHarness:
             self.outbox,
             self.meter,
             Decider(self._deciding, self.clock, self._trust, approvers, undone),  # type: ignore[arg-type]
-            OtherHolds(self.cluster, self.incident_repository),  # type: ignore[arg-type]
+            self.incident_repository,  # type: ignore[arg-type]
             parallel=self._parallel,
             keep_old_values=3600,
             is_writer=self._is_writer,

@@ -77,6 +77,7 @@ def test_only_signatures_the_cancellation_and_the_end_of_a_hold_can_be_changed()
         "cancelledBy",
         "cancelComment",
         "rollBack",
+        "keep",
         "holdEnded",
         "holdEndedBy",
     }

@@ -37,7 +37,7 @@ def installed(second: int = 0, action: str = "Deny", policy: str = LINK_POLICY) 
 def test_the_policy_and_a_denying_binding_must_be_older_than_the_request(
     policy: dict[str, Any], binding: dict[str, Any], expected: bool
 ) -> None:
-    assert was_checked(CREATED, policy, binding) is expected
+    assert was_checked(LINK_POLICY, CREATED, policy, binding) is expected
 
 
 def test_the_policy_and_the_operator_use_the_same_pattern() -> None:

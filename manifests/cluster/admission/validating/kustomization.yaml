@@ -7,6 +7,7 @@ resources:
 - deletion.yaml
 - incidents.yaml
 - incident-links.yaml
+- keeping.yaml
 - playbooks.yaml
 - policies.yaml
 - protection.yaml

@@ -379,6 +379,7 @@ def interruption(request: ApprovalRequest, stop: Stop | None = None) -> Stop | N
     is_deleted = request.metadata.deletion_timestamp is not None
     if spec.cancelled:
         reason = cancelled(spec.cancelled_by, spec.cancel_comment)
+        stop.kept_by = spec.cancelled_by if spec.keep and not request.cancel_rolls_back else None
         stop.because(reason, roll_back=request.cancel_rolls_back and not is_deleted)
     elif is_deleted:
         stop.because("deleted")

@@ -90,6 +90,8 @@ def _abort(step: StepRef, progress: ExecutionProgress) -> Abort:
 
 
 def _has_open_checks(plan: Plan, progress: ExecutionProgress) -> bool:
+    if progress.kept_by:
+        return False
     if progress.possibly_applied and any(url.result is None for url in progress.url_checks):
         return True
     return sum(check.state == "Passed" for check in progress.checks) < len(plan.safeguards.checks)

@@ -161,7 +161,7 @@ def _success(
     yield from listed_steps({"Still applied": tests})
     yield from deleted_pods(progress.steps)
     yield progress.observation or next(filter(None, map(_shortage_before, records)), "")
-    yield "All metric checks passed." if progress.checks else ""
+    yield "All metric checks passed." if progress.has_passed_checks else ""
     if request.verification.enabled and progress.in_effect and checks_only_readiness(plan):
         yield "Only readiness was checked."
 

@@ -19,6 +19,7 @@ from countersign.evidence.reading import QuietWorkloads
 from countersign.evidence.recovery import stopped_workloads
 from countersign.evidence.verdicts import STILL_IN_EFFECT, Stage, conclusion, nothing_serves
 from countersign.lifecycle.execution.actions import Observe, StepRef
+from countersign.lifecycle.execution.early_keep import keep_early
 from countersign.lifecycle.execution.health_watch import INTERVAL
 from countersign.lifecycle.execution.looking import Look, look
 from countersign.lifecycle.execution.metric_checks import PATIENCE, Measuring
@@ -62,20 +63,25 @@ class Observation:
             watches = _first_harm(self._poll_targets, measuring.run, *urls)
             failure = await unless_stopped(watches, stop)
         except StoppedError:
-            failure = self._stopped(f"it was {stop.reason}")
+            failure = await self._stopped(f"it was {stop.reason}")
         finally:
             stop.only_watching.clear()
         if failure is not None:
             journal.fail(failure)
         journal.end_observation()
 
-    def _stopped(self, why: str) -> Problem | None:
+    async def _stopped(self, why: str) -> Problem | None:
         """Return the failure if a stop cuts an approved observation or check short.
 
-        A success requires every approved safeguard. The watch for reverts is not one.
+        A success requires every approved safeguard, unless an approver keeps a healthy change.
+        The watch for reverts is no safeguard.
         """
         if self._action.safeguard or self._plan.safeguards.has_checks:
-            return Problem(Cause.STOPPED, STOPPED, why)
+            if self._execution.stop.kept_by is None or self._journal.progress.failure:
+                return Problem(Cause.STOPPED, STOPPED, why)
+            self._quiet.clear()
+            objection = await keep_early(self._execution, await self._read(), self._action.period)
+            return Problem(Cause.STOPPED, STOPPED, f"{why}. {objection}") if objection else None
         for index in (index for change in self._workloads for index in change.indexes):
             self._journal.note(StepRef(index), verified=None, message=None)
         self._journal.update(observation=f"The observation ended early: {why}.")

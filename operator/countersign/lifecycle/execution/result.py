@@ -58,9 +58,8 @@ def ending_of(
     failure = progress.failure
     verified: bool | None
     if failure is None:
-        is_in_doubt = (
-            progress.outages or progress.has_failing_url or unverified_steps(plan, progress)
-        )
+        doubts = (progress.kept_by, progress.outages, progress.has_failing_url)
+        is_in_doubt = any(doubts) or unverified_steps(plan, progress)
         verified = (request.verification.enabled and not is_in_doubt) or None
     else:
         verified = False if progress.failed_verification else None

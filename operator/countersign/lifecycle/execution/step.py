@@ -41,6 +41,7 @@ from countersign.lifecycle.execution.status import retry_delay, unknown_advice
 from countersign.lifecycle.execution.stuck_pods import replace_stuck_pods
 from countersign.lifecycle.execution.traces import Traces
 from countersign.lifecycle.planning.reversal import OverwrittenError, plan_restart, plan_rollback
+from countersign.lifecycle.ports import RequestReader
 from countersign.network.prometheus import Prometheus
 from countersign.network.url_rounds import UrlRounds
 from countersign.operations.bases import pod_test
@@ -87,6 +88,7 @@ class Sources:
 
     prometheus: Prometheus | None
     rounds_of: Callable[[str, int], UrlRounds]
+    requests: RequestReader
     approvals: Callable[[], Iterable[PastApproval]]
     """It lacks the progress of a request while an attempt runs. ``running`` has that, by UID."""
     running: dict[str, Journal] = field(default_factory=dict)

@@ -74,7 +74,7 @@ async def check_helped(executed: ExecutedRequest) -> TaskResult:
         if is_transient(error):
             raise error
         findings.append(Finding("Unknown", "NotChecked", f"It could not be checked: {error}"))
-    proof: Proof | None = "Metrics" if progress and progress.checks else None
+    proof: Proof | None = "Metrics" if progress and progress.has_passed_checks else None
     alerts = await _alerts(executed, finished_at(executed.request) or executed.now)
     if alerts is _ALERTS_ENDED:
         proof = "Alerts"

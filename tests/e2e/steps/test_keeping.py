@@ -1,0 +1,82 @@
+"""Only an approver of its risk can end an observed request as a success."""
+
+from __future__ import annotations
+
+import pytest
+
+from countersign.lifecycle.execution.early_keep import KEEPING_POLICY
+from tests.support.cluster.caller import request_object
+from tests.support.cluster.plugin import People
+from tests.support.cluster.policies import wait_for_admission_policy
+from tests.support.cluster.steps import env_of, steps
+from tests.support.cluster.team import condition
+from tests.support.cluster.users import grant
+
+QUEUE = "kubectl set env deployment/web QUEUE=orders"
+OBSERVED = steps(QUEUE, rollbackOnFailure=True, observeFor="1h")
+
+
+def observe(team):
+    wait_for_admission_policy(team, KEEPING_POLICY)
+    team.propose("fix", **OBSERVED)
+    team.planned("fix")
+    team.approve("fix")
+    team.when("fix", lambda status: status.get("progress", {}).get("observedSince"))
+
+
+def patch(team, caller, **spec):
+    return caller.merge("ApprovalRequest", team.namespace, "fix", {"spec": spec})
+
+
+@pytest.mark.core
+@pytest.mark.oldest
+def test_an_approver_keeps_a_healthy_change_and_the_pipeline_continues(web):
+    observe(web)
+    people = People(web)
+    assert "cancel fix" in people.run("alice", "show", "fix").out.partition("To keep it now")[2]
+    assert "To keep it now" not in people.run("agent", "show", "fix").out
+    assert "cannot end it as a success" in people.run("agent", "cancel", "fix", "--keep").err
+    assert people.run("alice", "cancel", "fix", "--keep", "-m", "Looks good.").status == 0
+    assert people.run("agent", "wait", "fix").status == 0
+    status = web.ended("fix")
+    assert (status["progress"]["keptBy"], condition(status, "Verified")) == ("alice", {})
+    assert env_of(web.get("Deployment", "web")) == {"QUEUE": "orders"}
+    assert "Kept by alice (Looks good.)" in people.run("bob", "show", "fix").out
+    patch(web, web.by("alice"), keep=False).refused("cannot be changed")
+
+
+@pytest.mark.oldest
+def test_admission_rejects_every_other_way_to_set_the_field(web):
+    observe(web)
+    alice, admin, keep = web.by("alice"), web.by("admin"), {"cancelled": True, "keep": True}
+    patch(web, alice, keep=True).refused("only together with spec.cancelled")
+    patch(web, alice, **keep, rollBack=True).refused("cannot be combined")
+    patch(web, alice, **keep, cancelledBy="").refused("requires your name")
+
+    grant(web.cluster, web.namespace, "lou", "approvalrequests", "get,patch")
+    grant(web.cluster, web.namespace, "lou", "approvalrequests", "approve", "low")
+    patch(web, admin.acting_as("lou"), **keep).refused("countersign-approver-medium")
+
+    agent = admin.acting_as(f"system:serviceaccount:{web.namespace}:bot", "system:masters")
+    patch(web, agent, **keep).refused("Agents cannot")
+
+    patch(web, alice, cancelled=True).accepted()
+    patch(web, alice, keep=True).refused("only together with spec.cancelled")
+    assert web.ended("fix")["phase"] == "Failed"
+
+
+@pytest.mark.parametrize("proposer", ["requestedBy", "submittedBy"])
+def test_a_user_who_may_approve_cannot_keep_what_they_proposed(web, proposer):
+    names = {"requestedBy": "bob", "submittedBy": "admin"}
+    web.create(request_object("fix", **OBSERVED, **names), user="admin")
+    web.planned("fix")
+    caller = web.by(names[proposer])
+    patch(web, caller, cancelled=True, keep=True).refused("proposed this request")
+
+
+def test_only_a_canceled_request_can_be_created_with_the_field(web):
+    agent = web.by("agent")
+    running = request_object("fix", **OBSERVED, keep=True)
+    agent.create(running, web.namespace).refused("only together with spec.cancelled")
+    web.propose("copy", **OBSERVED, keep=True, cancelled=True)
+    assert web.ended("copy")["phase"] == "Cancelled"
