@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from playwright.sync_api import expect
 
+from countersign.lifecycle.execution.early_keep import KEEPING_POLICY
 from devcluster import Cluster, OperatorProcess
 from tests.browser.test_accessibility import check
 from tests.browser.test_approving import Open, show
 from tests.support.cluster.holds import scale, sync
-from tests.support.cluster.policies import apply_policy, delete_policies
+from tests.support.cluster.policies import apply_policy, delete_policies, wait_for_admission_policy
 from tests.support.cluster.steps import FAILING_ROLLOUT, env_of, steps
 from tests.support.cluster.team import Team
 from tests.support.services.shop_page import shop_page
@@ -60,18 +61,20 @@ def test_an_approver_keeps_an_observed_change_and_its_hold(cluster, operator, op
     web = Team.new(cluster, account="all")
     sync(web)
     web.settled()
+    wait_for_admission_policy(web, KEEPING_POLICY)
     web.propose("fix", **steps(scale(3), rollbackOnFailure=True, observeFor="1h", hold="2h"))
     web.planned("fix")
     web.approve("fix")
     web.when("fix", lambda status: status.get("progress", {}).get("observedSince"))
     page = opened("alice", size={"width": 390, "height": 664})
     show(page, web, "fix")
-    expect(page.locator("#ask-cancel")).to_contain_text("Keep it now")
+    expect(page.locator("#ask-keep")).to_contain_text("Keep it now")
     check(page, "observed-phone")
-    page.locator("#ask-cancel").click()
+    page.locator("#ask-keep").click()
     page.get_by_role("button", name="Yes, keep it").click()
-    expect(page.get_by_role("status")).to_contain_text("Kept, not verified")
+    expect(page.get_by_role("status")).to_contain_text("Kept by alice, so it is not verified.")
     assert web.when("fix", lambda status: "hold" in status)["hold"]["state"] == "Held"
+    assert web.ended("fix")["phase"] == "Succeeded"
     assert sync(web)["spec"]["replicas"] == 3
     check(page, "kept-phone")
 

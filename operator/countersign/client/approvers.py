@@ -43,9 +43,12 @@ class OwnSignature:
     breaks_glass: bool = False
     may_cancel: bool = True
     notice: str | None = None
+    may_keep: bool = False
+    """Whether the user may approve its risk, and has not proposed it."""
 
     def permissions(self, *, may_propose: bool = False) -> Permissions:
-        return Permissions(self.user, self.objection is None, self.may_cancel, may_propose)
+        may_approve = self.objection is None
+        return Permissions(self.user, may_approve, self.may_cancel, may_propose, self.may_keep)
 
 
 @dataclass(frozen=True)
@@ -88,7 +91,7 @@ async def own_signature(
         return OwnSignature(me.name, lasting, may_cancel=may_cancel, notice=notice)
     in_group = not set(me.groups).isdisjoint(break_glass_groups)
     breaks_glass = in_group and await client.may_break_glass(tier)
-    return OwnSignature(me.name, objection(request, me), breaks_glass, notice=notice)
+    return OwnSignature(me.name, objection(request, me), breaks_glass, notice=notice, may_keep=True)
 
 
 async def permissions_on(client: Client, request: ApprovalRequest) -> Permissions:

@@ -55,10 +55,11 @@ async def _with_incident(reader: PermittedReader, requests: Sequence[ApprovalReq
 
 def _urgency(
     request: ApprovalRequest, *, has_incident: bool
-) -> tuple[bool, bool, int, datetime, datetime, str]:
-    """Critical requests come first, then incidents, higher risks, early expiry, and the oldest."""
+) -> tuple[bool, bool, bool, int, datetime, datetime, str]:
+    """Unhealthy workloads come first, then critical risk, incidents, risk, expiry and age."""
     risk = request.status.risk_level or Risk.CRITICAL
     return (
+        not (request.status.plan and request.status.plan.unhealthy),
         risk is not Risk.CRITICAL,
         not has_incident,
         -risk.rank,

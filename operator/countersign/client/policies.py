@@ -58,6 +58,19 @@ async def explain_request(
     return RequestExplanation(explanation, tuple(reader.unseen))
 
 
+async def whole_context(client: Client, request: ApprovalRequest) -> PolicyContext | None:
+    """What policies decide a new request by; None if the user cannot tell which of them match."""
+    reader = PermittedReader(client)
+    policies = await _policies(reader)
+    others = PermittedReader(client)
+    namespaces, past, undone = await gather(
+        _namespaces(reader, request, policies),
+        _past(others, request, policies, client.now()),
+        _undone(others, request, policies),
+    )
+    return None if reader.unseen else PolicyContext(policies, namespaces, past, undone=undone)
+
+
 async def assessment_of(client: Client, request: ApprovalRequest, plan: Plan) -> Assessment:
     """A request with the policies that match it, without earlier approvals. Raises ``ApiError``."""
     reader = PermittedReader(client)

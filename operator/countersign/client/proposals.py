@@ -20,9 +20,9 @@ from countersign.api.approval_request_spec import (
     RequestStep,
 )
 from countersign.api.approval_request_status import COMPLETED_ON
-from countersign.api.phase import OPEN, Phase
+from countersign.api.phase import MOVING, OPEN, Phase
 from countersign.client.admission_phrases import MISSING_USER_FIELDS
-from countersign.client.api import Client, command_name, gather, in_phases, read_or_none
+from countersign.client.api import Client, Person, command_name, gather, in_phases, read_or_none
 from countersign.client.errors import ClientError
 from countersign.client.proposing.undo_operations import caveats, undo_operations
 from countersign.client.transport.listing import newest
@@ -237,16 +237,28 @@ def without_empty(values: Mapping[str, Any]) -> JsonObject:
 
 
 async def cancel(
-    client: Client, name: str, comment: str | None = None, *, roll_back: bool = False
+    client: Client,
+    name: str,
+    comment: str | None = None,
+    *,
+    roll_back: bool = False,
+    keep: bool = False,
 ) -> JsonObject:
     """Cancel a request, or stop its execution. Returns it.
 
-    With ``roll_back``, the operator then runs the approved rollback.
+    With ``roll_back``, the operator then runs the approved rollback. With ``keep``, it ends the
+    observation of a healthy change as a success.
     """
     spec: JsonObject = {"cancelled": True} | ({"rollBack": True} if roll_back else {})
     if comment is not None:
         spec["cancelComment"] = one_line(comment)
-    if roll_back:
+    if keep and roll_back:
+        raise ClientError("A change cannot be both kept and rolled back. Choose one.")
+    if keep:
+        request, person = await gather(client.request(name), client.who())
+        _check_can_keep(request)
+        spec |= {"keep": True, "cancelledBy": person.name}
+    elif roll_back:
         _check_can_roll_back(await client.request(name))
     else:
         spec |= await _canceling_user(client, name)
@@ -268,6 +280,15 @@ async def _canceling_user(client: Client, name: str) -> JsonObject:
         if request.rolls_back_if_canceled_by(None) and not request.spec.cancelled:
             return {"cancelledBy": (await client.who()).name}
     return {}
+
+
+def _check_can_keep(request: ApprovalRequest) -> None:
+    """Reject what the user may not have seen yet. Canceling would stop a rollback halfway."""
+    if request.is_rolling_back:
+        raise ClientError(f"{request.key} has failed and is rolling back, so nothing was done.")
+    if request.phase not in MOVING or request.spec.cancelled:
+        state = "already being stopped" if request.phase in MOVING else request.phase
+        raise ClientError(f"{request.key} is {state}, so nothing was done.")
 
 
 def _check_can_roll_back(request: ApprovalRequest) -> None:
@@ -305,15 +326,10 @@ async def undo_once(
     ``links``, they have those of the request, because a policy may require its ticket.
     """
     operations = undo_operations(request)
-    sentences = (reason or f"Undoes {request.key}.", clip(caveats(request)))
-    spec = {
-        "description": " ".join(filter(None, sentences)),
-        "links": list(links) or [each.to_json() for each in request.spec.links] or None,
-        "serviceAccountName": request.spec.service_account_name,
-        "incident": _local_incident(request),
-        "undoes": request.metadata.name,
-        "requesterGroups": list(await _groups_to_undo_with(client, request)) or None,
-    }
+    approval = request.status.approval
+    is_sole = approval is not None and len(approval.signers) == 1
+    spec = undo_spec(request, reason, await client.who() if is_sole else None)
+    spec |= {"links": list(links)} if links else {}
 
     async def in_requests_of(size: int) -> list[Proposal]:
         parts = [operations[at : at + size] for at in range(0, len(operations), size)]
@@ -327,6 +343,25 @@ async def undo_once(
         return await in_requests_of(MAX_REQUEST_STEPS)
     except NoStepsError:
         return await in_requests_of(1)
+
+
+def undo_spec(request: ApprovalRequest, reason: str | None, person: Person | None) -> JsonObject:
+    """The spec of an undo without its operations.
+
+    ``undoAlone`` needs the groups of the sole approver, which Kubernetes before 1.36 does not add.
+    """
+    sentences = (reason or f"Undoes {request.key}.", clip(caveats(request)))
+    signers = request.status.approval.signers if request.status.approval else ()
+    groups = person.groups_to_sign_with if person and signers == (person.name,) else ()
+    spec = {
+        "description": " ".join(filter(None, sentences)),
+        "links": [link.to_json() for link in request.spec.links],
+        "serviceAccountName": request.spec.service_account_name,
+        "incident": _local_incident(request),
+        "undoes": request.metadata.name,
+        "requesterGroups": list(groups),
+    }
+    return {field: value for field, value in spec.items() if value}
 
 
 def _undo_body(
@@ -345,15 +380,6 @@ def _local_incident(request: ApprovalRequest) -> str | None:
     named, own = request.spec.incident or "", request.metadata.namespace
     is_elsewhere = QUALIFIED_NAME.fullmatch(named) and locate_incident(named, own)[0] != own
     return None if is_elsewhere else request.spec.incident
-
-
-async def _groups_to_undo_with(client: Client, request: ApprovalRequest) -> tuple[str, ...]:
-    """The user's groups, if ``undoAlone`` can apply. Kubernetes before 1.36 does not add them."""
-    approval = request.status.approval
-    if approval is None or len(approval.signers) != 1:
-        return ()
-    person = await client.who()
-    return person.groups_to_sign_with if person.name in approval.signers else ()
 
 
 async def _propose(client: Client, body: JsonObject) -> JsonObject:

@@ -142,7 +142,7 @@ def _requirements(found: Assessment) -> dict[str, object]:
     """The fields that only requests with a plan have."""
     problems = {each.name: each.problem for each in found.policies}
     automatic = found.against_commands or any(map(found.exempts, found.policies))
-    quorum = found.quorum
+    quorum, has_rollback = found.quorum, found.plan.has_rollback or found.needs_new_plan
     next_starts = [each.require.next_start(found.now) for each in found.policies]
     retries = [each.until for each in found.objections]
     moments = (*(each.until for each in found.delays), *retries, *next_starts, found.expires_at)
@@ -163,18 +163,19 @@ def _requirements(found: Assessment) -> dict[str, object]:
         "signatures_need": _signatures_need(found),
         "not_automatic": tuple(each.message for each in found.objections) if automatic else (),
         "break_glass_groups": _break_glass_groups(found),
-        "safeguards": tuple(described_safeguards(found.safeguards)),
+        "safeguards": tuple(described_safeguards(found.safeguards, has_rollback=has_rollback)),
         "expires_at": found.expires_at,
         "freeze_starts": earliest(next_starts),
         "next_change": earliest(each for each in moments if each and each > found.now),
     }
 
 
-def described_safeguards(safeguards: Safeguards) -> Iterator[str]:
+def described_safeguards(safeguards: Safeguards, *, has_rollback: bool) -> Iterator[str]:
     """The rollback and each check, in a few words each."""
     if safeguards.rollback:
         period = format_duration(timedelta(seconds=safeguards.observe_seconds or 0))
-        yield f"a rollback on failure, with an observation period of {period}"
+        observation = f"an observation period of {period}"
+        yield f"a rollback on failure, with {observation}" if has_rollback else observation
     for each in safeguards.checks:
         duration = format_duration(timedelta(seconds=each.duration_seconds))
         yield f"check {each.label}: {each.threshold} for {duration}"

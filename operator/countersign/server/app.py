@@ -268,8 +268,9 @@ async def _act(user: User, name: str, action: str, form: Mapping[str, str]) -> s
                     "comment, or deny the request with it."
                 )
             await signing.withdraw(client, name)
-        case "cancel" | "roll-back":
-            await proposals.cancel(client, name, comment, roll_back=action == "roll-back")
+        case "cancel" | "roll-back" | "keep":
+            roll_back, keep = action == "roll-back", action == "keep"
+            await proposals.cancel(client, name, comment, roll_back=roll_back, keep=keep)
         case "release":
             await end_hold(client, name)
         case "undo":

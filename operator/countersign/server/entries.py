@@ -54,6 +54,8 @@ def entry(request: ApprovalRequest, *, has_incident: bool = False) -> Entry:
 
 
 def _tags(request: ApprovalRequest, view: RequestView, now: datetime) -> Iterator[Tag]:
+    if request.status.plan and request.status.plan.unhealthy:
+        yield Tag(page_text("Unhealthy workload"), "bad alert")
     if warnings := view.warning_count:
         yield Tag(count(warnings, "{count} warning", "{count} warnings"), "warn alert")
     if any(block.reason == SUSPENDED for block in request.blocks):
@@ -71,7 +73,7 @@ def _tags(request: ApprovalRequest, view: RequestView, now: datetime) -> Iterato
 def ending(request: ApprovalRequest) -> Tag:
     """The phase of a request, or what has become of it since."""
     label, tone = state_of(request)
-    return Tag(page_text(label), tone)
+    return Tag(page_text(label), f"outcome {tone}")
 
 
 def outcome(request: ApprovalRequest) -> Entry:

@@ -94,6 +94,7 @@ class Menu:
     with_incident: Collection[str] = ()
     lacks_index: bool = False
     has_incidents: bool = False
+    may_read_policies: bool = True
 
 
 async def menu(user: User) -> Menu:
@@ -105,7 +106,13 @@ async def menu(user: User) -> Menu:
     )
     stops = _stops(pending, policies)
     return Menu(
-        inbox.requests, stops, read.namespaces, inbox.with_incident, read.lacks_index, incidents
+        inbox.requests,
+        stops,
+        read.namespaces,
+        inbox.with_incident,
+        read.lacks_index,
+        has_incidents=incidents,
+        may_read_policies=not reader.unseen,
     )
 
 

@@ -72,7 +72,7 @@ class PodCharts:
 
 
 def pod_charts(request: ApprovalRequest, now: datetime) -> PodCharts:
-    """Draw the workloads that were observed, until the request ended or until ``now``.
+    """Draw the counts that have changed, until the request ended or until ``now``.
 
     Later changes are left out: they come from single checks, so their times are not known.
     """
@@ -88,15 +88,19 @@ def pod_charts(request: ApprovalRequest, now: datetime) -> PodCharts:
         _chart(record.name, record.desired, points, _gap_starts(record, records), axis)
         for record in records
         if (points := [point for point in _points(record) if _is_within(point, axis)])
-        if progress.observed_since or len(points) > 1
+        if len({point.ready for point in points}) > 1
     ]
     charts.sort(key=lambda chart: (chart.lowest / max(chart.first, 1), chart.last / chart.top))
     began = progress.rollback[0].started_at if progress.rollback else None
     rollback = Mark(began, axis.x(began)) if began else None
     steps = tuple(_step_marks(progress.steps, axis))
     checked = checked_urls(request.status.plan, progress) if request.status.plan else ()
-    urls = [_url_chart(url, began, axis) for url in checked if url.progress.was_requested_again]
+    urls = [_url_chart(url, began, axis) for url in checked if _varies(url)]
     return PodCharts(charts[:_SHOWN], len(charts[_SHOWN:]), axis, steps, rollback, urls)
+
+
+def _varies(url: CheckedUrl) -> bool:
+    return len({measured.failures for measured in url.progress.rounds}) > 1
 
 
 def _url_chart(url: CheckedUrl, rollback: datetime | None, axis: TimeAxis) -> PodChart:

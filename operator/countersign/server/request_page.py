@@ -15,6 +15,7 @@ from countersign.client.playbooks import Links
 from countersign.client.records import recent
 from countersign.client.signing import outdated
 from countersign.client.targets import old_values, origins
+from countersign.client.undo_preview import UndoPreview, preview_undo
 from countersign.cluster.interface import JsonObject
 from countersign.incidents.trust import playbook_trust
 from countersign.operations.model.roles import EXECUTOR
@@ -30,6 +31,7 @@ from countersign.view.headline import headline, is_only_planned
 from countersign.view.model import RequestView
 from countersign.view.offers import ASK, UNDO, offers
 from countersign.view.request import view_of
+from countersign.view.state import is_failing
 
 _EARLIER = 5
 """The most earlier requests for the same target that a page shows."""
@@ -45,17 +47,15 @@ async def request(
     """Render a request's page. ``problem`` is why an action with this ``form`` was rejected."""
     client, me = user.client, user.person
     found, now = await client.request(name), datetime.now(UTC)
-    menu, (links, explained, own), earlier, running, old, git = await gather(
+    menu, (links, explained, own), earlier, (running, old, git), undo = await gather(
         pages.menu(user),
         _requirements(user, found, now),
         _earlier(client, found),
-        rollout(client, found),
-        old_values.read(client, found),
-        origins.read(client, found),
+        gather(rollout(client, found), old_values.read(client, found), origins.read(client, found)),
+        _undo(user, found),
     )
     view = view_of(found, words.current(), old, git)
-    may_undo = UNDO in offers(found) and await user.may_propose_in({found.metadata.namespace})
-    offered = offers(found, own.permissions(may_propose=bool(may_undo)))
+    offered = offers(found, own.permissions(may_propose=undo is not None))
     return pages.render(
         "request.html",
         user,
@@ -84,7 +84,9 @@ async def request(
         usual_account=EXECUTOR,
         objection=own.objection,
         notice=own.notice,
+        undo=undo,
         running=running,
+        is_failing=is_failing(found),
         moving=found.phase in MOVING,
         every=_WATCHED_SECONDS if found.phase in MOVING else _CHECKED_SECONDS,
         problem=problem or outdated(found, me),
@@ -100,6 +102,13 @@ async def _requirements(
     explained = await policies.explain_request(user.client, request, now, links.trust(request, now))
     groups = explained.explanation.break_glass_groups
     return links, explained, await own_signature(user.client, request, groups, user.person)
+
+
+async def _undo(user: User, request: ApprovalRequest) -> UndoPreview | None:
+    """Preview the undo of a request; None if there is none that the user can propose."""
+    if UNDO not in offers(request) or not await user.may_propose_in({request.metadata.namespace}):
+        return None
+    return await preview_undo(user.client, request, user.person, words.current())
 
 
 @dataclass(frozen=True)

@@ -10,6 +10,7 @@ from countersign.api.conditions import ConditionType
 from countersign.api.phase import MOVING, Phase
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
+from countersign.view.state import is_failing
 
 
 @dataclass(frozen=True)
@@ -20,6 +21,7 @@ class Permissions:
     approve: bool = True
     cancel: bool = True
     propose: bool = True
+    keep: bool = True
 
 
 @dataclass(frozen=True, eq=False)
@@ -44,7 +46,7 @@ ANYONE = Permissions()
 APPROVE = Offer("approve", Phrase("To approve it"), "approve {}")
 CANCEL = Offer("cancel", Phrase("To cancel it"), "cancel {}")
 STOP = Offer("stop", Phrase("To stop it"), "cancel {}")
-KEEP = Offer("keep", Phrase("To keep it now"), "cancel {}")
+KEEP = Offer("keep", Phrase("To keep it now"), "cancel {} --keep")
 ROLL_BACK = Offer("roll-back", Phrase("To roll it back now"), "cancel {} --roll-back")
 UNDO = Offer("undo", Phrase("To undo it"), "undo {}")
 ASK = Offer("ask", Phrase("To undo it, ask a user who can propose changes in its namespace."))
@@ -65,7 +67,7 @@ def advised_undo(request: ApprovalRequest, language: Language = ENGLISH) -> str:
 def _offers(request: ApprovalRequest, may: Permissions) -> Iterator[Offer]:
     is_open = not (request.phase.terminal or request.spec.cancelled)
     if is_open and request.phase in MOVING:
-        yield from _ways_to_stop(request, may.user) if may.cancel else ()
+        yield from _ways_to_stop(request, may) if may.cancel else ()
     elif is_open and may.approve and _awaits_approval(request):
         yield APPROVE
     elif is_open and may.cancel:
@@ -81,14 +83,14 @@ def _awaits_approval(request: ApprovalRequest) -> bool:
     return is_planned and bool(request.status.missing_signatures)
 
 
-def _ways_to_stop(request: ApprovalRequest, user: str | None) -> Iterator[Offer]:
+def _ways_to_stop(request: ApprovalRequest, may: Permissions) -> Iterator[Offer]:
     """Yield the offers that stop a running request, with or without a rollback.
 
     All of them cancel the request. Stopping a rollback would leave a harmful change in place.
     """
-    must_roll_back = user is not None and request.rolls_back_if_canceled_by(user)
+    must_roll_back = may.user is not None and request.rolls_back_if_canceled_by(may.user)
     if not (request.is_rolling_back or must_roll_back):
-        yield KEEP if request.is_observed else STOP
+        yield KEEP if may.keep and request.is_observed and not is_failing(request) else STOP
     if request.can_roll_back:
         yield ROLL_BACK
 

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase
+from countersign.evidence.urls import is_bad_round
 
 if TYPE_CHECKING:
     from countersign.api.approval_request import ApprovalRequest
@@ -28,9 +29,18 @@ def state_of(request: ApprovalRequest) -> tuple[str, Tone]:
         return "Failed to plan", ""
     if request.is_rolling_back:
         return f"{label}, rolling back", "bad"
+    if is_failing(request):
+        return f"{label}, failing", "bad"
     if request.undone_by:
         return label, "" if status.undone_by else "warn"
     is_unsolved = request.why_no_help or request.has_failing_url or request.has_lost_hold
     if is_unsolved or status.condition(ConditionType.REVERTED):
         return label, "bad"
-    return label, _TONES.get(request.phase, "") if label.startswith(request.phase) else ""
+    has_tone = label.startswith(request.phase) or request.kept_by
+    return label, _TONES.get(request.phase, "") if has_tone else ""
+
+
+def is_failing(request: ApprovalRequest) -> bool:
+    """Whether it runs, and its pods or the latest round of a URL are worse than before."""
+    urls = request.progress.url_checks if request.is_observed and request.progress else ()
+    return request.trouble is not None or any(is_bad_round(u.baseline, u.latest) for u in urls)

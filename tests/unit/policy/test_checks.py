@@ -15,6 +15,7 @@ from countersign.client.policy_test.policy_files import policies_of
 from countersign.errors import RejectedError
 from countersign.operations.model.plan import plan_digest
 from countersign.operations.model.safeguards import NO_SAFEGUARDS, Safeguards, rollback_after
+from countersign.policy.assessment import assess
 from countersign.policy.explain import explain
 from countersign.policy.facts import TargetRef, facts_of
 from countersign.policy.match import NamespaceLabels
@@ -119,3 +120,11 @@ def test_the_status_of_the_policy_and_the_explanation_name_the_checks() -> None:
         "a rollback on failure, with an observation period of 2m",
         "check errors (Deployment shop/web): at most 0.01 for 5m",
     )
+
+
+def test_the_explanation_promises_no_rollback_that_the_plan_lacks() -> None:
+    request, required = planned(), under(policy(rollbackOnFailure=True))
+    safeguards = assess(request, request.status.plan, required, after(1)).safeguards
+    plan = request.status.plan.model_copy(update={"safeguards": safeguards})
+    request = request.with_status(request.status.model_copy(update={"plan": plan}))
+    assert explain(request, required, after(1)).safeguards == ("an observation period of 2m",)

@@ -44,6 +44,6 @@ def test_summaries_name_the_check():
     check = {"url": "http://web/cart"}
     assert added_safeguards(parsed(check)) == "checks cart"
     assert safeguards(check).checks_summary == "; checks URLs (cart)"
-    assert list(described_safeguards(safeguards(check))) == [
+    assert list(described_safeguards(safeguards(check), has_rollback=False)) == [
         "check cart: http://web/cart must answer no worse than before"
     ]

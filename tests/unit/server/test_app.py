@@ -119,7 +119,7 @@ async def test_the_page_shows_the_state_of_a_request(
     phase: str, status: dict[str, Any], state: tuple[str, str]
 ) -> None:
     page = await request_page.request(LoggedIn(api_with(phase=phase, status=status)).alice, "x")
-    assert re.findall('<span class="tag state (.*?)">(.*?)</span>', page) == [state]
+    assert re.findall('<span class="tag state outcome (.*?)">(.*?)</span>', page) == [state]
     # While it runs, the page polls more often.
     assert ('data-every="3"' in page) == (phase in ("Approved", "Executing"))
 

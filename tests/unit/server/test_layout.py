@@ -103,11 +103,9 @@ async def test_highlighting_keeps_the_spaces_of_a_value() -> None:
 async def test_a_row_shows_risk_warnings_approvals_and_a_short_name() -> None:
     request = item(spec={"requestedBy": AGENT, "incident": "inc-1"}, status=ALARMING)
     row = text_of((await inbox(user_who_sees(request))).partition('class="rows"')[2])
-    assert "critical risk inc-1 2 warnings" in row
-    assert "shop · claude agent · " in row
-    assert "1/2 approvals" in row
+    assert "inc-1 2 warnings 1/2 approvals critical risk shop claude agent " in row
     ended = await history(user_who_sees(item(phase="Succeeded")), Filter())
-    assert "medium risk Succeeded" in text_of(ended)
+    assert "Succeeded medium risk" in text_of(ended)
 
 
 @for_each(("hours", "labels"), [(6.5, []), (5.5, ["5 h left"])])

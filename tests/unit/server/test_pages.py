@@ -67,7 +67,7 @@ async def test_earlier_requests_show_when_they_ended(browser: Browser) -> None:
     elsewhere = {"status": {"target": "Deployment/cart"}, "metadata": {"uid": "a third"}}
     browser.api.put("approvalrequests", item(name="elsewhere", phase="Succeeded", **elsewhere))
     page = await browser.page()
-    assert "agent · 2 h</span>" in page
+    assert ">2 h</span>" in page
     assert re.findall('<a id="shop/(.*?)"', page) == ["before"]
 
 
@@ -166,6 +166,25 @@ async def test_the_most_urgent_request_comes_first_and_each_leads_to_the_next(
         assert re.findall(r">(\d of \d)<", page) == position
         assert set(re.findall(r'href="/requests/shop/(\w+)">Next', page)) == {following}
         assert re.findall('href="([^"]*)" aria-current="page"', page) == [tab]
+
+
+async def test_the_repair_of_an_unhealthy_workload_comes_before_any_risk(browser: Browser) -> None:
+    repair = item(name="repair", status={"riskLevel": "low"})
+    repair["status"]["plan"]["unhealthy"] = [
+        {"name": "Deployment shop/web", "ready": 0, "desired": 3}
+    ]
+    for request in (item(name="critical", status={"riskLevel": "critical"}), repair):
+        browser.api.put("approvalrequests", request)
+    shown = await inbox(User(browser.client, Person("alice", ("sre",))))
+    assert re.findall('<a id="shop/(.*?)"', shown) == ["repair", "critical"]
+    assert shown.count("Unhealthy workload") == 1
+
+
+async def test_only_users_who_can_read_policies_get_links_to_them(browser: Browser) -> None:
+    browser.api.put("approvalrequests", item())
+    assert 'href="/rules' in await browser.page()
+    browser.api.refuses = (f"{GROUP}/approvalpolicies",)
+    assert 'href="/rules' not in await browser.page()
 
 
 async def test_warnings_of_the_api_server_are_escaped(browser: Browser) -> None:

@@ -90,12 +90,12 @@ def test_dropped_changes_leave_a_gap() -> None:
     assert "H31" not in chart.line
 
 
-def test_nothing_is_drawn_for_a_time_that_was_not_observed() -> None:
+def test_a_flat_line_is_not_drawn() -> None:
     assert not charts_of(item()).shown
-    assert not charts_of(observed(workload({}), observedSince=None)).shown
-    assert not charts_of(observed(workload({}) | {"baseline": None})).shown
-    [created] = charts_of(observed(workload({50: 4}) | {"baseline": None})).shown
-    assert created.line == "M50 0H100"
+    assert not charts_of(observed(workload({}))).shown
+    assert not charts_of(observed(workload({50: 4}) | {"baseline": None})).shown
+    [created] = charts_of(observed(workload({50: 2, 60: 4}) | {"baseline": None})).shown
+    assert created.line == "M50 50H60M60 50V0M60 0H100"
 
 
 async def test_the_page_has_the_chart_and_its_facts_as_text() -> None:

@@ -1,4 +1,4 @@
-"""The present values of a ConfigMap, and the content of an object that a plan deletes.
+"""The present and saved values of a ConfigMap, and the content of an object that a plan deletes.
 
 Plans leave them out, because more users can read a plan than its targets.
 """
@@ -12,11 +12,14 @@ from countersign.client.api import Client, gather
 from countersign.client.targets import live_objects
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part, strings
+from countersign.operations.model.change import digest_of
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.objects.differences import differences, field_path
+from countersign.operations.objects.fields import value_at
 from countersign.operations.objects.secrets import HIDDEN
-from countersign.view.changes.rows import DELETED_CONTENT
+from countersign.operations.reverse.saved_values import SavedValues
+from countersign.view.changes.rows import DELETED_CONTENT, saved_key
 from countersign.view.request import OldValues
 
 _NOT_CONTENT = ("apiVersion", "kind", "metadata", "status")
@@ -27,8 +30,8 @@ async def read(client: Client, request: ApprovalRequest) -> OldValues:
 
     A ConfigMap's old values stay hidden if it has changed since the plan was made.
     """
-    steps = request.status.plan.steps if request.status.plan else ()
-    found = await gather(*(_of_step(client, each) for each in steps))
+    steps = [step.planned for step in request.steps]
+    found = await gather(*(_of_step(client, step) for step in steps))
     values: dict[str, dict[str, str]] = {}
     for step, each in zip(steps, found, strict=True):
         if each:  # Several steps can change one object.
@@ -39,6 +42,8 @@ async def read(client: Client, request: ApprovalRequest) -> OldValues:
 async def _of_step(client: Client, step: PlanStep) -> Mapping[str, str]:
     if step.is_deletion and not step.operation.removes_pod:
         return await _of_deleted(client, step.target)
+    if saved := SavedValues.of(step.operation):
+        return await _of_undo(client, step, saved)
     target, prefix = step.target, f"{HIDDEN} version "
     hidden = {
         each.field: each.before for each in step.in_full if (each.before or "").startswith(prefix)
@@ -50,6 +55,26 @@ async def _of_step(client: Client, step: PlanStep) -> Mapping[str, str]:
         return {}
     values = {field_path("data", key): value for key, value in strings(live, "data").items()}
     return {field: value for field, value in values.items() if field in hidden}
+
+
+async def _of_undo(client: Client, step: PlanStep, saved: SavedValues) -> Mapping[str, str]:
+    """The values that an undo restores from the copy, and those that it expects to replace."""
+    reference = step.target.model_copy(update={"name": saved.reference.name})
+    copy, live = await gather(*(live_objects.read(client, o) for o in (reference, step.target)))
+    if copy is None or part(copy, "metadata").get("uid") != saved.reference.uid:
+        return {}
+    values: dict[str, str] = {}
+    for edit in (edit for edit in saved.with_values(copy) if edit["path"][0] == "data"):
+        present = value_at(live, edit["path"], None)
+        was = present if edit.get("wasDigest") == digest_of(present) else edit.get("was")
+        for side, value in (("before", was), ("after", edit.get("value"))):
+            by_key = {edit["path"][1]: value} if edit["path"][1:] else value or {}
+            values |= {
+                saved_key(step, field_path("data", key), side): text
+                for key, text in by_key.items()
+                if text is not None
+            }
+    return values
 
 
 async def _of_deleted(client: Client, target: ObjectReference) -> Mapping[str, str]:

@@ -85,6 +85,10 @@ class SavedValues:
         if copy is None or copy["metadata"]["uid"] != self.reference.uid:
             message = f"The old values are lost, because {self._described} was deleted or replaced."
             raise RejectedError("TargetNotFound", message)
+        return self.with_values(copy)
+
+    def with_values(self, copy: JsonObject) -> list[Edit]:
+        """The edits with the values that are in the copy."""
         values = {
             compact(entry["path"]): entry["value"] for entry in json.loads(copy["data"][_KEY])
         }

@@ -32,7 +32,7 @@ from countersign.view.changes.fields import (
     field_name,
     short_value,
 )
-from countersign.view.changes.rows import has_hidden_result, without_quotes
+from countersign.view.changes.rows import has_hidden_result, revealed, without_quotes
 from countersign.view.model import NetChange, NetLine, NetObject, Rank
 
 COMMAND = re.compile(r"(.*[cC]ontainers\[[^\]]*\])\.(command|args)")
@@ -193,8 +193,8 @@ def _field_changes(step: PlanStep) -> Iterator[Change]:
 def _histories(steps: Sequence[PlanStep], old_values: Mapping[str, str]) -> list[FieldHistory]:
     fields: dict[tuple[str, ...], FieldHistory] = {}
     for step in steps:
-        for change in _field_changes(step):
-            first = FieldHistory(change.field, [old_values.get(change.field, change.before)])
+        for change in (revealed(step, hidden, old_values) for hidden in _field_changes(step)):
+            first = FieldHistory(change.field, [change.before])
             history = fields.setdefault(keys_of(change.field), first)
             history.values.append(change.after)
             if change.after and COMMAND.fullmatch(change.field):

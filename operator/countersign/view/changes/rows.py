@@ -46,8 +46,7 @@ def step_view(step: PlanStep, language: Language, old_values: Mapping[str, str])
     rows = []
     for change in changes:
         label = change.field.removeprefix(f"{path}.")
-        plain = without_quotes(step, change)
-        known = plain.model_copy(update={"before": old_values.get(change.field, plain.before)})
+        known = revealed(step, without_quotes(step, change), old_values)
         row = _row(known, label, language, in_words=operation.in_words(change))
         note = notes.get(change.field)
         rows.append(row if note is None else replace(row, mark=language.word(note)))
@@ -65,6 +64,20 @@ def step_view(step: PlanStep, language: Language, old_values: Mapping[str, str])
         compares=step.target.uid is not None and operation.is_predictable,
         state=step.state and language.translate(step.state),
     )
+
+
+def saved_key(step: PlanStep, field: str, side: str) -> str:
+    """Name a value ``before`` or ``after`` an undo among the old values of a ConfigMap."""
+    copy = step.operation.values_from
+    return f"({side} {copy.name if copy else ''}) {field}"
+
+
+def revealed(step: PlanStep, change: Change, old_values: Mapping[str, str]) -> Change:
+    """Return a change with the hidden values that the viewer has read."""
+    before = old_values.get(change.field, change.before)
+    before = old_values.get(saved_key(step, change.field, "before"), before)
+    after = old_values.get(saved_key(step, change.field, "after"), change.after)
+    return change.model_copy(update={"before": before, "after": after})
 
 
 def _summary(step: PlanStep, language: Language) -> str:

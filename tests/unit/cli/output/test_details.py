@@ -68,7 +68,7 @@ def test_a_request_is_shown_with_everything_that_an_approver_needs() -> None:
     ]
     lines = list(details(pending(spec={"signatures": entries}), NOW))
     assert plain(lines) == SHOWN
-    assert {("- 3", "dim"), ("+ 5", "")} < {span for each in lines for span in each.spans}
+    assert {("- 3", "red"), ("+ 5", "green")} < {span for each in lines for span in each.spans}
 
 
 def test_without_wide_a_simple_change_is_stated_once() -> None:

@@ -262,6 +262,10 @@ async def cancel(
     roll_back: Annotated[
         bool, typer.Option("--roll-back", help="Also run the rollback that was approved.")
     ] = False,
+    keep: Annotated[
+        bool,
+        typer.Option("--keep", help="End the observation of a healthy change as a success."),
+    ] = False,
 ) -> None:
     """Cancel a request, stop it, or end its observation.
 
@@ -269,14 +273,15 @@ async def cancel(
     Changes that were already made remain, unless you add --roll-back, or you proposed the request
     and a policy requires its rollback. To revert them later, use kubectl countersign undo.
 
-    While a change is observed, cancel keeps it now, together with its hold, and cancel --roll-back
-    rolls it back now.
+    While a change is observed, an approver of its risk can add --keep. If all steps are complete
+    and nothing shows harm, the request then succeeds without being verified. Without --keep, it
+    fails. Either way, the change keeps its hold.
     """
     from countersign.api.phase import MOVING
     from countersign.client import api, proposals
 
     async with where.connect() as client:
-        item = await proposals.cancel(client, name, message, roll_back=roll_back)
+        item = await proposals.cancel(client, name, message, roll_back=roll_back, keep=keep)
     screen = Screen()
     if output.for_programs:
         formats.write(screen, output.output, [item])

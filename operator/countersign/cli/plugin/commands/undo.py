@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Annotated
+import sys
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
@@ -11,6 +12,11 @@ from countersign.cli.plugin.commands.proposed import show_plan, show_proposed, w
 from countersign.cli.plugin.inputs.request_options import read_link
 from countersign.cli.plugin.options import ClusterOptions, Name, OutputOptions, command
 from countersign.cli.plugin.output.screen import Screen
+from countersign.client.errors import ClientError
+
+if TYPE_CHECKING:
+    from countersign.api.approval_request import ApprovalRequest
+    from countersign.client.api import Client
 
 
 @command
@@ -38,13 +44,16 @@ async def undo(
             "of the request that you undo.",
         ),
     ] = None,
+    *,
+    yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask for confirmation.")] = False,
 ) -> None:
     """Propose a request that undoes an earlier one.
 
-    The new request is planned and approved like any other. You are its requester, so another user
-    must approve it, unless a policy sets undoAlone. It has the reverse of each step that is still
-    applied, last step first. If a change to several objects needs more than 10 steps, or the
-    cluster does not support steps, several requests are created. Approve them in the order shown.
+    In a terminal, the command shows what the undo changes and whether it runs immediately, and asks
+    for confirmation. You are its requester, so another user must approve it, unless a policy sets
+    undoAlone or autoApprove. It has the reverse of each step that is still applied, last step
+    first. If a change to several objects needs more than 10 steps, or the cluster does not support
+    steps, several requests are created. Approve them in the order shown.
 
     Restarts, commands and deletions cannot be undone; among several steps, they are left out. For
     a restart that is stuck, the command suggests a rollback.
@@ -58,8 +67,12 @@ async def undo(
     screen, links = Screen(), [read_link(each) for each in link or ()]
     async with where.connect() as client:
         request = await client.request(name)
+        asks = screen.is_terminal and not (yes or output.for_programs)
+        if asks:
+            undo_operations.undo_operations(request)  # It raises if there is nothing to undo.
+            await _confirm(screen, client, request)
         proposed = await proposals.undo_once(client, request, message, new_name, links=links)
-        if caveats := undo_operations.caveats(request):
+        if not asks and (caveats := undo_operations.caveats(request)):
             screen.info(("warning: ", "bold yellow"), caveats)
         if output.for_programs:
             formats.write(screen, output.output, [each.item for each in proposed])
@@ -75,3 +88,18 @@ async def undo(
                 screen.info(why)
     if waiting:
         screen.info(f"You proposed it, so you cannot approve it. {signing.ALONE}")
+
+
+async def _confirm(screen: Screen, client: Client, request: ApprovalRequest) -> None:
+    """Show the preview and ask. Raises ``ClientError`` if the answer is not yes."""
+    from countersign.cli.plugin.output.plans import net_lines
+    from countersign.client.undo_preview import preview_undo
+    from countersign.i18n.language import ENGLISH
+
+    preview = await preview_undo(client, request, await client.who(), ENGLISH)
+    Screen(sys.stderr).print_lines(net_lines(preview.change))
+    for warning in preview.warnings:
+        screen.info(("warning: ", "bold yellow"), warning)
+    screen.info(preview.when)
+    if not await screen.ask(f"Undo {request.key}?"):
+        raise ClientError("Nothing was submitted.")

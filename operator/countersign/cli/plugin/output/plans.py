@@ -8,7 +8,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.cli.plugin.output.lines import TONES, Line, field, indented, line
 from countersign.view.model import ImpactRow, NetChange, RequestView, StepView
 
-_COLOURS = {"before": "dim", "after": "", "gap": "dim", "same": ""}
+_COLOURS = {"before": "red", "after": "green", "gap": "dim", "same": ""}
 
 
 def net_lines(net: NetChange) -> Iterator[Line]:
