@@ -36,7 +36,7 @@ def completion(
     The script completes kubectl-countersign. You do not need it for kubectl countersign: kubectl's
     own completion uses kubectl_complete-countersign, which is installed with the plugin.
     """
-    Screen().document(_run(f"source_{shell}", {}))
+    Screen().document(_run(f"source_{shell}", {}, []))
 
 
 def main() -> None:
@@ -53,17 +53,17 @@ def suggestions(words: list[str]) -> list[str]:
         "COMP_WORDS": " ".join([PROGRAM, *map(shlex.quote, words[:-1]), words[-1]]),
         "COMP_CWORD": str(len(words)),
     }
-    return [each for each in _run("complete_bash", variables).splitlines() if each]
+    return [line for line in _run("complete_bash", variables, words[:-1]).splitlines() if line]
 
 
-def _run(instruction: str, variables: dict[str, str]) -> str:
+def _run(instruction: str, variables: dict[str, str], typed: list[str]) -> str:
     """Run the program with the variables that a shell sets. Returns the output."""
     output = io.StringIO()
     before = dict(os.environ)
     os.environ.update(variables | {VARIABLE: instruction})
     try:
         with redirect_stdout(output):
-            invoke([])
+            invoke(typed[:1])  # If that is a command, the others are not loaded.
     finally:
         os.environ.clear()
         os.environ.update(before)

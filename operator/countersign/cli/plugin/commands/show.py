@@ -3,10 +3,18 @@
 from __future__ import annotations
 
 from datetime import UTC, datetime
+from typing import TYPE_CHECKING
 
+from countersign.api.phase import Phase
 from countersign.cli.plugin import formats
 from countersign.cli.plugin.options import ClusterOptions, Name, OutputOptions, command
 from countersign.cli.plugin.output.screen import Screen
+from countersign.client.transport.gather import gather, send
+
+if TYPE_CHECKING:
+    from countersign.api.approval_request import ApprovalRequest
+    from countersign.client.api import Client
+    from countersign.view.offers import Permissions
 
 
 @command
@@ -16,31 +24,38 @@ async def show(name: Name, where: ClusterOptions, output: OutputOptions) -> None
     Shows what it changes, why, its approvals and its result. With -o wide, it also shows the
     action, all field paths, the digest, the service account, the timeouts and the timeline.
     """
-    from countersign.api.phase import Phase
-    from countersign.cli.plugin.output.details import details
-    from countersign.client import api, approvers, playbooks
-    from countersign.client.targets import old_values, origins
-
-    objection = changed = None
     async with where.connect() as client:
-        item = await client.get(name)
         if output.for_programs:
-            formats.write(Screen(), output.output, [item])
+            formats.write(Screen(), output.output, [await client.get(name)])
             return
-        request = api.read(item)
-        links, old = await api.gather(
-            playbooks.read_links(client, request), old_values.read(client, request)
+        response = await send(client.get(name))
+        from countersign.cli.plugin.output.details import details
+        from countersign.client import api, playbooks
+        from countersign.client.targets import old_values, origins
+
+        request = api.read(await response)
+        links, old, git, (objection, changed, may) = await gather(
+            playbooks.read_links(client, request),
+            old_values.read(client, request),
+            origins.read(client, request),
+            _for_user(client, request),
         )
-        git = await origins.read(client, request)
-        if request.phase is Phase.PENDING and request.status.missing_signatures:
-            own = await approvers.own_signature(client, request)
-            objection, changed, may = own.objection, own.notice, own.permissions()
-        else:
-            may = await approvers.permissions_on(client, request)
     now, wide = datetime.now(UTC), output.output == "wide"
     Screen().print_lines(
         details(request, now, links, objection, changed, old, git, may=may, wide=wide)
     )
+
+
+async def _for_user(
+    client: Client, request: ApprovalRequest
+) -> tuple[str | None, str | None, Permissions]:
+    """Return why the user cannot approve, a notice for approvers, and the user's permissions."""
+    from countersign.client import approvers
+
+    if request.phase is Phase.PENDING and request.status.missing_signatures:
+        own = await approvers.own_signature(client, request)
+        return own.objection, own.notice, own.permissions()
+    return None, None, await approvers.permissions_on(client, request)
 
 
 @command

@@ -6,6 +6,7 @@ import asyncio
 import sys
 from contextlib import suppress
 from dataclasses import dataclass
+from importlib import import_module
 from typing import TYPE_CHECKING, Annotated
 
 import typer
@@ -22,6 +23,7 @@ from countersign.cli.plugin.output.lines import phase
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError, UnsuccessfulError
 from countersign.client.goal import Goal
+from countersign.client.transport.gather import send
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError
 
@@ -64,9 +66,10 @@ async def wait(
     """
     screen, seconds = Screen(), until.seconds
     async with where.connect() as client:
-        item = await client.get(name)
+        response = await send(client.get(name))
+        import_module("countersign.cli.plugin.output.progress")  # And with it the models.
         request = await wait_for(
-            client, item, until.goal, seconds, screen, output, fail_fast=until.fail_fast
+            client, await response, until.goal, seconds, screen, output, fail_fast=until.fail_fast
         )
         if output.for_programs:
             return
