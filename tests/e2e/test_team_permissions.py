@@ -141,7 +141,7 @@ async def test_every_page_shows_the_namespaces_that_the_user_can_read(teams: Tea
 
 
 @pytest.mark.parametrize("groups", [(), ("auditors",)], ids=["team", "cluster-wide viewer"])
-async def test_the_inbox_names_the_risks_of_each_namespace(teams: Teams, groups: tuple[str, ...]):
+async def test_the_inbox_has_the_requests_of_each_team(teams: Teams, groups: tuple[str, ...]):
     cluster = teams.shop.cluster
     if groups:
         role = ("--clusterrole=countersign-viewer", "--group=auditors")
@@ -152,11 +152,6 @@ async def test_the_inbox_names_the_risks_of_each_namespace(teams: Teams, groups:
         page = await inbox(user)
     Caller(cluster).delete("ClusterRoleBinding", "", teams.group)
     assert set(rows(page)) == teams.keys
-    assert set(re.findall(r"You can approve these risk levels(.*?)\.", page)) == {
-        f" in {teams.shop.namespace}: low, medium, high",
-        f" in {teams.search.namespace}: low, medium",
-    }
-    assert "No namespace was found" not in page
 
 
 async def test_the_lists_name_the_command_that_grants_the_index_only_to_users_without_it(

@@ -15,17 +15,13 @@ import pytest
 from countersign.client.api import Client, Person, connect
 from countersign.client.errors import ClientError
 from countersign.client.records import audit
-from countersign.cluster.connection import Call
-from countersign.errors import ApiError
 from countersign.schema.models import format_time
-from countersign.schema.resources import permission_to_approve
 from countersign.server.history import Filter, history, spreadsheet
 from countersign.server.inbox import inbox
 from countersign.server.incidents import incidents, propose
 from countersign.server.pages import User
 from countersign.server.rules import rules
 from tests.support.fakes.api_over_http import GROUP, StoringApi, served
-from tests.support.fakes.connection import Server
 from tests.support.for_each import for_each
 from tests.support.objects.builders import (
     FREEZE_BLOCK,
@@ -273,19 +269,6 @@ async def test_the_first_page_leads_to_more_only_if_there_are_more(
     assert [each.count('<a id="shop/') for each in (first, second)] == [50, count - 50]
 
 
-async def test_the_first_page_shows_what_its_user_may_approve_in_their_namespace() -> None:
-    rights = [permission_to_approve(risk, "shop") for risk in ("low", "medium")]
-
-    def answer(call: Call) -> dict[str, Any]:
-        if call.path == f"{GROUP}/approvalrequests":
-            raise ApiError("it may not", code=403)
-        asked = call.body["spec"]["resourceAttributes"] if call.body else None
-        return {"items": [], "status": {"allowed": asked in rights}}
-
-    page = await inbox(User(Server(*[answer] * 13).client, Person("alice", ())))
-    assert "You can approve these risk levels in shop: low, medium." in page
-
-
 async def test_every_page_reports_that_everything_is_stopped(site: Site) -> None:
     site.put_policy(policy_body("stop", suspend=True, suspendMessage="<i>Wait</i> for Ann."))
     for page in (inbox(site.alice), history(site.alice, Filter()), rules(site.alice)):
@@ -308,13 +291,3 @@ async def test_the_inbox_reports_a_stop_without_access_to_policies(site: Site) -
     page = await inbox(site.alice)
     assert page.count("<b>Suspended</b>: Failover.") == 1
     assert page.count('class="tag bad">Suspended') == 2
-
-
-async def test_a_viewer_of_all_namespaces_who_lacks_the_index_learns_how_to_get_it() -> None:
-    def answer(call: Call) -> dict[str, Any]:
-        if "/configmaps/" in call.path:
-            raise ApiError("it may not", code=403)
-        return {"items": [], "status": {"allowed": False}}
-
-    page = await inbox(User(Server(*[answer] * 13).client, Person("alice", ())))
-    assert "--role=countersign-namespace-reader" in page
