@@ -53,6 +53,42 @@ def test_commands_load_only_the_modules_that_they_need(
     assert done.stdout == "5 set()\n5 5 set()\n5 set()\n"
 
 
+_UNANSWERED = """
+import asyncio, contextlib, sys
+from countersign.cli.plugin.app import invoke
+from countersign.client import api, errors
+
+MODELS = "countersign.api.approval_request"
+
+class LoggingIn:
+    async def request(self, call):
+        print(MODELS in sys.modules)
+        async with asyncio.timeout(30):
+            while MODELS not in sys.modules:
+                await asyncio.sleep(0)
+        raise errors.UnreachableError("The login failed.")
+
+api.connect_as_user = lambda *_, **__: contextlib.nullcontext((LoggingIn(), "shop"))
+"""
+"""Prints whether the models are loaded at each request, which fails only after they are."""
+
+
+@pytest.mark.parametrize("command", ["show", "approve", "wait"])
+def test_a_command_loads_the_models_while_its_first_request_is_open(command: str) -> None:
+    done = run(f"{_UNANSWERED}invoke(['{command}', 'r'])")
+    assert done.stdout.startswith("False\n")
+    assert "The login failed." in done.stderr
+
+
+def test_completion_loads_only_the_command_that_was_typed() -> None:
+    done = run(
+        "import sys; from countersign.cli.plugin.commands.completion import suggestions;"
+        "print(suggestions(['show', '--names']));"
+        "print('countersign.cli.plugin.commands.propose' in sys.modules)"
+    )
+    assert done.stdout == "['--namespace']\nFalse\n"
+
+
 def test_an_unreachable_database_has_status_5_and_hides_the_password(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
