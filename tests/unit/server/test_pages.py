@@ -169,6 +169,7 @@ async def test_the_most_urgent_request_comes_first_and_each_leads_to_the_next(
 
 
 async def test_the_repair_of_an_unhealthy_workload_comes_before_any_risk(browser: Browser) -> None:
+    browser.api.refuses = (f"{GROUP}/approvalrequests",)
     repair = item(name="repair", status={"riskLevel": "low"})
     repair["status"]["plan"]["unhealthy"] = [
         {"name": "Deployment shop/web", "ready": 0, "desired": 3}
