@@ -62,6 +62,16 @@ def no_help(request: ApprovalRequest, language: Language = ENGLISH) -> str:
     return language.word(Phrase("It did not help. {evidence}").of(evidence=evidence))
 
 
+def revert_of(request: ApprovalRequest) -> str | None:
+    """How another writer has reverted the change, while or after it ran; None if none has."""
+    if reverted := request.status.condition(ConditionType.REVERTED):
+        return reverted.message
+    failure = (
+        request.progress.failure if request.progress and request.progress.overwritten else None
+    )
+    return failure.cause if failure and failure.reason == "Degraded" else None
+
+
 def _later_news(request: ApprovalRequest, language: Language) -> Headline | None:
     """What has happened since the request ended, and has made its message untrue."""
     status = request.status

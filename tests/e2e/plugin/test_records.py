@@ -9,6 +9,7 @@ from datetime import UTC, datetime
 import pytest
 
 from countersign.cli.plugin.exits import Exit
+from countersign.operations.model.change import APPROVAL_TIME
 from tests.support.cluster.plugin import People, without_colours
 from tests.support.cluster.users import grant
 
@@ -68,6 +69,9 @@ def test_an_auditor_gets_a_table_of_who_approved_what_and_when(people: People) -
         "Links": "",
         "Old values": f"Deployment {team.namespace}/web "
         "spec.template.metadata.annotations[kubectl.kubernetes.io/restartedAt]: (not set)",
+        "New values": f"Deployment {team.namespace}/web "
+        f"spec.template.metadata.annotations[kubectl.kubernetes.io/restartedAt]: {APPROVAL_TIME}",
+        "Net change": f"Deployment {team.namespace}/web: restart",
     }
     assert restarted["Began at"] <= restarted["Ended at"] <= denied["Signed at"]
     assert denied["Signed by"] == "bob (denied)"

@@ -114,7 +114,7 @@ def test_no_text_becomes_a_formula(text: str, cell: str) -> None:
 
 
 def test_the_last_columns_join_a_row_to_its_cluster_incident_and_tickets() -> None:
-    assert audit.COLUMNS[24:] == ("Safeguards", "Cluster", "Incident", "Links", "Old values")
+    assert audit.COLUMNS[24:29] == ("Safeguards", "Cluster", "Incident", "Links", "Old values")
     assert audit.row(pending())[25:28] == ["", "", ""]
     links = [{"name": name, "url": f"https://example.com/{name}"} for name in ("ticket", "runbook")]
     request = pending(spec={"description": "For INC-2031.", "links": links})

@@ -8,7 +8,8 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from datetime import datetime
 from typing import TYPE_CHECKING
 
@@ -27,13 +28,16 @@ from countersign.parsing.render import action_text, render
 from countersign.schema.models import format_seconds
 from countersign.schema.resources import DEFAULT_NAMESPACE, INDEX_CLUSTER_KEY, NAMESPACE_VARIABLE
 from countersign.text.untrusted import clip_words, escape
+from countersign.view.changes.net import object_lines
+from countersign.view.headline import revert_of
 from countersign.view.sections import sections_of
 from countersign.view.steps import reported_steps, step_line
 
 if TYPE_CHECKING:
     from countersign.api.approval_request import ApprovalRequest
     from countersign.client.api import Client
-    from countersign.operations.model.change import Change
+    from countersign.operations.model.plan import PlanStep
+    from countersign.view.model import StepView
 
 COLUMNS = (
     "Proposed at",
@@ -65,13 +69,15 @@ COLUMNS = (
     "Incident",
     "Links",
     "Old values",
+    "New values",
+    "Net change",
 )
 _FORMULA = re.compile(r'(^|;)(?=[\s"]*[=+\-@＝＋－＠])')
 """The beginning of a formula.
 
 Where cells end with semicolons, one can begin after each of them, and quotes there are removed.
 """
-_OLD_VALUES_LIMIT = 30_000
+_CELL_LIMIT = 30_000
 """A cell in Excel holds 32,767 characters."""
 _UNKNOWN = "unknown"
 _CLUSTER_NAME = "COUNTERSIGN_CLUSTER_NAME"
@@ -120,7 +126,7 @@ def row(request: ApprovalRequest, cluster: str = "") -> list[str]:
         cluster,
         incident_name(request, action_text(request)) or spec.incident,
         " ".join(f"{each.name}={without_secrets(each.url)}" for each in spec.links),
-        _values_before(request),
+        *map(_cell, _changes(status.plan.steps if status.plan else ())),
     )
     return [_FORMULA.sub(r"\1'", escape(each or "")) for each in cells]
 
@@ -128,14 +134,29 @@ def row(request: ApprovalRequest, cluster: str = "") -> list[str]:
 def _execution(request: ApprovalRequest) -> tuple[str | None, ...]:
     """When a request began and ended, its outcome, why it did not succeed, and what undid it."""
     status = request.status
-    finished, reverted = map(status.condition, (ConditionType.FINISHED, ConditionType.REVERTED))
+    finished = status.condition(ConditionType.FINISHED)
     return (
         format_seconds(status.attempts[0].started_at) if status.attempts else None,
         _time(finished.last_transition_time if finished else None),
         request.outcome,
-        None if request.phase is Phase.SUCCEEDED else status.message,
-        ", ".join(request.undone_by) or (reverted.message if reverted else None),
+        None if request.phase is Phase.SUCCEEDED else _why_not(request),
+        ", ".join(request.undone_by) or revert_of(request),
     )
+
+
+def _why_not(request: ApprovalRequest) -> str | None:
+    """The message, or only its cause if the state that it describes may have passed."""
+    status = request.status
+    if not (request.undone_by or (request.changed_steps and _has_ended_hold(request))):
+        return status.message
+    note = status.result.note if status.result else None
+    return note.cause if note else f"When it ended: {status.message}"
+
+
+def _has_ended_hold(request: ApprovalRequest) -> bool:
+    """Whether a sync can have reverted a held change since."""
+    hold = request.status.hold
+    return hold is not None and (hold.losses > 0 or hold.state not in ("Held", "Persisted"))
 
 
 def _command(request: ApprovalRequest) -> str:
@@ -146,25 +167,46 @@ def _command(request: ApprovalRequest) -> str:
     return "; ".join(commands if plan.is_ordered else dict.fromkeys(commands))
 
 
-def _values_before(request: ApprovalRequest) -> str:
-    """The fields that each step changes, with the values that the plan shows for them before."""
-    steps = request.status.plan.steps if request.status.plan else ()
-    text = "; ".join(
-        f"{step.described} {', '.join(map(_value_before, step.in_full))}"
-        for step in steps
-        if step.in_full
+def _changes(steps: Sequence[PlanStep]) -> tuple[list[str], list[str], list[str]]:
+    """The values before and after each step, and the net change of each object."""
+    before, after, by_object = [], [], dict[str, list["PlanStep"]]()
+    for step in (step for step in steps if step.in_full):
+        before.append(f"{step.described} {_values((c.field, c.before) for c in step.in_full)}")
+        after.append(f"{step.described} {_values((c.field, c.after) for c in step.in_full)}")
+        by_object.setdefault(step.described, []).append(step)
+    net = [
+        f"{name}: {', '.join(without_secrets(n.text) for n in object_lines(own, ENGLISH, {}))}"
+        for name, own in by_object.items()
+    ]
+    return before, after, net
+
+
+def _values(fields: Iterable[tuple[str, str | None]]) -> str:
+    return ", ".join(
+        f"{path}: {'(not set)' if value is None else without_secrets(value)}"
+        for path, value in fields
     )
-    return text if len(escape(text)) <= _OLD_VALUES_LIMIT else clip_words(text, _OLD_VALUES_LIMIT)
 
 
-def _value_before(change: Change) -> str:
-    value = "(not set)" if change.before is None else without_secrets(change.before)
-    return f"{change.field}: {value}"
+def _cell(texts: Iterable[str]) -> str:
+    text = "; ".join(texts)
+    return text if len(escape(text)) <= _CELL_LIMIT else clip_words(text, _CELL_LIMIT)
+
+
+def _as_of_now(step: StepView, request: ApprovalRequest) -> StepView:
+    """Correct a step's status by what other writers have done, or may have done, to its change."""
+    if (status := step.status) is None or status.applied is False:
+        return step
+    if len(request.steps) == 1 and revert_of(request):
+        status = replace(status, label=f"{status.state}, reverted", applied=False)
+    elif request.status.condition(ConditionType.REVERTED) or _has_ended_hold(request):
+        status = replace(status, label=f"{status.state}, unknown whether applied", applied=None)
+    return replace(step, status=status)
 
 
 def _steps(request: ApprovalRequest) -> tuple[str, str, str]:
     """Each step with its status, the steps that are still applied, and the view's sections."""
-    steps = reported_steps(request)
+    steps = [_as_of_now(step, request) for step in reported_steps(request)]
     applied = (
         f"Step {each.number}{' (unknown)' if each.status.applied is None else ''}"
         for each in steps
