@@ -9,6 +9,7 @@ from datetime import UTC, datetime
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cli.plugin.output.details import details
 from countersign.client.records import audit
+from countersign.i18n.language import ENGLISH
 from countersign.incidents.knowledge import knowledge_entry
 from countersign.mcp import answers
 from countersign.notifications.channels.webhook import cloud_event
@@ -16,6 +17,7 @@ from countersign.notifications.message import message_of
 from countersign.parsing.request_secrets import public_action
 from countersign.server import request_page
 from countersign.view.request import view_of
+from countersign.view.title import beyond_title
 from tests.support.cluster.steps import FAILING_ROLLOUT, steps
 from tests.support.cluster.team import Team
 from tests.support.harnesses.pages import user_who_sees
@@ -108,6 +110,7 @@ def test_every_interface_shows_every_warning_and_mark(cluster, operator):
             name
         )
         view = views[name] = view_of(ApprovalRequest.model_validate(item))
+        plan = ApprovalRequest.model_validate(item).status.plan
         marks = [row.mark for step in view.steps for row in step.rows if row.mark]
         net = [line.text for changed in view.net_change.objects for line in changed.lines]
         states = [step.state for step in view.steps if step.state]
@@ -116,6 +119,12 @@ def test_every_interface_shows_every_warning_and_mark(cluster, operator):
         for interface, text in interfaces(item).items():
             print(f"{name}, {interface}: {text}")  # To read them side by side, run pytest -s.
             own = view.warnings if interface == "webhook" else net
+            if interface in CHATS:  # They leave out what the title states.
+                own = [
+                    line.text
+                    for changed in view.net_change.objects
+                    for line in beyond_title(changed, plan, ENGLISH)
+                ]
             if interface != "web":  # The user of the page is the only approver that it needs.
                 own = (*own, *view.missing)
             lacking = [each for each in (*facts, *own, *marks, *states) if each not in text]

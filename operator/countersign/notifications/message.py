@@ -28,6 +28,7 @@ from countersign.schema.models import Model, Time
 from countersign.text.untrusted import clip, one_line
 from countersign.view.model import NetChange, RequestView
 from countersign.view.request import view_of
+from countersign.view.title import as_undo
 
 _TITLE_LIMIT = 100
 _DESCRIPTION_LIMIT = 200
@@ -129,8 +130,9 @@ class Notification(Model):
         view = view_of(self.approval_request, language)
         if self.action == HIDDEN:
             view = replace(view, effect=view.consequences, dangers="")  # They can quote a command.
+            title = as_undo(self.approval_request, HIDDEN, language)
             view = replace(view, net_change=NetChange())
-            view = replace(view, title=HIDDEN, steps=(), reported_steps=(), sections=(), checks=())
+            view = replace(view, title=title, steps=(), reported_steps=(), sections=(), checks=())
         return view
 
     def addressed(self, cluster: str, web_page: str | None) -> Notification:

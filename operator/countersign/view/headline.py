@@ -25,7 +25,7 @@ def headline(request: ApprovalRequest, view: RequestView, language: Language = E
         unchanged = language.word(Phrase("Nothing was changed."))
         return Headline("", language.sentences((unchanged, message)))
     if request.phase.terminal:
-        return _outcome(request, language)
+        return ending(request, language)
     plan, progress = request.status.plan, request.progress
     failure = progress.failure if progress else None
     stopped = stopped_workloads(plan, progress) if plan and progress else []
@@ -66,9 +66,8 @@ def revert_of(request: ApprovalRequest) -> str | None:
     """How another writer has reverted the change, while or after it ran; None if none has."""
     if reverted := request.status.condition(ConditionType.REVERTED):
         return reverted.message
-    failure = (
-        request.progress.failure if request.progress and request.progress.overwritten else None
-    )
+    progress = request.progress
+    failure = progress.failure if progress and progress.overwritten else None
     return failure.cause if failure and failure.reason == "Degraded" else None
 
 
@@ -93,10 +92,10 @@ def _later_news(request: ApprovalRequest, language: Language) -> Headline | None
 def failure_note(request: ApprovalRequest, language: Language = ENGLISH) -> Headline | None:
     """Return the result of an execution that failed or was stopped, if it is stored in parts."""
     result = request.status.result
-    return _outcome(request, language) if result and result.note and result.note.happened else None
+    return ending(request, language) if result and result.note and result.note.happened else None
 
 
-def _outcome(request: ApprovalRequest, language: Language) -> Headline:
+def ending(request: ApprovalRequest, language: Language) -> Headline:
     """Return the headline of a request that has ended.
 
     Later news replaces the state and the advice, but not what has happened.

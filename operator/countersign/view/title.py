@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.i18n.language import ENGLISH, Language
@@ -10,11 +11,14 @@ from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import dangers_of_step, severity
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.parsing.render import action_text, on_one_line
+from countersign.view.changes.fields import short_value, tag_of
 from countersign.view.changes.net import object_lines
-from countersign.view.model import Rank
+from countersign.view.model import NetLine, NetObject, Rank
 
 MOST_NAMES = 2
 _BOTH, _NAMED, _LONGEST_FIELDS = 2, 3, 45
+_NEW_VALUE = ("after", "value", "version", "image")
+"""The placeholders with which the titles of operations state a new value."""
 
 
 def title(request: ApprovalRequest, language: Language = ENGLISH) -> str:
@@ -22,11 +26,29 @@ def title(request: ApprovalRequest, language: Language = ENGLISH) -> str:
     plan, operation = request.status.plan, request.spec.operation
     if plan is None:
         return operation.short if operation else on_one_line(action_text(request))
-    text = _plan_title(plan, language)
-    if request.spec.undoes is None:
-        return text
-    undo = Phrase("Undo {request}: {title}")
-    return language.word(undo.of(request=request.spec.undoes, title=_lowered(text)))
+    return as_undo(request, _plan_title(plan, language), language)
+
+
+def as_undo(request: ApprovalRequest, text: str, language: Language) -> str:
+    """Begin a title with the request that this one undoes, once planning has confirmed that."""
+    undo = Phrase("Undo {request}: {title}").of(request=request.spec.undoes, title=_lowered(text))
+    return language.word(undo) if request.spec.undoes and request.status.plan else text
+
+
+def beyond_title(changed: NetObject, plan: Plan, language: Language) -> Sequence[NetLine]:
+    """The lines of an object, without a harmless change that the title already states."""
+    step, *later = (step for step in plan.steps if step.described == changed.target)
+    line, own = changed.lines[0], _own_title(step)
+    if later or changed.lines[1:] or line.is_dangerous or step not in titled_steps(plan):
+        return changed.lines
+    if line.text == language.word(own) or (line.is_exact and not line.field):
+        return ()
+    change = step.in_full[0]
+    stated = {str(own.values[key]) for key in _NEW_VALUE if key in own.values}
+    if not line.is_exact or stated.isdisjoint({change.after, tag_of(change.after or "")}):
+        return changed.lines
+    was = language.word(Phrase("was {value}").of(value=short_value(change.before, language)))
+    return () if change.before is None or "before" in own.values else (replace(line, text=was),)
 
 
 def step_title(step: PlanStep, language: Language) -> str:

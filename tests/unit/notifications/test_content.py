@@ -69,10 +69,6 @@ def test_a_request_for_approval_reads_as_a_message() -> None:
         f"❓ {view.unknown[0]}",
         f"Impact: Deployment shop/web (3 pods, {view.impact[0].note})",
         f"👤 {view.missing[0]} {view.missing[1]}",
-        "Deployment shop/web",
-        "  spec.replicas:",
-        "-   3",
-        "+   0",
         "Open the request: https://ui.example/r",
         "kubectl countersign show restart-web -n shop",
         (
@@ -90,7 +86,7 @@ def test_every_chat_shows_the_view_in_the_language_of_the_team(chat: str) -> Non
         net = [line.with_mark for line in view.net_change.objects[0].lines]
         parts = (view.title, view.consequences, view.undo, *view.warnings, *net, *view.unknown)
         assert [each for each in (*parts, *view.missing) if each not in text] == []
-        assert "-   1000\n+   0" in text
+        assert "runAsUser 1000 → 0" in text
     assert "核准期限：2026-03-01 22:00 CST" in text
 
 
@@ -120,7 +116,6 @@ def test_an_approval_without_the_usual_review_shows_the_plan(mode: ApprovalMode)
     text = plain_text(about(planned(), with_status(of, of.status.model_copy(update=update))))
     assert HPA in text
     assert view_of(of).net_change.objects[0].lines[0].with_mark in text
-    assert "+   0" in text
 
 
 @for_each("chat", CHATS)

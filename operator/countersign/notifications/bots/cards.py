@@ -62,7 +62,9 @@ def card_of(message: Notification, bot: Bot, limits: ChatLimits | None = None) -
     else:
         if request.status.approved_at is not None and not is_only_planned(request):
             first = headline(request, view, language)
-            advice = () if first.details else content.note_lines(first, language)
+            advice = (
+                () if content.note_of(message, language) else content.note_lines(first, language)
+            )
             outcome = language.sentences(
                 (first.alarm, first.text, first.caution, *(line.text for line in advice))
             )

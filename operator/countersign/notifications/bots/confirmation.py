@@ -68,12 +68,16 @@ def whole_plan(message: Notification, bot: Bot, notes: Iterable[str] = ()) -> Ch
 def _if_it_fits(
     message: Notification, view: RequestView, bot: Bot, notes: Iterable[str]
 ) -> ChatMessage | None:
-    language = bot.language
+    language, detailed = bot.language, content.for_diff(view)
     steps = (": ".join(filter(None, (step.label, step.summary))) for step in view.steps)
     lines = (
-        *content.effect(view, language),
+        *content.effect(message, view, language),
         content.requester_line(message, language, whole=True),
-        *map(content.ChatLine, steps),
+        *(
+            map(content.ChatLine, steps)
+            if detailed.steps
+            else content.step_lines(message, view, language)
+        ),
         *content.cautions(view),
         *content.sections(view, language),
         *content.background(message, language),
@@ -83,7 +87,7 @@ def _if_it_fits(
     chat = replace(
         heading(message, view, language, bot.form),
         lines=tuple(one_line(line.text) for line in lines),
-        diff=tuple(map(escape, diff_lines(view))),
+        diff=tuple(map(escape, diff_lines(detailed))),
     )
     return chat if room_in(chat, bot.form) >= 0 else None
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import IntEnum
 
 from countersign.api.approval_request_spec import BlastRadius
@@ -21,13 +21,14 @@ from countersign.schema.resources import DECIDING, SIGNATURES_MISSING
 from countersign.text.untrusted import clip, one_line
 from countersign.view.approvals import actor, counted_approvals
 from countersign.view.blocks import block_sentences, message_repeats_blocks
-from countersign.view.headline import failure_note
+from countersign.view.headline import ending
 from countersign.view.model import Headline, ImpactRow, RequestView
 from countersign.view.offers import advised_undo
 from countersign.view.steps import step_line
+from countersign.view.title import beyond_title, titled_steps
 
 _NAME_LIMIT, _ACTION_LIMIT, _REASON_LIMIT, _LIST_LIMIT = 120, 100, 200, 380
-_LISTED, _STATES = 8, 3
+_LISTED, _STATES, _TITLED_STEPS = 8, 3, 2
 
 
 class Priority(IntEnum):
@@ -81,9 +82,9 @@ def plan_lines(message: Notification, view: RequestView, language: Language) -> 
         return (ChatLine(text, Priority.CONTEXT) for text in worded)
 
     yield from _blocks(message, language)
-    yield from effect(view, language)
+    yield from effect(message, view, language)
     yield requester_line(message, language)
-    yield from _steps(view, language)
+    yield from step_lines(message, view, language)
     yield from cautions(view)
     yield from sections(view, language)
     yield from lines(Phrase("State when planned: {text}"), view.states[:_STATES])
@@ -115,17 +116,25 @@ def omitted(count: int, language: Language) -> str:
     return language.word(note.of(count=count))
 
 
-def effect(view: RequestView, language: Language) -> Iterator[ChatLine]:
-    """Yield the net change, and what follows from it."""
+def effect(message: Notification, view: RequestView, language: Language) -> Iterator[ChatLine]:
+    """Yield what the net change adds to the title, and what follows from it."""
+    plan = message.approval_request.status.plan
     for changed in view.net_change.objects:
         yield ChatLine(changed.heading)
-        for line in changed.lines:
+        for line in beyond_title(changed, plan, language) if plan else ():
             if line.is_dangerous:
                 yield ChatLine(f"⚠️ {line.with_mark}", Priority.CAUTION)
             else:
                 yield ChatLine(f"• {line.with_mark}", Priority.STEP)
     follows = language.sentences((view.alarm, *view.summary))
     yield from map(ChatLine, filter(None, (view.net_change.more, follows)))
+
+
+def for_diff(view: RequestView) -> RequestView:
+    """Return the view without the steps whose fields the net change shows in full."""
+    objects = () if view.net_change.omitted else view.net_change.objects
+    exact = {changed.target for changed in objects if all(line.is_exact for line in changed.lines)}
+    return replace(view, steps=tuple(step for step in view.steps if step.target not in exact))
 
 
 def requester_line(message: Notification, language: Language, *, whole: bool = False) -> ChatLine:
@@ -195,9 +204,9 @@ def result_lines(
     if message.withdraws_success:
         yield from map(ChatLine, filter(None, [advised_undo(request, language)]))
     elif request.phase in MOVING and request.progress is not None:
-        yield from _steps(view, language)
+        yield from step_lines(message, view, language)
     elif message.step is NotificationStep.EXECUTED and request.why_no_help is None:
-        yield from _steps(view, language)
+        yield from step_lines(message, view, language)
         shown = (outcome, *(line.text for line in note_lines(note, language)))
         yield from sections(view, language, shown=" ".join(shown))
         yield from map(ChatLine, filter(None, [advised_undo(request, language)]))
@@ -207,9 +216,10 @@ def result_lines(
 
 
 def note_of(message: Notification, language: Language) -> Headline | None:
-    """Return the result in parts, if the message reports an execution that has not succeeded."""
-    is_result = message.step is NotificationStep.EXECUTED
-    return failure_note(message.approval_request, language) if is_result else None
+    """Return the result in parts, which do not repeat the title, if the message reports one."""
+    request, result = message.approval_request, message.approval_request.status.result
+    is_result = message.step is NotificationStep.EXECUTED and not message.withdraws_success
+    return ending(request, language) if is_result and result and result.note else None
 
 
 def note_lines(note: Headline | None, language: Language) -> Iterator[ChatLine]:
@@ -219,8 +229,12 @@ def note_lines(note: Headline | None, language: Language) -> Iterator[ChatLine]:
         yield from (ChatLine(language.labeled(*part)) for part in (*note.details, *advice))
 
 
-def _steps(view: RequestView, language: Language) -> Iterator[ChatLine]:
-    if len(view.reported_steps) > 1:
+def step_lines(message: Notification, view: RequestView, language: Language) -> Iterator[ChatLine]:
+    """Yield the steps, unless the title names them all and their states are no news."""
+    request, plan = message.approval_request, message.approval_request.status.plan
+    is_routine = request.progress is None or (request.successful and not request.undone_by)
+    is_titled = plan is not None and len(titled_steps(plan)) == len(plan.steps) <= _TITLED_STEPS
+    if len(view.reported_steps) > 1 and not (is_routine and is_titled):
         for step in view.reported_steps:
             yield ChatLine(clip(step_line(step, language), _REASON_LIMIT), Priority.STEP)
 
@@ -281,14 +295,14 @@ def _signers(message: Notification, language: Language) -> str:
 
 
 def _action(message: Notification) -> str:
-    """Return the text of the action; empty if it is an operation that has no command."""
+    """Return the text of the action; empty if it has no command, or no plan and so is the title."""
     spec = message.approval_request.spec
     has_command = any(
         each.action is not None or (each.operation and each.operation.command)
         for each in spec.all_steps
     )
     action = on_one_line(message.action) if spec.steps else message.action
-    return action if has_command else ""
+    return action if has_command and message.plan else ""
 
 
 def _reason(message: Notification, *, whole: bool = False) -> str:

@@ -97,7 +97,7 @@ def heading(
     is_plain = content.only_lacks_approvals(message)
     outcome = "" if is_plain else language.translate(message.error or message.message)
     if note := content.note_of(message, language):
-        outcome = note.alarm or note.text
+        outcome = language.sentences((note.alarm, note.text, note.caution))
     return ChatMessage(
         headline=headline(message, language),
         cluster=message.cluster or "",
@@ -160,7 +160,7 @@ def _with_lines(
 
 
 def _diff(view: RequestView, room: int, language: Language, form: ChatFormat) -> tuple[str, ...]:
-    lines = list(diff_lines(view))
+    lines = list(diff_lines(content.for_diff(view)))
     shown = _first(first_lines(lines), min(room, _DIFF_SIZE), form)
     omitted = len(lines) - len(shown)
     return (*shown, content.omitted(omitted, language)) if omitted else shown

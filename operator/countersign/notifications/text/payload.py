@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from countersign.api.approval_request import KEPT
+from countersign.api.approval_request import KEPT, ApprovalRequest
 from countersign.api.phase import Phase
 from countersign.api.progress import RollbackOutcome
 from countersign.i18n.language import ENGLISH, Language
@@ -21,6 +21,7 @@ from countersign.notifications.message import (
     NotificationStep,
 )
 from countersign.notifications.protection import Message, ProtectionNotification, ProtectionStep
+from countersign.view.headline import revert_of
 
 _WEAKENED = {
     ProtectionStep.ENDED: "Namespace protection ended",
@@ -51,23 +52,30 @@ def headline(message: Message, language: Language = ENGLISH) -> str:
     """Return the event, special approval modes and the risk, in one line."""
     if isinstance(message, ProtectionNotification):
         return f"🔓 {language.translate(_WEAKENED[message.step])}"
-    parts = [_event(message)]
+    request, is_result = message.approval_request, message.step is NotificationStep.EXECUTED
+    reversal = _reversal(request) if is_result else None
+    symbol, *parts = reversal or (_symbol(message), _event(message))
     if message.break_glass:
         parts.append("BREAK-GLASS")
     if message.automatic:
         parts.append("AUTOMATIC")
-    if risk := message.approval_request.status.risk_level:  # Not what the requester claims.
+    if risk := request.status.risk_level:  # Not what the requester claims.
         parts.append(f"risk {risk}")
     said = [language.translate(each) for each in parts]
-    rollback = message.approval_request.rollback_outcome
-    if rollback is not None and message.step is NotificationStep.EXECUTED:
+    rollback = request.rollback_outcome
+    is_left_to_other_writer = reversal and rollback == "rolled back" and len(request.steps) == 1
+    if rollback is not None and is_result and not is_left_to_other_writer:
         said.insert(1, language.word(_ROLLBACKS[rollback]))
-    if (
-        message.approval_request.skips_required_rollback
-        and message.step is NotificationStep.EXECUTED
-    ):
+    if request.skips_required_rollback and is_result:
         said.insert(1, language.word(Phrase("Required rollback skipped")))
-    return f"{_symbol(message)} {' · '.join(said)}"
+    return f"{symbol} {' · '.join(said)}"
+
+
+def _reversal(request: ApprovalRequest) -> tuple[str, str] | None:
+    """The symbol and the event if an undo or another writer has reversed the change."""
+    if request.undone_by:
+        return "↩️", "Undone" if request.status.undone_by else "Partly undone"
+    return ("⚠️", "Reverted") if revert_of(request) else None
 
 
 def _symbol(message: Notification) -> str:

@@ -179,7 +179,7 @@ async def test_telegram_loses_only_the_button_of_a_link_that_it_rejects(
     await both[1].post(card_of(message, both[1], ChatLimits()))
     [sent] = services[1].messages
     assert buttons(sent).keys() == {"Approve", "Deny"}
-    assert "spec.replicas" in sent["text"]
+    assert "Adds 2 pods." in sent["text"]
     assert message.url in sent["text"]
 
 

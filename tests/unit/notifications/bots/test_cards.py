@@ -62,7 +62,7 @@ def test_who_and_why_follow_the_change_without_an_identifier() -> None:
     spec = {"description": "It hangs.", "expires_after": "2h", "service_account_name": "admin"}
     waiting = planned(request(not_before=after(3600), **spec))
     text = text_of(card_of(message_of(waiting), BOT, ChatLimits()))
-    assert text.split("\n")[5] == "Requested by agent: “It hangs.”"
+    assert text.split("\n")[4] == "Requested by agent: “It hangs.”"
     assert "Runs as the service account admin." in text
     assert "Starts no earlier than 2026-03-01 14:00 CET." in text
     assert "Expires: 2026-03-01 15:00 CET" in text
