@@ -38,6 +38,7 @@ MOST_PARTS = 3
 """The most parts of one entry."""
 _CAPITALIZED = re.compile(r"[A-Z][a-z]*\b")
 """A clause of one message can start a sentence of another."""
+_REASON = re.compile(r"[A-Z][A-Za-z]+")
 _DEEPEST = 5
 """No text of the operator has more texts within each other, but a user could write one."""
 
@@ -154,12 +155,20 @@ class Language:
             parts = parts[count:]
 
     def _list(self, text: str, depth: int) -> str | None:
-        """Translate the texts of a list if all of them are known, else the text as a whole."""
-        parts = split(text, LIST)
+        """Translate the texts of a list if all of them are known, else the text as a whole.
+
+        Failing that, reasons of Kubernetes such as ``CrashLoopBackOff`` can stay as they are.
+        """
+        parts, mark = split(text, LIST), self._catalogue.marks[LIST]
         known = list(takewhile(bool, (self._entry(each, depth) for each in parts)))
         if len(known) == len(parts):
-            return self._catalogue.marks[LIST].join(filter(None, known))
-        return self._entry(text, depth) if len(parts) > 1 else None
+            return mark.join(filter(None, known))
+        if len(parts) == 1:
+            return None
+        if (whole := self._entry(text, depth)) or not any(map(_REASON.fullmatch, parts)):
+            return whole
+        words = [part if _REASON.fullmatch(part) else self._entry(part, depth) for part in parts]
+        return mark.join(filter(None, words)) if all(words) and words != parts else None
 
     def _entry(self, text: str, depth: int, shape: str = "") -> str | None:
         """Translate a text that is one entry."""

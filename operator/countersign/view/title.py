@@ -35,6 +35,13 @@ def as_undo(request: ApprovalRequest, text: str, language: Language) -> str:
     return language.word(undo) if request.spec.undoes and request.status.plan else text
 
 
+def reason_of(request: ApprovalRequest, language: Language) -> str:
+    """The requester's own words, or the translated reason that an undo gets by default."""
+    spec = request.spec
+    is_default = spec.description.startswith(f"Undoes {request.metadata.namespace}/{spec.undoes}.")
+    return language.translate(spec.description) if is_default else spec.description
+
+
 def beyond_title(changed: NetObject, plan: Plan, language: Language) -> Sequence[NetLine]:
     """The lines of an object, without a harmless change that the title already states."""
     step, *later = (step for step in plan.steps if step.described == changed.target)

@@ -25,7 +25,7 @@ from countersign.view.headline import ending
 from countersign.view.model import Headline, ImpactRow, RequestView
 from countersign.view.offers import advised_undo
 from countersign.view.steps import step_line
-from countersign.view.title import beyond_title, titled_steps
+from countersign.view.title import beyond_title, reason_of, titled_steps
 
 _NAME_LIMIT, _ACTION_LIMIT, _REASON_LIMIT, _LIST_LIMIT = 120, 100, 200, 380
 _LISTED, _STATES, _TITLED_STEPS = 8, 3, 2
@@ -140,7 +140,7 @@ def for_diff(view: RequestView) -> RequestView:
 def requester_line(message: Notification, language: Language, *, whole: bool = False) -> ChatLine:
     name = clip(actor(message.proposer, message.request_namespace).short, _NAME_LIMIT)
     line = Phrase("Requested by {name}.")
-    if reason := _reason(message, whole=whole):
+    if reason := _reason(message, language, whole=whole):
         line = Phrase("Requested by {name}: “{reason}”")
     return ChatLine(language.word(line.of(name=name, reason=reason)))
 
@@ -268,7 +268,7 @@ def details(message: Notification, view: RequestView, language: Language) -> Ite
             *_background(message, language),
         ]
     if message.status is not None and not shows_plan(message):
-        facts.append((Phrase("Requester's reason: {text}"), _reason(message)))
+        facts.append((Phrase("Requester's reason: {text}"), _reason(message, language)))
     return _worded(facts, language)
 
 
@@ -305,8 +305,8 @@ def _action(message: Notification) -> str:
     return action if has_command and message.plan else ""
 
 
-def _reason(message: Notification, *, whole: bool = False) -> str:
-    reason = one_line(without_secrets(message.approval_request.spec.description))
+def _reason(message: Notification, language: Language, *, whole: bool = False) -> str:
+    reason = one_line(without_secrets(reason_of(message.approval_request, language)))
     return reason if whole else clip(reason, _REASON_LIMIT)
 
 

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field, replace
 from itertools import groupby, pairwise
 from os.path import commonprefix
 
-from countersign.i18n.language import Language
+from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import DangerousChange
 from countersign.operations.objects.quantities import amount
@@ -27,14 +27,21 @@ REMOVED = Phrase("{field} removed")
 _WIDTH, _CONTEXT = 80, 20
 CONTAINER = re.compile(r"spec\.[\w.]*?(\w*[cC]ontainer)s\[([^\]]*)\](?=\.)")
 _NAMES = (
-    (r"resources\.(limit|request)s[.\[](.*?)\]?", r"\2 \1"),
-    (r"env\[(.*)\](?:\.value)?", r"env \1"),
-    (r"env\[(.*)\]\.valueFrom\.(.*)", r"env \1 \2"),
-    (r"metadata\.(label|annotation)s[.\[](.*?)\]?", r"\1 \2"),
-    (r"template\.metadata\.(label|annotation)s[.\[](.*?)\]?", r"pod \1 \2"),
-    (r"(?:data|binaryData|stringData)[.\[]([^\[\]]*)\]?", r"\1"),
-    (r"(?:securityContext|strategy\.rollingUpdate)\.(.*)", r"\1"),
+    (r"image", Phrase("image")),
+    (r"replicas", Phrase("replicas")),
+    (r"resources\.limits\.memory", Phrase("memory limit")),
+    (r"resources\.requests\.memory", Phrase("memory request")),
+    (r"resources\.limits[.\[](.*?)\]?", Phrase("{key} limit")),
+    (r"resources\.requests[.\[](.*?)\]?", Phrase("{key} request")),
+    (r"env\[(.*)\](?:\.value|\.valueFrom\.(.*))?", Phrase("env {key}")),
+    (r"metadata\.labels[.\[](.*?)\]?", Phrase("label {key}")),
+    (r"metadata\.annotations[.\[](.*?)\]?", Phrase("annotation {key}")),
+    (r"template\.metadata\.labels[.\[](.*?)\]?", Phrase("pod label {key}")),
+    (r"template\.metadata\.annotations[.\[](.*?)\]?", Phrase("pod annotation {key}")),
+    (r"(?:data|binaryData|stringData)[.\[]([^\[\]]*)\]?", None),
+    (r"(?:securityContext|strategy\.rollingUpdate)\.(.*)", None),
 )
+"""The label of each field whose path matches. The groups are its key, which can stand alone."""
 _KEY = re.compile(r"[^\s:=]++(?:\s*+[:=]\s*+|\s++)(?=\S++$)")
 _LIST_SEPARATOR = re.compile(r"[,;&] ?| (?=-)")
 _DIGEST = re.compile(r"(sha256:[0-9a-f]{12})[0-9a-f]{52}")
@@ -79,13 +86,14 @@ class FieldHistory:
         return [self.values[index] for index in sorted({0, *self.dangers, len(self.values) - 1})]
 
 
-def field_name(path: str, *, with_container: bool = False) -> str:
-    """Return what users of kubectl call a field. It is an identifier, so it is not translated."""
+def field_name(path: str, *, with_container: bool = False, language: Language = ENGLISH) -> str:
+    """Return what users of kubectl call a field. Keys and other identifiers are not translated."""
     container = CONTAINER.match(path)
     name = _SPEC.sub("", path[container.end() :] if container else path)
-    for pattern, short in _NAMES:
+    for pattern, label in _NAMES:
         if match := re.fullmatch(pattern, name):
-            name = match.expand(short)
+            key = " ".join(filter(None, match.groups()))
+            name = language.word(label.of(key=key)) if label else key
             break
     if len(name) > _WIDTH:
         name = f"{name[:_CONTEXT]}…{name[-2 * _CONTEXT :]}"
@@ -94,6 +102,7 @@ def field_name(path: str, *, with_container: bool = False) -> str:
 
 def field_lines(history: FieldHistory, name: str, language: Language) -> Iterator[NetLine]:
     """Yield one line for a field, or one for each changed line of a text or word of a command."""
+    name = name.replace(field_name(history.path), field_name(history.path, language=language), 1)
     values = history.shown
     texts = _texts(values)
     is_multiline = any(has_several_lines(text, None) for text in texts)
@@ -106,7 +115,8 @@ def field_lines(history: FieldHistory, name: str, language: Language) -> Iterato
         for before, after in pairwise(arguments):
             yield from _changed_arguments(name, before, after, language)
     elif history.path.endswith(".image") and texts == values and _share_repository(texts):
-        text = _worded(f"{name} tag", list(map(tag_of, texts)), language, is_command=False)
+        tag = language.word(Phrase("{field} tag").of(field=name))
+        text = _worded(tag, list(map(tag_of, texts)), language, is_command=False)
         yield _field_line(history, name, text, language)
     else:
         text = _worded(name, values, language, is_command=history.is_command)
