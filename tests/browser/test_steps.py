@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from playwright.sync_api import expect
 
 from countersign.lifecycle.execution.early_keep import KEEPING_POLICY
@@ -101,3 +102,20 @@ def test_the_page_draws_a_url_that_got_worse_and_came_back(cluster, operator, op
     chart = page.get_by_role("figure").first
     expect(chart).to_contain_text("First 100%, lowest recorded 0%, last 100%")
     check(page, "url-phone")
+
+
+@pytest.mark.usefixtures("cluster_wide_roles")
+def test_an_undo_shows_its_change_and_that_it_runs_immediately(web, opened):
+    apply_policy(web, signatures=1, undoAlone={"within": "1h"})
+    web.executed("fix", user="alice", action="kubectl scale deployment/web --replicas=5")
+    page = opened("alice", size={"width": 390, "height": 664})
+    show(page, web, "fix")
+    expect(page.locator("#ask-undo")).to_contain_text("runs immediately")
+    page.locator("#ask-undo").click()
+    change = page.get_by_role("region", name="The undo changes")
+    expect(change.locator("del, ins")).to_have_text(["5", "3"])
+    expect(change).to_be_in_viewport(ratio=1)
+    check(page, "undo-phone")
+    page.get_by_role("button", name="Yes, undo it").click()
+    expect(page.locator("h1")).to_contain_text("Undo fix")
+    expect(page.get_by_role("status")).to_contain_text("Succeeded")

@@ -106,8 +106,9 @@ def beginning(text: str, width: int) -> tuple[str, str]:
 
 def breakable(path: str) -> Markup:
     """Escape a field path, and let the browser break it between its elements."""
+    shown = visible(f"{path}.")[:-1]  # It can be a part of a line, so trailing spaces stay.
     return Markup("<wbr>").join(
-        re.split(r"(?=[.\[])(?<!\d)|(?<=[,/])(?=\w)|(?<=\w{12})(?=[A-Z][a-z])", visible(path))
+        re.split(r"(?=[.\[])(?<!\d)|(?<=[,/])(?=\w)|(?<=\w{12})(?=[A-Z][a-z])", shown)
     )
 
 

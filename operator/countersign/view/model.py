@@ -113,6 +113,7 @@ class NetLine:
 
     ``field`` is the short name of what changes; empty for an action, such as a restart.
     ``is_exact`` is whether the line leaves out and shortens nothing that the step has about it.
+    ``old`` and ``new`` are the parts of ``text`` that state the first and the last value, if any.
     """
 
     text: str
@@ -122,6 +123,18 @@ class NetLine:
     field: str = ""
     is_removal: bool = False
     is_exact: bool = False
+    old: str = ""
+    new: str = ""
+
+    @property
+    def parts(self) -> tuple[DiffLine, ...]:
+        """The text in parts, for the colors of a diff."""
+        rest, parts = self.text, list[DiffLine]()
+        for value in (DiffLine("after", self.new), DiffLine("before", self.old)):
+            if value.text and value.text in rest:
+                rest, _, following = rest.rpartition(value.text)
+                parts[:0] = value, DiffLine("same", following)
+        return DiffLine("same", rest), *parts
 
     @property
     def is_dangerous(self) -> bool:

@@ -26,7 +26,7 @@ from countersign.view.origin import Origin, origin_sections
 from countersign.view.rollback import rollback_limits, rollback_summary
 from countersign.view.sections import sections_of
 from countersign.view.steps import OldValues, step_views
-from countersign.view.title import title
+from countersign.view.title import reason_of, title
 
 __all__ = ["OldValues", "view_of"]
 
@@ -47,7 +47,7 @@ def view_of(
     spec, plan, namespace = request.spec, request.status.plan, request.metadata.namespace
     view = RequestView(
         title=title(request, language),
-        reason=spec.description,
+        reason=reason_of(request, language),
         requester=approvals.actor(spec.requested_by, namespace) if spec.requested_by else None,
         risk=request.status.risk_level,
         approvals=tuple(approvals.approvals(request, language)),

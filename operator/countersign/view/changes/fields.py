@@ -116,11 +116,9 @@ def field_lines(history: FieldHistory, name: str, language: Language) -> Iterato
             yield from _changed_arguments(name, before, after, language)
     elif history.path.endswith(".image") and texts == values and _share_repository(texts):
         tag = language.word(Phrase("{field} tag").of(field=name))
-        text = _worded(tag, list(map(tag_of, texts)), language, is_command=False)
-        yield _field_line(history, name, text, language)
+        yield _field_line(history, name, tag, list(map(tag_of, texts)), language)
     else:
-        text = _worded(name, values, language, is_command=history.is_command)
-        yield _field_line(history, name, text, language)
+        yield _field_line(history, name, name, values, language)
 
 
 def _texts(values: Sequence[str | None]) -> list[str]:
@@ -142,9 +140,12 @@ def _share_repository(images: Sequence[str]) -> bool:
     return len({image.removesuffix(tag_of(image)) for image in images}) == 1
 
 
-def _field_line(history: FieldHistory, name: str, text: str, language: Language) -> NetLine:
-    """Return the only line of a field: ``text``, with the field's rank and its worst danger."""
-    values = history.shown
+def _field_line(
+    history: FieldHistory, name: str, label: str, stated: Sequence[str | None], language: Language
+) -> NetLine:
+    """Return the only line of a field: ``label`` and ``stated``, with its rank and worst danger."""
+    values, is_command = history.shown, history.is_command
+    shown = [short_value(value, language, is_command=is_command) for value in _differing(stated)]
     first, last = values[0], values[-1]
     worst = max(history.dangers.values(), key=lambda danger: danger.severity, default=None)
     mark = worst.rule.note if worst else None
@@ -152,13 +153,15 @@ def _field_line(history: FieldHistory, name: str, text: str, language: Language)
     if mark and is_restored:
         mark = Phrase("Between the steps: {note}").of(note=mark)
     return NetLine(
-        text,
+        _worded(label, stated, shown, language),
         Rank.DANGER if history.is_dangerous else field_rank(history.path, name, first, last),
         mark=language.word(mark) if mark else "",
         severity=worst.severity if worst else 0,
         field=name,
         is_removal=first is not None and last is None,
         is_exact=values == history.values and "…" not in name and _are_short(values),
+        old="" if first is None else shown[0],
+        new="" if last is None else shown[-1],
     )
 
 
@@ -193,11 +196,11 @@ def _changed_lines(name: str, before: str, after: str, language: Language) -> It
         old, new = ([d.text for d in block if d.kind == side] for side in ("before", "after"))
         if len(old) != len(new):
             for text in old:
-                yield _text_line(
-                    name, f"- {short_value(text.strip(), language)}", [text], gone=True
-                )
+                short = short_value(text.strip(), language)
+                yield replace(_text_line(name, f"- {short}", [text], gone=True), old=short)
             for text in new:
-                yield _text_line(name, f"+ {short_value(text.strip(), language)}", [text])
+                short = short_value(text.strip(), language)
+                yield replace(_text_line(name, f"+ {short}", [text]), new=short)
             continue
         for pair in zip(old, new, strict=True):
             bare = [text.strip() for text in pair]
@@ -205,7 +208,8 @@ def _changed_lines(name: str, before: str, after: str, language: Language) -> It
             key = _KEY.match(bare[0])
             if key and shown == bare and bare[1].startswith(key[0]):
                 shown = [bare[0], bare[1].removeprefix(key[0])]
-            yield _text_line(name, " → ".join(short_value(text, language) for text in shown), pair)
+            was, now = (short_value(text, language) for text in shown)
+            yield replace(_text_line(name, f"{was} → {now}", pair), old=was, new=now)
 
 
 def _text_line(name: str, shown: str, texts: Sequence[str], *, gone: bool = False) -> NetLine:
@@ -218,9 +222,8 @@ def _text_line(name: str, shown: str, texts: Sequence[str], *, gone: bool = Fals
 
 
 def _worded(
-    name: str, values: Sequence[str | None], language: Language, *, is_command: bool
+    name: str, values: Sequence[str | None], shown: Sequence[str], language: Language
 ) -> str:
-    shown = [short_value(value, language, is_command=is_command) for value in _differing(values)]
     match values:
         case [None, None]:  # The plan has a danger for it, but no values.
             return name

@@ -17,7 +17,9 @@ def net_lines(net: NetChange) -> Iterator[Line]:
         yield indented("  ", changed.heading)
         for change in changed.lines:
             start, style = ("  ! ", "bold red") if change.is_dangerous else ("    ", "")
-            yield line((start, style), (change.with_mark, style), hang=6)
+            parts = ((part.text, style or _COLOURS[part.kind]) for part in change.parts)
+            mark = change.with_mark.removeprefix(change.text)
+            yield line((start, style), *parts, (mark, style), hang=6)
     if net.more:
         yield indented("  ", net.more)
 
