@@ -47,7 +47,9 @@ def probe(message):
         (RUNNING, DELETED, []),
     ],
 )
-def test_a_diagnosis_keeps_only_the_words_of_kubernetes_in_english(container, metadata, events) -> None:
+def test_a_diagnosis_keeps_only_the_words_of_kubernetes_in_english(
+    container, metadata, events
+) -> None:
     status = {"phase": "Running", "containerStatuses": [{"name": "APP", **container}]}
     body = {"metadata": {"name": "P", "namespace": "shop", **metadata}, "status": status}
     diagnosis = describe_pod(Pod.of(body | {"spec": {"containers": [{"name": "APP"}]}}), events)
