@@ -139,8 +139,8 @@ def test_the_manual_stays_short() -> None:
     pages = [page for page in DOCS.rglob("*.md") if page.stem not in generated]
     words = {page: len(page.read_text("utf-8").split()) for page in pages}
     for_contributors = sum(words[page] for page in DOCS.glob("contributing/**/*.md"))
-    assert sum(words.values()) - for_contributors <= 50_800
-    assert for_contributors <= 7_000
+    assert sum(words.values()) - for_contributors <= 50_260
+    assert for_contributors <= 6_740
 
 
 def _without_code(page: Path) -> str:
