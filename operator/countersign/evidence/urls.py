@@ -32,8 +32,12 @@ class CheckedUrl(NamedTuple):
     @property
     def is_failing(self) -> bool:
         """Whether its latest round needs attention."""
-        latest = self.progress.latest
-        return latest >= _FAILING or is_bad_round(self.progress.baseline, latest)
+        return self.progress.latest >= _FAILING or self.is_worse
+
+    @property
+    def is_worse(self) -> bool:
+        """Whether its latest round is worse than the baseline. One round decides nothing."""
+        return is_bad_round(self.progress.baseline, self.progress.latest)
 
     def counts(self, when: str = "") -> str:
         """Return, for example, ``cart: 0 of 20 requests succeeded before, 20 of 20 now``."""

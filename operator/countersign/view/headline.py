@@ -10,6 +10,7 @@ from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase
 from countersign.api.status import ResultNote
 from countersign.evidence.recovery import stopped_workloads
+from countersign.evidence.urls import checked_urls
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.schema.notices import UNDO
@@ -33,7 +34,9 @@ def headline(request: ApprovalRequest, view: RequestView, language: Language = E
     if failure is not None and request.is_rolling_back:
         cause = language.translate((failure.harm or failure.message).removesuffix(".") + ".")
         alarms.append(Phrase("Rolling back. Cause: {cause}").of(cause=cause))
-    return Headline(language.sentences(map(language.word, alarms)), message)
+    urls = checked_urls(plan, progress) if plan and request.is_observed else ()
+    worse = (language.translate(url.counts()) for url in urls if url.is_worse)
+    return Headline(language.sentences((*map(language.word, alarms), *worse)), message)
 
 
 def _planned(request: ApprovalRequest, view: RequestView, language: Language) -> Headline:

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase
-from countersign.evidence.urls import is_bad_round
+from countersign.evidence.urls import checked_urls
 
 if TYPE_CHECKING:
     from countersign.api.approval_request import ApprovalRequest
@@ -42,5 +42,6 @@ def state_of(request: ApprovalRequest) -> tuple[str, Tone]:
 
 def is_failing(request: ApprovalRequest) -> bool:
     """Whether it runs, and its pods or the latest round of a URL are worse than before."""
-    urls = request.progress.url_checks if request.is_observed and request.progress else ()
-    return request.trouble is not None or any(is_bad_round(u.baseline, u.latest) for u in urls)
+    plan = request.status.plan
+    urls = checked_urls(plan, request.progress) if plan and request.is_observed else ()
+    return request.trouble is not None or any(url.is_worse for url in urls)

@@ -7,7 +7,7 @@ from datetime import timedelta
 
 from countersign.api.duration import format_duration
 from countersign.errors import ApiError
-from countersign.evidence.urls import CheckedUrl, checked_urls, is_bad_round
+from countersign.evidence.urls import CheckedUrl, checked_urls
 from countersign.lifecycle.execution.journal import Journal
 from countersign.lifecycle.execution.looking import Look
 from countersign.lifecycle.execution.step import Execution
@@ -54,9 +54,9 @@ def _signs_of_harm(journal: Journal, seen: Look) -> Iterator[str]:
     for record in journal.workloads:
         if record.trouble or (record.desired and not record.ready):
             yield record.trouble or f"{record.described}."
-    for url in checked_urls(journal.plan, journal.progress):
-        if is_bad_round(url.progress.baseline, url.progress.latest):
-            yield url.counts()
+    yield from (
+        url.counts() for url in checked_urls(journal.plan, journal.progress) if url.is_worse
+    )
     for name, state in _metric_states(journal).items():
         if state == "Failed":
             yield f"Check {name} has failed."

@@ -234,6 +234,12 @@ def _is_unknown(plan: Plan, progress: ExecutionProgress, failure: Failure) -> bo
     return failure.reason == "Stale" and len(plan.steps) == 1 and not progress.rolled_back
 
 
+def _is_reverted(progress: ExecutionProgress) -> bool:
+    """Whether other writers have restored all old values, so that the rollback changed nothing."""
+    is_unchanged = not any(entry.changed for entry in progress.rollback)
+    return bool(progress.overwritten) and is_unchanged
+
+
 def _state_of_changes(
     plan: Plan, progress: ExecutionProgress, failure: Failure
 ) -> tuple[str, bool]:
@@ -244,7 +250,7 @@ def _state_of_changes(
         return f"It is unknown {unknown} applied.", True
     if not progress.in_effect and any(entry.state == "Failed" for entry in progress.rollback):
         return "The old values are back, but their verification failed.", True
-    if not progress.in_effect:
+    if not progress.in_effect and not _is_reverted(progress):
         restored = "The change was rolled back." if is_one_step else "The changes were rolled back."
         return restored if progress.rolled_back else result.unchanged(progress), False
     if {*progress.in_effect} <= {*progress.overwritten}:

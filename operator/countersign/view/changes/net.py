@@ -259,7 +259,7 @@ def _with_values(what: Phrase, fields: Sequence[FieldHistory], language: Languag
         if not (history.is_dangerous or history.path.startswith(("metadata", "kind", "apiVersion")))
     ]
     values = [
-        f"{field_name(history.path)} {short_value(history.values[-1], language)}"
+        f"{field_name(history.path, language=language)} {short_value(history.values[-1], language)}"
         for history in telling[:_MOST_VALUES]
     ]
     text = language.listed([*values, "…"] if len(telling) > len(values) else values)

@@ -15,7 +15,9 @@ from countersign.i18n.language import Language, Locale
 from countersign.incidents.knowledge import execution_record
 from countersign.lifecycle.execution.engine import interruption
 from countersign.timing.stopping import Stop
+from countersign.view.headline import headline
 from countersign.view.offers import Permissions, offers
+from countersign.view.request import view_of
 from countersign.view.state import state_of
 from tests.support.cluster.steps import smoke
 from tests.support.fakes.api_server import unavailable
@@ -88,7 +90,7 @@ async def test_a_kept_repair_neither_earns_nor_costs_trust_whatever_the_later_ch
     ("timeline", "sign"),
     [
         (RELEASE.having(url=page(200, 502)), "0 of 20 now"),
-        (RELEASE.having(workloads=(Workload(3, new=Behavior(crashes_after=60)),)), "Pod"),
+        (RELEASE.having(workloads=(Workload(3, new=Behavior(crashes_after=60)),)), "crashing"),
     ],
     ids=["a URL", "a pod"],
 )
@@ -96,6 +98,7 @@ async def test_a_kept_repair_neither_earns_nor_costs_trust_whatever_the_later_ch
 async def test_a_change_that_shows_harm_stays_but_fails(timeline, sign):
     harness = await kept(timeline, when=lambda r: state_of(r)[1] == "bad", wait=0)
     assert state_of(harness.before) == ("Executing, failing", "bad")
+    assert sign in str(headline(harness.before, view_of(harness.before)))
     assert [offer.action for offer in offers(harness.before)] == ["stop", "roll-back"]
     assert state_of(harness.request) == ("Failed, change kept", "bad")
     assert sign in harness.message.partition("It is not known to be healthy.")[2]
