@@ -114,8 +114,10 @@ def test_an_undo_shows_its_change_and_that_it_runs_immediately(web, opened):
     page.locator("#ask-undo").click()
     change = page.get_by_role("region", name="The undo changes")
     expect(change.locator("del, ins")).to_have_text(["5", "3"])
-    expect(change).to_be_in_viewport(ratio=1)
-    check(page, "undo-phone")
+    for name, size in (("desk", (1280, 720)), ("phone", (390, 664))):
+        page.set_viewport_size(dict(zip(("width", "height"), size, strict=True)))
+        expect(change).to_be_in_viewport(ratio=1)
+        check(page, f"undo-{name}")
     page.get_by_role("button", name="Yes, undo it").click()
     expect(page.locator("h1")).to_contain_text("Undo fix")
     expect(page.get_by_role("status")).to_contain_text("Succeeded")

@@ -23,7 +23,7 @@ from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL
 from countersign.server import words
 from countersign.text.untrusted import visible
 from countersign.view.approvals import actor
-from countersign.view.title import title
+from countersign.view.title import reason_of, title
 
 
 def _shown(value: object) -> object:
@@ -48,6 +48,7 @@ _templates.globals |= {
     "duration": words.duration,
     "moment": words.moment,
     "title": lambda request: title(request, words.current()),
+    "reason": lambda request: reason_of(request, words.current()),
     "actor": actor,
     "grant_index": GRANT_INDEX,
 }

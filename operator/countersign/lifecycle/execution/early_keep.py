@@ -54,9 +54,8 @@ def _signs_of_harm(journal: Journal, seen: Look) -> Iterator[str]:
     for record in journal.workloads:
         if record.trouble or (record.desired and not record.ready):
             yield record.trouble or f"{record.described}."
-    yield from (
-        url.counts() for url in checked_urls(journal.plan, journal.progress) if url.is_worse
-    )
+    urls = checked_urls(journal.plan, journal.progress)
+    yield from (url.counts() for url in urls if url.is_worse)
     for name, state in _metric_states(journal).items():
         if state == "Failed":
             yield f"Check {name} has failed."
