@@ -9,7 +9,7 @@ from datetime import UTC, datetime
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import ENDED, MOVING, Phase
 from countersign.client import playbooks, policies
-from countersign.client.api import Client, gather, read_or_none
+from countersign.client.api import Client, Person, gather, read_or_none
 from countersign.client.approvers import OwnSignature, own_signature, signature_of
 from countersign.client.playbooks import Links
 from countersign.client.records import recent
@@ -20,12 +20,14 @@ from countersign.cluster.interface import JsonObject
 from countersign.incidents.trust import playbook_trust
 from countersign.operations.model.roles import EXECUTOR
 from countersign.parsing.render import action_text, manifest_text
+from countersign.policy.explain import Explanation
 from countersign.policy.requirement import rounded
 from countersign.server import pages, words
 from countersign.server.entries import ending, outcome
 from countersign.server.pages import Menu, User
 from countersign.server.pod_chart import pod_charts
 from countersign.server.rollout import rollout
+from countersign.server.words import page_text
 from countersign.view.blocks import block_sentences
 from countersign.view.headline import headline, is_only_planned
 from countersign.view.model import RequestView
@@ -84,6 +86,7 @@ async def request(
         usual_account=EXECUTOR,
         objection=own.objection,
         notice=own.notice,
+        approval_effect=_approval_effect(found, explained.explanation, own, me),
         undo=undo,
         running=running,
         is_failing=is_failing(found),
@@ -102,6 +105,18 @@ async def _requirements(
     explained = await policies.explain_request(user.client, request, now, links.trust(request, now))
     groups = explained.explanation.break_glass_groups
     return links, explained, await own_signature(user.client, request, groups, user.person)
+
+
+def _approval_effect(
+    request: ApprovalRequest, explanation: Explanation, own: OwnSignature, person: Person
+) -> str:
+    """What follows the user's approval, in a few words; empty if a notice has to be read."""
+    missing = request.status.missing_signatures
+    if not all(need.count == 1 and need.accepts(person.name, person.groups) for need in missing):
+        return page_text("needs another approver")
+    if explanation.obstructions or any(not block.overridden for block in request.blocks):
+        return page_text("runs later")
+    return "" if own.notice else page_text("runs immediately")
 
 
 async def _undo(user: User, request: ApprovalRequest) -> UndoPreview | None:

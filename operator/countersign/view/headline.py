@@ -15,6 +15,7 @@ from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.schema.notices import UNDO
 from countersign.view.model import Headline, RequestView
+from countersign.view.state import is_failing
 
 
 def headline(request: ApprovalRequest, view: RequestView, language: Language = ENGLISH) -> Headline:
@@ -36,7 +37,16 @@ def headline(request: ApprovalRequest, view: RequestView, language: Language = E
         alarms.append(Phrase("Rolling back. Cause: {cause}").of(cause=cause))
     urls = checked_urls(plan, progress) if plan and request.is_observed else ()
     worse = (language.translate(url.counts()) for url in urls if url.is_worse)
-    return Headline(language.sentences((*map(language.word, alarms), *worse)), message)
+    alarm = language.sentences((*map(language.word, alarms), *worse))
+    is_undecided = is_failing(request) and failure is None and not request.spec.cancelled
+    return Headline(alarm, message, language.word(_outlook(request)) if is_undecided else "")
+
+
+def _outlook(request: ApprovalRequest) -> Phrase:
+    """What becomes of a failing change if no user acts."""
+    if request.has_rollback_left:
+        return Phrase("If it fails, it is rolled back automatically.")
+    return Phrase("It has no automatic rollback. To reverse it, stop it first.")
 
 
 def _planned(request: ApprovalRequest, view: RequestView, language: Language) -> Headline:

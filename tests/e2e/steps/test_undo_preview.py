@@ -127,6 +127,8 @@ def test_a_user_who_cannot_read_policies_is_told_that_it_may_run_immediately(sho
 def test_only_users_who_may_read_the_config_map_see_its_values(shop):
     shop.executed("fix", **steps(CONFIGURE, RESTART, **SAVED))
     people = People(shop)
+    assert "pool five → 9" in people.run("alice", "show", "fix").out
+    assert "five" not in people.run("eve", "show", "fix", "-o", "wide").out
     said = people.typed("alice", "undo", "fix", keys="n\n", after="[y/N]")
     assert "pool 9 → five" in without_colours(said.out)
     assert "It may run immediately" in said.out

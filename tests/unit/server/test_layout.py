@@ -95,7 +95,8 @@ async def test_a_long_message_is_folded_and_stays_text() -> None:
 async def test_highlighting_keeps_the_spaces_of_a_value() -> None:
     change = {"field": "args", "before": "rm -r /tmp/cache 2", "after": "rm -r /tmp /cache 1"}
     plan = item()["status"]["plan"] | {"steps": [plan_step() | {"changes": [change]}]}
-    [new] = re.findall("<ins>(.*?)</ins>", await page_of(status={"plan": plan}))
+    [in_summary, new] = re.findall("<ins>(.*?)</ins>", await page_of(status={"plan": plan}))
+    assert text_of(in_summary.replace("<wbr>", "")) == change["after"]
     assert "<mark>" in new
     assert text_of(new) == change["after"]
 

@@ -188,6 +188,24 @@ async def test_only_users_who_can_read_policies_get_links_to_them(browser: Brows
     assert 'href="/rules' not in await browser.page()
 
 
+@for_each(
+    ("parts", "effect"),
+    [
+        ({}, "runs immediately"),
+        ({"spec": {"notBefore": "2999-01-01T00:00:00Z"}}, "runs later"),
+        (
+            {"status": {"missingSignatures": [{"count": 2, "what": "any"}]}},
+            "needs another approver",
+        ),
+    ],
+)
+async def test_the_button_says_what_follows_an_approval(
+    browser: Browser, parts: dict[str, Any], effect: str
+) -> None:
+    browser.api.put("approvalrequests", item(**parts))
+    assert f"Approve <small>{effect}</small>" in await browser.page()
+
+
 async def test_warnings_of_the_api_server_are_escaped(browser: Browser) -> None:
     made = item()
     made["status"]["plan"]["steps"][0]["serverWarnings"] = ["<b>deprecated</b>"]

@@ -34,8 +34,9 @@ async def read(client: Client, request: ApprovalRequest) -> OldValues:
     found = await gather(*(_of_step(client, step) for step in steps))
     values: dict[str, dict[str, str]] = {}
     for step, each in zip(steps, found, strict=True):
-        if each:  # Several steps can change one object.
-            values.setdefault(step.target.uid or "", {}).update(each)
+        if each:  # Of several steps on one object, the first has the value before the request.
+            uid = step.target.uid or ""
+            values[uid] = {**each, **values.get(uid, {})}
     return values
 
 
@@ -43,7 +44,13 @@ async def _of_step(client: Client, step: PlanStep) -> Mapping[str, str]:
     if step.is_deletion and not step.operation.removes_pod:
         return await _of_deleted(client, step.target)
     if saved := SavedValues.of(step.operation):
-        return await _of_undo(client, step, saved)
+        return {
+            saved_key(step, field, side): text
+            for side, values in (await _saved(client, step, saved)).items()
+            for field, text in values.items()
+        }
+    if (saved := SavedValues.of(step.undo)) and saved.reference.uid:  # The step has run.
+        return (await _saved(client, step, saved))["after"]
     target, prefix = step.target, f"{HIDDEN} version "
     hidden = {
         each.field: each.before for each in step.in_full if (each.before or "").startswith(prefix)
@@ -57,23 +64,19 @@ async def _of_step(client: Client, step: PlanStep) -> Mapping[str, str]:
     return {field: value for field, value in values.items() if field in hidden}
 
 
-async def _of_undo(client: Client, step: PlanStep, saved: SavedValues) -> Mapping[str, str]:
-    """The values that an undo restores from the copy, and those that it expects to replace."""
+async def _saved(client: Client, step: PlanStep, saved: SavedValues) -> dict[str, dict[str, str]]:
+    """The values of a ConfigMap ``before`` and ``after`` an undo that restores them from a copy."""
     reference = step.target.model_copy(update={"name": saved.reference.name})
     copy, live = await gather(*(live_objects.read(client, o) for o in (reference, step.target)))
+    values: dict[str, dict[str, str]] = {"before": {}, "after": {}}
     if copy is None or part(copy, "metadata").get("uid") != saved.reference.uid:
-        return {}
-    values: dict[str, str] = {}
+        return values
     for edit in (edit for edit in saved.with_values(copy) if edit["path"][0] == "data"):
         present = value_at(live, edit["path"], None)
         was = present if edit.get("wasDigest") == digest_of(present) else edit.get("was")
         for side, value in (("before", was), ("after", edit.get("value"))):
             by_key = {edit["path"][1]: value} if edit["path"][1:] else value or {}
-            values |= {
-                saved_key(step, field_path("data", key), side): text
-                for key, text in by_key.items()
-                if text is not None
-            }
+            values[side] |= {field_path("data", k): v for k, v in by_key.items() if v is not None}
     return values
 
 

@@ -98,7 +98,9 @@ async def test_a_kept_repair_neither_earns_nor_costs_trust_whatever_the_later_ch
 async def test_a_change_that_shows_harm_stays_but_fails(timeline, sign):
     harness = await kept(timeline, when=lambda r: state_of(r)[1] == "bad", wait=0)
     assert state_of(harness.before) == ("Executing, failing", "bad")
-    assert sign in str(headline(harness.before, view_of(harness.before)))
+    first = headline(harness.before, view_of(harness.before))
+    assert sign in first.alarm + first.text
+    assert first.caution == "If it fails, it is rolled back automatically."
     assert [offer.action for offer in offers(harness.before)] == ["stop", "roll-back"]
     assert state_of(harness.request) == ("Failed, change kept", "bad")
     assert sign in harness.message.partition("It is not known to be healthy.")[2]
