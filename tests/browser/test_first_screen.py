@@ -152,7 +152,7 @@ def test_the_first_screen_shows_the_title_and_the_net_change(
             expect(page.locator(selector)).to_have_count(int(bool(expected)))
             if expected and locale == "en":
                 expect(page.locator(selector)).to_contain_text(expected)
-        if name in DANGERS:
+        if name in DANGERS and locale == "en":
             expect(page.locator(".net .danger").first).to_contain_text(DANGERS[name])
         assert is_on_first_screen(page, LAST_ON_SCREEN.get(name, ".net li")), name
         assert "kubectl countersign undo" not in page.locator("main").inner_text()

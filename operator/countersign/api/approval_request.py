@@ -54,7 +54,7 @@ def _add_rules(json_schema: dict[str, Any]) -> None:
 
 
 KEPT = "Kept, not verified"
-"""The outcome if a user has ended the observation. Without ``spec.keep``, the phase is Failed."""
+"""The outcome if a plain cancellation has ended the observation. The phase is Failed."""
 
 
 class ApprovalRequest(Model):
@@ -213,6 +213,12 @@ class ApprovalRequest(Model):
     def kept_by(self) -> str | None:
         """The approver who ended its observation as a success, if any."""
         return self.status.progress.kept_by if self.status.progress else None
+
+    @property
+    def cancellation(self) -> str:
+        """Who canceled or kept it, and why, as in ``Kept by alice (Looks good.)``; or empty."""
+        text = self.spec.cancellation if self.spec.cancelled else ""
+        return text.replace("Cancelled", "Kept", 1) if self.kept_by else text
 
     @property
     def is_rolling_back(self) -> bool:
@@ -378,10 +384,10 @@ class ApprovalRequest(Model):
         approved = self.status.condition(ConditionType.APPROVED)
         if approved is not None and approved.reason == DRY_RUN:
             return "planned only"
-        is_stopped = bool(self.progress and self.progress.was_kept_early and not self.spec.keep)
-        afterward = self._afterward
-        if (is_stopped and afterward == "change kept") or (self.kept_by and afterward is None):
+        is_stopped = self.progress and self.progress.was_kept_early and not self.spec.keep
+        if is_stopped and self._afterward == "change kept":
             return KEPT
+        afterward = self._afterward or ("kept early" if self.kept_by else None)
         return ", ".join(filter(None, (self.phase, afterward)))
 
     @property

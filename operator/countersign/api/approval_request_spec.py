@@ -492,7 +492,7 @@ class ApprovalRequestSpec(Model):
     def cancellation(self) -> str:
         """Who cancelled it and why: ``Cancelled by alice (Not needed any more.)``."""
         text = cancelled(self.cancelled_by, self.cancel_comment)
-        return ("Kept" if self.keep else "Cancelled") + text.removeprefix("cancelled")
+        return text[0].upper() + text[1:]
 
     @property
     def all_steps(self) -> tuple[RequestStep, ...]:

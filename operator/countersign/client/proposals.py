@@ -35,6 +35,7 @@ from countersign.parsing import Foreign, Rejection
 from countersign.parsing.request_secrets import secret_problem
 from countersign.schema.resources import API_VERSION, KIND
 from countersign.text.untrusted import clip, one_line
+from countersign.view.state import is_failing, state_of
 
 _MAX_PREFIX = 48
 """Leaves space for suffixes, which names of other objects add to that of the request."""
@@ -283,12 +284,15 @@ async def _canceling_user(client: Client, name: str) -> JsonObject:
 
 
 def _check_can_keep(request: ApprovalRequest) -> None:
-    """Reject what the user may not have seen yet. Canceling would stop a rollback halfway."""
-    if request.is_rolling_back:
-        raise ClientError(f"{request.key} has failed and is rolling back, so nothing was done.")
-    if request.phase not in MOVING or request.spec.cancelled:
-        state = "already being stopped" if request.phase in MOVING else request.phase
-        raise ClientError(f"{request.key} is {state}, so nothing was done.")
+    """Reject what would end as a failure, and give up the rollback or stop it halfway."""
+    state, name = f"{request.key} is {state_of(request)[0]}", command_name(request)
+    if request.phase not in MOVING or request.spec.cancelled or request.is_rolling_back:
+        raise ClientError(f"{state}, and cannot be kept. Nothing was done.")
+    if not request.is_observed or is_failing(request):
+        raise ClientError(
+            f"{state}. Only a complete and healthy change can be kept, so nothing was done. To "
+            f"stop it without a rollback: kubectl countersign cancel {name}"
+        )
 
 
 def _check_can_roll_back(request: ApprovalRequest) -> None:

@@ -1,13 +1,13 @@
 """What an undo would change, and whether it would wait for an approver, before it is proposed.
 
-Only the operator can plan it. The preview reverses the plan of the request, so it assumes that the
-targets still have the values that the request has set.
+Only the operator can plan it. The preview reverses the plan of the request, and names the targets
+that no longer have the values that the request has set.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
 from typing import Literal
 
 from countersign.api.approval_request import ApprovalRequest
@@ -15,7 +15,9 @@ from countersign.client import policies
 from countersign.client.api import Client, Person, gather
 from countersign.client.proposals import undo_spec
 from countersign.client.proposing.undo_operations import caveats
-from countersign.client.targets import old_values
+from countersign.client.targets import live_objects, old_values
+from countersign.evidence.drift import drift
+from countersign.evidence.net_change import watched_steps
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.change import Change
@@ -25,22 +27,30 @@ from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import NO_SAFEGUARDS
 from countersign.operations.objects.differences import EMPTIED
 from countersign.operations.objects.secrets import HIDDEN
-from countersign.policy.assessment import assess
+from countersign.policy.assessment import Assessment, assess
+from countersign.policy.decide import delay_notice
+from countersign.view.changes.fields import field_name
 from countersign.view.changes.net import net_change
 from countersign.view.model import NetChange
 
-Start = Literal["immediately", "unknown", "after approval"]
+Start = Literal["immediately", "later", "unknown", "after approval"]
 _STARTS: dict[Start, Phrase] = {
-    "immediately": Phrase("It runs immediately, unless its targets have changed or it is riskier."),
+    "immediately": Phrase("It runs immediately, unless its plan turns out to be riskier."),
+    "later": Phrase("It needs no approval, but a policy keeps it from running now."),
     "unknown": Phrase("It may run immediately, if a policy allows that."),
-    "after approval": Phrase("It runs only after another user approves it."),
+    "after approval": Phrase(
+        "It runs only after another user approves it.",
+        "It runs only after {count} other users approve it.",
+    ),
 }
+_UNHEALTHY = Phrase("Unhealthy before the request: {state}")
+_CHANGED = Phrase("{name} has changed since: {fields}. The undo can overwrite that, or fail.")
 _RESTARTED = Change(field="spec.template.metadata.annotations.restartedAt", after="now")
 
 
 @dataclass(frozen=True)
 class UndoPreview:
-    """``warnings`` name what it leaves out, and the unhealthy workloads that it can bring back."""
+    """``warnings`` name later changes, earlier faults, what it leaves out, and what delays it."""
 
     change: NetChange
     warnings: tuple[str, ...]
@@ -62,30 +72,51 @@ async def preview_undo(
         }
     )
     undo = undo.with_status(undo.status.model_copy(update={"plan": plan}))
-    values, start = await gather(
-        old_values.read(client, undo), _start(client, undo, plan, request.status.risk_level)
+    values, context, changed = await gather(
+        old_values.read(client, undo),
+        policies.whole_context(client, undo),
+        _changed_since(client, request, language),
     )
-    before = Phrase("Unhealthy before the request: {state}")
+    start: Start = "unknown"
+    count, obstructions = 1, list[str]()
+    if context is not None:
+        context = replace(context, undone=None) if changed else context  # No undo alone then.
+        by_risk = {risk: assess(undo, plan, context, client.now(), risk) for risk in Risk}
+        usual = by_risk[request.status.risk_level or Risk.CRITICAL]
+        start = _start(usual, by_risk.values())
+        count = max((missing.count for missing in usual.missing), default=1)
+        obstructions += (blocker.message for blocker in usual.blockers)
+        obstructions.append(delay_notice(usual).strip())
     states = (language.translate(f"{workload.described}.") for workload in plan.unhealthy or ())
     warnings = (
-        *(language.word(before.of(state=state)) for state in states),
-        language.translate(caveats(request)),
+        *changed,
+        *(language.word(_UNHEALTHY.of(state=state)) for state in states),
+        *map(language.translate, (caveats(request), *obstructions)),
     )
-    change = net_change(plan, language, values)
-    return UndoPreview(change, tuple(filter(None, warnings)), start, language.word(_STARTS[start]))
+    change, when = net_change(plan, language, values), language.word(_STARTS[start].of(count=count))
+    return UndoPreview(change, tuple(filter(None, warnings)), start, when)
 
 
-async def _start(client: Client, undo: ApprovalRequest, plan: Plan, risk: Risk | None) -> Start:
-    """Apply the policies. An undo usually has the risk of its request, but can have another."""
-    context = await policies.whole_context(client, undo)
-    if context is None:
-        return "unknown"
-    by_risk = {other: assess(undo, plan, context, client.now(), other) for other in Risk}
-    usual = by_risk[risk or Risk.CRITICAL]
-    if usual.approval is not None and not (usual.blockers or usual.delays):
-        return "immediately"
-    is_possible = any(other.approval or other.may_be_automatic for other in by_risk.values())
+def _start(usual: Assessment, others: Iterable[Assessment]) -> Start:
+    """An undo usually has the risk of its request, but can have that of the ``others``."""
+    if usual.approval is not None:
+        return "later" if usual.blockers or usual.delays else "immediately"
+    is_possible = any(other.approval or other.may_be_automatic for other in others)
     return "unknown" if is_possible else "after approval"
+
+
+async def _changed_since(client: Client, request: ApprovalRequest, language: Language) -> list[str]:
+    """A warning for each step whose values are gone, as far as the user may read its target."""
+    plan, left = request.status.plan, [step.index for step in request.left_to_undo]
+    steps = list(watched_steps(plan, left).values()) if plan else []
+    objects = await gather(*(live_objects.read(client, step.target) for step in steps))
+    warnings = []
+    for step, live in zip(steps, objects, strict=True):
+        if live is not None and (drifts := drift(step, live)):
+            fields = (field_name(difference.field, language=language) for difference in drifts)
+            warning = _CHANGED.of(name=step.described, fields=language.listed(fields))
+            warnings.append(language.word(warning))
+    return warnings
 
 
 def expected_plan(request: ApprovalRequest) -> Plan:

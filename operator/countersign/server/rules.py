@@ -111,7 +111,10 @@ def _sentences(policy: ParsedPolicy) -> Iterator[str]:
         )
     yield from _people(require)
     if (automatic := approved_automatically(policy)) != "nothing":
-        yield page_text("Approved automatically if the conditions are met: {what}.", what=automatic)
+        yield page_text(
+            "Approved automatically if the conditions are met: {what}.",
+            what=words.translate(automatic),
+        )
     yield from _times(require)
 
 

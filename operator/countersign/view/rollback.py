@@ -143,7 +143,11 @@ def _lines(request: ApprovalRequest, plan: Plan, language: Language) -> Iterator
             yield _UNUSED
         else:
             yield Phrase("No step can be rolled back.")
-        if progress.observation and (observed := _observed(plan, language)):
+        if (
+            progress.observation
+            and not progress.kept_by
+            and (observed := _observed(plan, language))
+        ):
             yield _OBSERVED.of(**observed)
     else:
         yield from _planned(plan, language)

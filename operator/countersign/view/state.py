@@ -36,8 +36,7 @@ def state_of(request: ApprovalRequest) -> tuple[str, Tone]:
     is_unsolved = request.why_no_help or request.has_failing_url or request.has_lost_hold
     if is_unsolved or status.condition(ConditionType.REVERTED):
         return label, "bad"
-    has_tone = label.startswith(request.phase) or request.kept_by
-    return label, _TONES.get(request.phase, "") if has_tone else ""
+    return label, _TONES.get(request.phase, "") if label.startswith(request.phase) else ""
 
 
 def is_failing(request: ApprovalRequest) -> bool:

@@ -8,7 +8,7 @@ from countersign.lifecycle.execution.early_keep import KEEPING_POLICY
 from tests.support.cluster.caller import request_object
 from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import wait_for_admission_policy
-from tests.support.cluster.steps import env_of, steps
+from tests.support.cluster.steps import UNSCHEDULABLE, env_of, steps
 from tests.support.cluster.team import condition
 from tests.support.cluster.users import grant
 
@@ -63,6 +63,16 @@ def test_admission_rejects_every_other_way_to_set_the_field(web):
     patch(web, alice, cancelled=True).accepted()
     patch(web, alice, keep=True).refused("only together with spec.cancelled")
     assert web.ended("fix")["phase"] == "Failed"
+
+
+def test_the_plugin_does_not_give_up_the_rollback_of_an_unfinished_change(web):
+    web.propose("fix", **steps(UNSCHEDULABLE, rollbackOnFailure=True))
+    web.planned("fix")
+    web.approve("fix")
+    web.when("fix", lambda status: status["phase"] == "Executing")
+    said = People(web).run("alice", "cancel", "fix", "--keep")
+    assert "Only a complete and healthy change can be kept" in said.err
+    assert not web.request("fix")["spec"]["cancelled"]
 
 
 @pytest.mark.parametrize("proposer", ["requestedBy", "submittedBy"])

@@ -46,16 +46,17 @@ def as_user(team, user, read, name):
     return asyncio.run(run())
 
 
+async def preview_of(client, request):
+    return await preview_undo(client, request, await client.who(), ENGLISH)
+
+
 def preview_and_undo(team, user="alice"):
     """Return the preview, the lines of the real plan, and whether it was approved automatically."""
-
-    async def preview(client, request):
-        return await preview_undo(client, request, await client.who(), ENGLISH)
 
     async def planned(client, undo):
         return lines(view_of(undo, ENGLISH, await old_values.read(client, undo)).net_change)
 
-    expected = as_user(team, user, preview, "fix")
+    expected = as_user(team, user, preview_of, "fix")
     assert People(team).run(user, "undo", "fix", "--name=back", "-o", "name").status == 0
     status = team.when(
         "back", lambda now: condition(now, "Approved").get("reason") not in (None, "Deciding")
@@ -115,6 +116,32 @@ def test_the_preview_depends_on_the_user(shop, require, user, start, is_automati
     shop.executed("fix", user="alice", action=SCALE)
     preview, _, automatic = preview_and_undo(shop, user)
     assert (preview.start, automatic) == (start, is_automatic)
+
+
+@pytest.mark.usefixtures("cluster_wide_roles")
+def test_a_first_client_side_apply_is_undone_alone_under_a_required_rollback(shop):
+    apply_policy(shop, **ALONE, rollbackOnFailure=True, observeFor="1s")
+    manifest = workload("Deployment", replicas=2)
+    parameters = {"manifest": json.dumps(manifest), "clientSide": True}
+    shop.executed("fix", user="alice", operation={"type": "Apply", "apply": parameters})
+    preview, planned, is_automatic = preview_and_undo(shop)
+    assert (lines(preview.change), preview.start, is_automatic) == (planned, "immediately", True)
+
+
+@pytest.mark.usefixtures("cluster_wide_roles")
+def test_the_preview_names_a_freeze_and_a_later_change(shop):
+    shop.executed("fix", user="alice", action=SCALE)
+    freeze = {
+        "name": "sale",
+        "absolute": {"from": "2020-01-01T00:00:00Z", "to": "2999-01-01T00:00:00Z"},
+    }
+    apply_policy(shop, **ALONE, freezeWindows=[freeze])
+    frozen = as_user(shop, "alice", preview_of, "fix")
+    assert (frozen.start, "sale" in frozen.warnings[0]) == ("later", True)
+    shop.patch("Deployment", "web", {"spec": {"replicas": 7}})
+    preview, _, is_automatic = preview_and_undo(shop)
+    assert (preview.start, is_automatic) == ("after approval", False)
+    assert "web has changed since: replicas." in preview.warnings[0]
 
 
 def test_a_user_who_cannot_read_policies_is_told_that_it_may_run_immediately(shop):

@@ -71,6 +71,7 @@ COLUMNS = (
     "Old values",
     "New values",
     "Net change",
+    "Cancellation",
 )
 _FORMULA = re.compile(r'(^|;)(?=[\s"]*[=+\-@＝＋－＠])')
 """The beginning of a formula.
@@ -127,6 +128,7 @@ def row(request: ApprovalRequest, cluster: str = "") -> list[str]:
         incident_name(request, action_text(request)) or spec.incident,
         " ".join(f"{each.name}={without_secrets(each.url)}" for each in spec.links),
         *map(_cell, _changes(status.plan.steps if status.plan else ())),
+        _cancellation(request),
     )
     return [_FORMULA.sub(r"\1'", escape(each or "")) for each in cells]
 
@@ -142,6 +144,12 @@ def _execution(request: ApprovalRequest) -> tuple[str | None, ...]:
         None if request.phase is Phase.SUCCEEDED else _why_not(request),
         ", ".join(request.undone_by) or revert_of(request),
     )
+
+
+def _cancellation(request: ApprovalRequest) -> str:
+    """Who canceled or kept a request, and what keeping it has cut short."""
+    cut_short = request.progress.observation if request.progress and request.kept_by else None
+    return ": ".join(filter(None, (request.cancellation, cut_short)))
 
 
 def _why_not(request: ApprovalRequest) -> str | None:

@@ -55,6 +55,8 @@ def reverse_of(
     if _hides_a_value(kind, _live_fields(old), _live_fields(new), operation.written()):
         return None
     edits = list(_storable(kind, old, new, has_copy=copy is not None))
+    if operation.edits:  # An undo can remove kubectl's whole record, which its request had added.
+        edits = [edit for edit in edits if edit["path"] != APPLIED_MANIFEST or "saved" not in edit]
     needs_copy = any("saved" in edit for edit in edits)
     if not edits or (needs_copy and (copy is None or kind != "ConfigMap")):
         return None

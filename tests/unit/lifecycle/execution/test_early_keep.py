@@ -11,6 +11,7 @@ from math import inf
 import pytest
 
 from countersign.api.approval_request import KEPT
+from countersign.client.records import audit
 from countersign.i18n.language import Language, Locale
 from countersign.incidents.knowledge import execution_record
 from countersign.lifecycle.execution.engine import interruption
@@ -68,12 +69,19 @@ def is_translated(harness):
 async def test_a_healthy_change_succeeds_and_names_the_approver_and_the_checks():
     harness = await kept(RELEASE.having(url=page(200, 200), metric=[0], rollback="required"))
     assert (harness.phase, harness.condition("Verified")) == ("Succeeded", None)
-    assert (harness.request.kept_by, state_of(harness.request)) == ("alice", (KEPT, "good"))
+    assert (harness.request.kept_by, state_of(harness.request)) == (
+        "alice",
+        ("Succeeded, kept early", "good"),
+    )
     assert "Kept by alice, so it is not verified. The observation ended after 1" in harness.message
     assert "Checks that were cut short: errors, cart." in harness.message
     assert "passed" not in harness.message
     assert harness.container["image"] == NEW_IMAGE
     assert is_translated(harness)
+    exported = dict(zip(audit.COLUMNS, audit.row(harness.request), strict=True))
+    assert exported["Cancellation"].startswith("Kept by alice: ")
+    assert "cut short: errors, cart." in exported["Cancellation"]
+    assert "Observed" not in exported["Safeguards"]
 
 
 @in_virtual_time

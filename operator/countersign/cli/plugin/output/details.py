@@ -247,7 +247,7 @@ def _asked(request: ApprovalRequest, reason: str, now: datetime) -> Iterator[Lin
     sure = "" if spec.confidence is None else f", confidence {spec.confidence:.0%}"
     yield from field("Requested by", f"{spec.requested_by or 'unknown'}, {ago} ago{sure}")
     if spec.cancelled:
-        yield line(spec.cancellation, hang=2)
+        yield line(request.cancellation, hang=2)
 
 
 def link_fields(links: Links, now: datetime) -> list[tuple[str, Span]]:
