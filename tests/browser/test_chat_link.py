@@ -91,7 +91,6 @@ def test_an_approver_of_one_team_follows_a_chat_link_logs_in_and_approves(
         expect(page).to_have_url(link)
         pages = page.get_by_role("navigation", name="Pages")
         expect(pages.get_by_role("link", name=re.compile(r"To approve \d"))).to_be_visible()
-        # The button can be the summary of a details element, which has only the role of its group.
         page.locator("#ask-approve").click()
         page.get_by_role("button", name="Yes: ").click()
         assert team.ended("restart-web")["phase"] == "Succeeded"

@@ -39,7 +39,7 @@ _STARTS: dict[Start, Phrase] = {
     "later": Phrase("It needs no approval, but a policy keeps it from running now."),
     "unknown": Phrase("It may run immediately, if a policy allows that."),
     "after approval": Phrase(
-        "It runs only after another user approves it.",
+        "It runs only after {count} other user approves it.",
         "It runs only after {count} other users approve it.",
     ),
 }

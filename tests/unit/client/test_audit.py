@@ -59,7 +59,7 @@ ROWS: tuple[tuple[dict[str, Any], str], ...] = (
             f"alice: ok|{KNOWN.metadata.uid}|{PLAN.digest}|"
             "kubectl scale deployment/web --replicas=5 --namespace=shop|night, shop|2|||||||"
             "Deployment shop/web spec.replicas: 3|Deployment shop/web spec.replicas: 5|"
-            "Deployment shop/web: replicas 3 → 5"
+            "Deployment shop/web: replicas 3 → 5|"
         ),
     ),
     (
