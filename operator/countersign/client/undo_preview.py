@@ -27,6 +27,7 @@ from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import NO_SAFEGUARDS
 from countersign.operations.objects.differences import EMPTIED
 from countersign.operations.objects.secrets import HIDDEN
+from countersign.operations.reverse.outlook import undo_outlook
 from countersign.policy.assessment import Assessment, assess
 from countersign.policy.decide import delay_notice
 from countersign.view.changes.fields import field_name
@@ -91,6 +92,7 @@ async def preview_undo(
     warnings = (
         *changed,
         *(language.word(_UNHEALTHY.of(state=state)) for state in states),
+        *dict.fromkeys(map(language.word, _limits(request))),
         *map(language.translate, (caveats(request), *obstructions)),
     )
     change, when = net_change(plan, language, values), language.word(_STARTS[start].of(count=count))
@@ -103,6 +105,12 @@ def _start(usual: Assessment, others: Iterable[Assessment]) -> Start:
         return "later" if usual.blockers or usual.delays else "immediately"
     is_possible = any(other.approval or other.may_be_automatic for other in others)
     return "unknown" if is_possible else "after approval"
+
+
+def _limits(request: ApprovalRequest) -> Iterable[Phrase]:
+    """What the reverse of a step does not restore, such as evicted pods."""
+    plan, changed = request.status.plan, [step.index for step in request.changed_steps]
+    return undo_outlook(plan, changed).limits.values() if plan else ()
 
 
 async def _changed_since(client: Client, request: ApprovalRequest, language: Language) -> list[str]:

@@ -4,6 +4,12 @@ from __future__ import annotations
 
 import pytest
 
+from countersign.client.api import read
+from countersign.client.undo_preview import expected_plan
+from countersign.i18n.language import ENGLISH
+from countersign.operations.model.plan import Plan
+from countersign.operations.objects.revisions import TEMPLATE_GENERATION
+from countersign.view.changes.net import net_change
 from tests.support.cases import CASES, Case, state_of
 from tests.support.cluster.team import JsonObject, Team, condition
 
@@ -41,6 +47,12 @@ def assert_remembered(team: Team, request: str) -> None:
     assert {"human_approved", "success"} <= set(entry["tags"])
 
 
+def net_lines(plan: Plan) -> list[str]:
+    return [
+        line.text for changed in net_change(plan, ENGLISH, {}).objects for line in changed.lines
+    ]
+
+
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case.name)
 def test_an_operation_is_planned_signed_done_recorded_and_undone(team: Team, case: Case) -> None:
     case.prepare(team)
@@ -59,3 +71,9 @@ def test_an_operation_is_planned_signed_done_recorded_and_undone(team: Team, cas
         undone = team.executed(UNDO, operation=undo)
         assert undone["phase"] == "Succeeded", undone["message"]
         assert state_of(case.seen(team)) == before
+        done, undoing = (read(team.request(name)) for name in (REQUEST, UNDO))
+        previewed, planned = net_lines(expected_plan(done)), net_lines(undoing.status.plan)
+        # A preview also knows a ConfigMap's value that the request has set.
+        assert [line.partition(" (was ")[0] for line in previewed] == [
+            line.partition(" (was ")[0] for line in planned if TEMPLATE_GENERATION not in line
+        ]
