@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
+from itertools import groupby
 from typing import Literal
 
 from countersign.api.approval_request import ApprovalRequest
@@ -16,7 +17,7 @@ from countersign.client.api import Client, Person, gather
 from countersign.client.proposals import undo_spec
 from countersign.client.proposing.undo_operations import caveats
 from countersign.client.targets import live_objects, old_values
-from countersign.evidence.drift import drift
+from countersign.evidence.drift import Drift, drift
 from countersign.evidence.net_change import watched_steps
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
@@ -73,26 +74,24 @@ async def preview_undo(
         }
     )
     undo = undo.with_status(undo.status.model_copy(update={"plan": plan}))
-    values, context, changed = await gather(
+    values, context, drifts = await gather(
         old_values.read(client, undo),
         policies.whole_context(client, undo),
-        _changed_since(client, request, language),
+        _drifts(client, request),
     )
     start: Start = "unknown"
     count, obstructions = 1, list[str]()
     if context is not None:
-        context = replace(context, undone=None) if changed else context  # No undo alone then.
+        if any(difference.how != "reverted" for _, difference in drifts):
+            context = replace(context, undone=None)  # No user can overwrite a later change alone.
         by_risk = {risk: assess(undo, plan, context, client.now(), risk) for risk in Risk}
         usual = by_risk[request.status.risk_level or Risk.CRITICAL]
         start = _start(usual, by_risk.values())
         count = max((missing.count for missing in usual.missing), default=1)
         obstructions += (blocker.message for blocker in usual.blockers)
         obstructions.append(delay_notice(usual).strip())
-    states = (language.translate(f"{workload.described}.") for workload in plan.unhealthy or ())
     warnings = (
-        *changed,
-        *(language.word(_UNHEALTHY.of(state=state)) for state in states),
-        *dict.fromkeys(map(language.word, _limits(request))),
+        *dict.fromkeys(map(language.word, _warnings(request, drifts, language))),
         *map(language.translate, (caveats(request), *obstructions)),
     )
     change, when = net_change(plan, language, values), language.word(_STARTS[start].of(count=count))
@@ -107,24 +106,29 @@ def _start(usual: Assessment, others: Iterable[Assessment]) -> Start:
     return "unknown" if is_possible else "after approval"
 
 
-def _limits(request: ApprovalRequest) -> Iterable[Phrase]:
-    """What the reverse of a step does not restore, such as evicted pods."""
-    plan, changed = request.status.plan, [step.index for step in request.changed_steps]
-    return undo_outlook(plan, changed).limits.values() if plan else ()
-
-
-async def _changed_since(client: Client, request: ApprovalRequest, language: Language) -> list[str]:
-    """A warning for each step whose values are gone, as far as the user may read its target."""
+async def _drifts(client: Client, request: ApprovalRequest) -> list[tuple[PlanStep, Drift]]:
+    """The fields that lack the request's values, as far as the user may read their objects."""
     plan, left = request.status.plan, [step.index for step in request.left_to_undo]
-    steps = list(watched_steps(plan, left).values()) if plan else []
+    watched = watched_steps(plan, left).values() if plan else ()
+    steps = [step for step in watched if step.target.kind != "Secret"]
     objects = await gather(*(live_objects.read(client, step.target) for step in steps))
-    warnings = []
-    for step, live in zip(steps, objects, strict=True):
-        if live is not None and (drifts := drift(step, live)):
-            fields = (field_name(difference.field, language=language) for difference in drifts)
-            warning = _CHANGED.of(name=step.described, fields=language.listed(fields))
-            warnings.append(language.word(warning))
-    return warnings
+    pairs = ((step, live) for step, live in zip(steps, objects, strict=True) if live is not None)
+    return [(step, difference) for step, live in pairs for difference in drift(step, live)]
+
+
+def _warnings(
+    request: ApprovalRequest, drifts: Iterable[tuple[PlanStep, Drift]], language: Language
+) -> Iterator[Phrase]:
+    """Yield later changes, earlier faults, and what a reverse step does not restore."""
+    for name, own in groupby(drifts, key=lambda pair: pair[0].described):
+        fields = (field_name(difference.field, language=language) for _, difference in own)
+        yield _CHANGED.of(name=name, fields=language.listed(fields))
+    if (plan := request.status.plan) is not None:
+        for workload in plan.unhealthy or ():
+            yield _UNHEALTHY.of(state=language.translate(f"{workload.described}."))
+        yield from undo_outlook(
+            plan, [step.index for step in request.changed_steps]
+        ).limits.values()
 
 
 def expected_plan(request: ApprovalRequest) -> Plan:
