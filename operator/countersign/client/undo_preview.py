@@ -35,18 +35,20 @@ from countersign.view.changes.fields import field_name
 from countersign.view.changes.net import net_change
 from countersign.view.model import NetChange
 
-Start = Literal["immediately", "later", "unknown", "after approval"]
+Start = Literal["immediately", "later", "unknown", "after approval", "never"]
 _STARTS: dict[Start, Phrase] = {
     "immediately": Phrase("It runs immediately, unless its plan turns out to be riskier."),
     "later": Phrase("It needs no approval, but a policy keeps it from running now."),
     "unknown": Phrase("It may run immediately, if a policy allows that."),
     "after approval": Phrase(
-        "It runs only after {count} other user approves it.",
-        "It runs only after {count} other users approve it.",
+        "It runs only after at least {count} other user approves it.",
+        "It runs only after at least {count} other users approve it.",
     ),
+    "never": Phrase("It would fail without a change. Propose the reverse change yourself."),
 }
 _UNHEALTHY = Phrase("Unhealthy before the request: {state}")
 _CHANGED = Phrase("{name} has changed since: {fields}. The undo can overwrite that, or fail.")
+_GONE = Phrase("It needs {name}, which no longer exists.")
 _RESTARTED = Change(field="spec.template.metadata.annotations.restartedAt", after="now")
 
 
@@ -74,10 +76,10 @@ async def preview_undo(
         }
     )
     undo = undo.with_status(undo.status.model_copy(update={"plan": plan}))
-    values, context, drifts = await gather(
+    values, context, (drifts, gone) = await gather(
         old_values.read(client, undo),
         policies.whole_context(client, undo),
-        _drifts(client, request),
+        _since(client, request, plan),
     )
     start: Start = "unknown"
     count, obstructions = 1, list[str]()
@@ -90,7 +92,9 @@ async def preview_undo(
         count = max((missing.count for missing in usual.missing), default=1)
         obstructions += (blocker.message for blocker in usual.blockers)
         obstructions.append(delay_notice(usual).strip())
+    start = "never" if gone else start
     warnings = (
+        *(language.word(_GONE.of(name=name)) for name in gone),
         *dict.fromkeys(map(language.word, _warnings(request, drifts, language))),
         *map(language.translate, (caveats(request), *obstructions)),
     )
@@ -106,14 +110,30 @@ def _start(usual: Assessment, others: Iterable[Assessment]) -> Start:
     return "unknown" if is_possible else "after approval"
 
 
-async def _drifts(client: Client, request: ApprovalRequest) -> list[tuple[PlanStep, Drift]]:
-    """The fields that lack the request's values, as far as the user may read their objects."""
+async def _since(
+    client: Client, request: ApprovalRequest, undo: Plan
+) -> tuple[list[tuple[PlanStep, Drift]], list[str]]:
+    """The fields that lack the request's values, and the objects that the undo needs but are gone.
+
+    What the user may not read counts as unchanged.
+    """
     plan, left = request.status.plan, [step.index for step in request.left_to_undo]
-    watched = watched_steps(plan, left).values() if plan else ()
-    steps = [step for step in watched if step.target.kind != "Secret"]
-    objects = await gather(*(live_objects.read(client, step.target) for step in steps))
-    pairs = ((step, live) for step, live in zip(steps, objects, strict=True) if live is not None)
-    return [(step, difference) for step, live in pairs for difference in drift(step, live)]
+    needed = [step.target for step in undo.steps if not step.is_deletion]
+    needed += (
+        step.target.model_copy(update={"name": copy.name})
+        for step in undo.steps
+        if (copy := step.operation.values_from)
+    )
+    targets = {target.described: target for target in needed if target.kind != "Secret"}
+    objects = await gather(*(live_objects.read(client, target) for target in targets.values()))
+    live = dict(zip(targets, objects, strict=True))
+    drifts = [
+        (step, difference)
+        for step in (watched_steps(plan, left).values() if plan else ())
+        if (present := live.get(step.described))
+        for difference in drift(step, present)
+    ]
+    return drifts, [name for name, present in live.items() if present == {}]
 
 
 def _warnings(

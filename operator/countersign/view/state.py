@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from countersign.api.approval_request import KEPT
 from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase
 from countersign.evidence.urls import checked_urls
@@ -27,10 +28,10 @@ def state_of(request: ApprovalRequest) -> tuple[str, Tone]:
     status, label = request.status, request.outcome
     if request.phase is Phase.FAILED and status.plan is None:
         return "Failed to plan", ""
-    if request.is_rolling_back:
-        return f"{label}, rolling back", "bad"
-    if is_failing(request):
-        return f"{label}, failing", "bad"
+    if request.is_rolling_back or is_failing(request):
+        return f"{label}, {'rolling back' if request.is_rolling_back else 'failing'}", "bad"
+    if label == KEPT:  # Without its phase, it would look like a success that was kept early.
+        return "Failed, change kept", ""
     if request.undone_by:
         return label, "" if status.undone_by else "warn"
     is_unsolved = request.why_no_help or request.has_failing_url or request.has_lost_hold

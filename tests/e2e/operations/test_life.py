@@ -8,7 +8,6 @@ from countersign.client.api import read
 from countersign.client.undo_preview import expected_plan
 from countersign.i18n.language import ENGLISH
 from countersign.operations.model.plan import Plan
-from countersign.operations.objects.revisions import TEMPLATE_GENERATION
 from countersign.view.changes.net import net_change
 from tests.support.cases import CASES, Case, state_of
 from tests.support.cluster.team import JsonObject, Team, condition
@@ -75,5 +74,5 @@ def test_an_operation_is_planned_signed_done_recorded_and_undone(team: Team, cas
         previewed, planned = net_lines(expected_plan(done)), net_lines(undoing.status.plan)
         # A preview also knows a ConfigMap's value that the request has set.
         assert [line.partition(" (was ")[0] for line in previewed] == [
-            line.partition(" (was ")[0] for line in planned if TEMPLATE_GENERATION not in line
+            line.partition(" (was ")[0] for line in planned
         ]

@@ -144,6 +144,19 @@ def test_the_preview_names_a_freeze_and_a_later_change(shop):
     assert "web has changed since: replicas." in preview.warnings[0]
 
 
+@pytest.mark.usefixtures("cluster_wide_roles")
+def test_the_preview_names_a_missing_target_and_a_missing_copy(shop):
+    shop.executed("fix", **steps(CONFIGURE, SCALE, **SAVED))
+    copy = f"countersign-{shop.request('fix')['metadata']['uid']}-1"
+    for kind, name in (("ConfigMap", copy), ("Deployment", "web")):
+        shop.delete(kind, name)
+    preview = as_user(shop, "alice", preview_of, "fix")
+    assert preview.start == "never"
+    assert [warning.split("/")[1] for warning in preview.warnings] == [
+        f"{name}, which no longer exists." for name in ("web", copy)
+    ]
+
+
 def test_a_user_who_cannot_read_policies_is_told_that_it_may_run_immediately(shop):
     apply_policy(shop, **ALONE)
     shop.executed("fix", user="alice", action=SCALE)

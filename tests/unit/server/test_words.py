@@ -32,7 +32,7 @@ MADE_OF_PARTS = {
     ),
     *("Succeeded, held", "Succeeded, persisted", "Succeeded, hold superseded"),
     *("Succeeded, hold expired", "Succeeded, hold ended", "Succeeded, hold partly lost"),
-    *("Failed to plan", "Kept, not verified", "Executing, rolling back", "Approved, rolling back"),
+    *("Failed to plan", "Executing, rolling back", "Approved, rolling back"),
     *("Succeeded, kept early", "Executing, failing", "Approved, failing"),
     *("low", "medium", "high", "critical"),
     *("low risk", "medium risk", "high risk", "critical risk"),

@@ -50,7 +50,7 @@ async def test_an_observed_change_can_be_kept_or_rolled_back_now(roll_back, imag
     assert harness.condition("Verified") == "False/Stopped"
     assert not request.status.result.note.needs_attention
     assert "2 of 2 pods ready" in request.status.result.note.state
-    assert state_of(request)[0] == ("Failed, rolled back" if roll_back else "Kept, not verified")
+    assert state_of(request)[0] == ("Failed, rolled back" if roll_back else "Failed, change kept")
 
 
 @in_virtual_time

@@ -148,8 +148,9 @@ def _execution(request: ApprovalRequest) -> tuple[str | None, ...]:
 
 def _cancellation(request: ApprovalRequest) -> str:
     """Who canceled or kept a request, and what keeping it has cut short."""
-    cut_short = request.progress.observation if request.progress and request.kept_by else None
-    return ": ".join(filter(None, (request.cancellation, cut_short)))
+    if request.kept_by and request.progress:
+        return " ".join(filter(None, (request.progress.observation, request.spec.cancel_comment)))
+    return request.cancellation
 
 
 def _why_not(request: ApprovalRequest) -> str | None:

@@ -12,13 +12,13 @@ from countersign.operations.model.target import ObjectReference
 
 
 async def read(client: Client, target: ObjectReference) -> JsonObject | None:
-    """The object that has the target's name now; None if it is missing or may not be read."""
+    """The object with the target's name now; empty if there is none, None if that is unknown."""
     try:
         resource = await resource_of(client, target.kind, target.api_version)
         path = ObjectPath(resource.api_version, resource.plural, target.namespace, target.name)
         live: JsonObject = await client.connection.request(Call("GET", path.url))
-    except (ApiError, RejectedError):
-        return None
+    except (ApiError, RejectedError) as error:
+        return {} if isinstance(error, ApiError) and error.not_found else None
     return live
 
 

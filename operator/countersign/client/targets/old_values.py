@@ -82,7 +82,7 @@ async def _saved(client: Client, step: PlanStep, saved: SavedValues) -> dict[str
 
 async def _of_deleted(client: Client, target: ObjectReference) -> Mapping[str, str]:
     live = None if target.kind == "Secret" else await live_objects.read(client, target)
-    if live is None or part(live, "metadata").get("uid") != target.uid:
+    if not live or part(live, "metadata").get("uid") != target.uid:
         return {}
     return {DELETED_CONTENT: "\n".join(_content(live))}
 

@@ -77,7 +77,7 @@ async def read(client: Client, request: ApprovalRequest) -> tuple[Origin, ...]:
 async def _of_target(client: Client, target: ObjectReference) -> Origin:
     owners: list[GitOpsOwner] = []
     live = await live_objects.read(client, target)
-    while live is not None and len(owners) < _MAX_OWNERS and (named := _owner_of(live)):
+    while live and len(owners) < _MAX_OWNERS and (named := _owner_of(live)):
         if any(owner.name == str(named) for owner in owners):  # flux-system applies itself.
             break
         if named.kind == "ApplicationSet":  # It has a template, not a source.

@@ -20,6 +20,7 @@ from countersign.operations.model.change import Change, keys_of
 from countersign.operations.model.first_format import NEW_OBJECT
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.objects.differences import EMPTIED, LAST_APPLIED
+from countersign.operations.objects.revisions import TEMPLATE_GENERATION
 from countersign.operations.objects.secrets import contains_secret
 from countersign.text.untrusted import clip, one_line
 from countersign.view.changes.fields import (
@@ -46,7 +47,11 @@ _PROBE = re.compile(rf"{CONTAINER.pattern}\.\w+Probe(?=\.)")
 _PARTS = ((CONTAINER, (".image",)), (_PROBE, (".port", ".command")))
 """Parts that are added or removed as a whole, with the fields of which they must have one."""
 _TEXT = re.compile(r"\.env\[|\.resources\.|metadata\.(?:labels|annotations)")
-_BOOKKEEPING = (NEW_OBJECT, "metadata.generation", f"metadata.annotations[{LAST_APPLIED}]")
+_BOOKKEEPING = (
+    NEW_OBJECT,
+    "metadata.generation",
+    *(f"metadata.annotations[{key}]" for key in (LAST_APPLIED, TEMPLATE_GENERATION)),
+)
 
 
 def net_change(

@@ -79,7 +79,7 @@ async def test_a_healthy_change_succeeds_and_names_the_approver_and_the_checks()
     assert harness.container["image"] == NEW_IMAGE
     assert is_translated(harness)
     exported = dict(zip(audit.COLUMNS, audit.row(harness.request), strict=True))
-    assert exported["Cancellation"].startswith("Kept by alice: ")
+    assert exported["Cancellation"].startswith("Kept by alice, so")
     assert "cut short: errors, cart." in exported["Cancellation"]
     assert "Observed" not in exported["Safeguards"]
 
