@@ -53,10 +53,6 @@ def _add_rules(json_schema: dict[str, Any]) -> None:
     json_schema.update(schema(validations=rules))
 
 
-KEPT = "Kept, not verified"
-"""The outcome if a plain cancellation has ended the observation. The phase is Failed."""
-
-
 class ApprovalRequest(Model):
     """A proposed change to the cluster, which the operator executes once after it is approved."""
 
@@ -384,9 +380,6 @@ class ApprovalRequest(Model):
         approved = self.status.condition(ConditionType.APPROVED)
         if approved is not None and approved.reason == DRY_RUN:
             return "planned only"
-        is_stopped = self.progress and self.progress.was_kept_early and not self.spec.keep
-        if is_stopped and self._afterward == "change kept":
-            return KEPT
         afterward = self._afterward or ("kept early" if self.kept_by else None)
         return ", ".join(filter(None, (self.phase, afterward)))
 

@@ -35,7 +35,7 @@ from countersign.parsing import Foreign, Rejection
 from countersign.parsing.request_secrets import secret_problem
 from countersign.schema.resources import API_VERSION, KIND
 from countersign.text.untrusted import clip, one_line
-from countersign.view.state import is_failing, state_of
+from countersign.view.state import is_failing
 
 _MAX_PREFIX = 48
 """Leaves space for suffixes, which names of other objects add to that of the request."""
@@ -285,13 +285,14 @@ async def _canceling_user(client: Client, name: str) -> JsonObject:
 
 def _check_can_keep(request: ApprovalRequest) -> None:
     """Reject what would end as a failure, and give up the rollback or stop it halfway."""
-    state, name = f"{request.key} is {state_of(request)[0]}", command_name(request)
-    if request.phase not in MOVING or request.spec.cancelled or request.is_rolling_back:
-        raise ClientError(f"{state}, and cannot be kept. Nothing was done.")
+    if request.is_rolling_back:
+        raise ClientError(f"{request.key} is rolling back. Nothing was done.")
+    if request.phase not in MOVING or request.spec.cancelled:
+        raise ClientError(f"{request.key} is not being observed. Nothing was done.")
     if not request.is_observed or is_failing(request):
         raise ClientError(
-            f"{state}. Only a complete and healthy change can be kept, so nothing was done. To "
-            f"stop it without a rollback: kubectl countersign cancel {name}"
+            "Only a complete and healthy change can be kept. Nothing was done. To stop it without "
+            f"a rollback: kubectl countersign cancel {command_name(request)}"
         )
 
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from countersign.api.approval_request import KEPT
 from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase
 from countersign.evidence.urls import checked_urls
@@ -30,8 +29,6 @@ def state_of(request: ApprovalRequest) -> tuple[str, Tone]:
         return "Failed to plan", ""
     if request.is_rolling_back or is_failing(request):
         return f"{label}, {'rolling back' if request.is_rolling_back else 'failing'}", "bad"
-    if label == KEPT:  # Without its phase, it would look like a success that was kept early.
-        return "Failed, change kept", ""
     if request.undone_by:
         return label, "" if status.undone_by else "warn"
     is_unsolved = request.why_no_help or request.has_failing_url or request.has_lost_hold

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from countersign.api.approval_request import KEPT, ApprovalRequest
+from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import Phase
 from countersign.api.progress import RollbackOutcome
 from countersign.i18n.language import ENGLISH, Language
@@ -83,7 +83,7 @@ def _symbol(message: Notification) -> str:
         return "•"  # Nothing was attempted.
     if message.status is NotificationStatus.SUCCESS and message.approval_request.has_failing_url:
         return "⚠️"
-    if message.status is not None and message.approval_request.outcome != KEPT:
+    if message.status is not None:
         return "✅" if message.status is NotificationStatus.SUCCESS else "❌"
     match message.step:
         case NotificationStep.SIGNATURE_WANTED:
@@ -106,8 +106,7 @@ def _event(message: Notification) -> str:
             return _expiring(message)
         case NotificationStep.EXECUTED:
             has_failed = message.phase is Phase.FAILED  # Even if the status blames the dry run.
-            result = f"Executed: {'FAILED' if has_failed else message.status or message.phase}"
-            return KEPT if message.approval_request.outcome == KEPT else result
+            return f"Executed: {'FAILED' if has_failed else message.status or message.phase}"
         case NotificationStep.DECIDED:
             return _decided(message)
 

@@ -10,7 +10,6 @@ from math import inf
 
 import pytest
 
-from countersign.api.approval_request import KEPT
 from countersign.client.records import audit
 from countersign.i18n.language import Language, Locale
 from countersign.incidents.knowledge import execution_record
@@ -152,5 +151,5 @@ async def test_the_requester_cannot_avoid_a_required_rollback_with_it(user):
 @in_virtual_time
 async def test_a_plain_cancellation_still_fails_and_is_all_that_other_users_are_offered():
     harness = await kept(RELEASE, keep=None)
-    assert (harness.phase, harness.request.outcome) == ("Failed", KEPT)
+    assert (harness.phase, harness.request.outcome) == ("Failed", "Failed, change kept")
     assert offers(harness.before, Permissions("bob", keep=False))[0].command == "cancel {}"

@@ -153,7 +153,8 @@ async def history(
       rolled back          the request failed and rolled back all its changes
       partly rolled back   some changes were kept, or cannot be rolled back
       rollback failed      a step of the rollback failed
-      change kept          the request failed, but its change helped and was not rolled back
+      change kept          the request failed, but its change helped, or a user stopped it
+      kept early           an approver ended the observation with --keep
       reverted             the change was later reverted without a request
       undone               another request undid the change
       URL failing          the request succeeded, but a URL of its policy did not answer

@@ -196,6 +196,8 @@ def _row(item: JsonObject, now: datetime) -> Row:
         phase = f"{phase}, did not help"
     elif phase == "Succeeded" and any(url.get("result") == "StillFailing" for url in urls):
         phase = f"{phase}, URL failing"
+    elif phase == "Executing" and any(w.get("trouble") for w in status.get("workloads") or ()):
+        phase = f"{phase}, failing"
     colour = PHASES.get(phase, "red")
     if phase == "Failed" and "plan" not in status:
         phase, colour = "Failed to plan", "magenta"
