@@ -15,7 +15,7 @@ from tests.support.cluster.caller import FORMS
 from tests.support.cluster.holds import held, in_git, lines, outcome
 from tests.support.cluster.steps import steps
 from tests.support.cluster.team import Team, condition
-from tests.support.services.gitops import Application, Repository, operation_of
+from tests.support.services.gitops import Application, Repository
 from tests.support.services.helm import Helm
 
 LIMIT = "kubectl set resources deployment/web --limits=memory=1Gi"
@@ -45,18 +45,18 @@ class Release:
 
     def deploy(self, **values) -> tuple[str, ...]:
         """Commit, and return the Deployment's values after a sync and a self-heal."""
+        self.sync(**values)
+        return self.healed()
+
+    def sync(self, **values) -> None:
+        """Commit, and wait for the sync. A self-heal can replace it as the latest operation."""
         revision = self.commit(**values)
         self.application.refresh()
 
         def is_synced(status) -> bool:
-            sync = operation_of(status)
-            return (sync.get("phase"), sync.get("syncResult", {}).get("revision")) == (
-                "Succeeded",
-                revision,
-            )
+            return revision in (entry.get("revision") for entry in status.get("history", ()))
 
         self.application.when(is_synced, f"to sync {revision}")
-        return self.healed()
 
     def healed(self) -> tuple[str, ...]:
         self_heals(self.team, self.application)
@@ -124,7 +124,8 @@ def test_an_application_that_replaces_its_objects_is_named_as_the_obstacle(relea
     path = f"/apis/argoproj.io/v1alpha1/namespaces/argocd/applications/{team.namespace}"
     body = {"spec": {"syncPolicy": {"syncOptions": ["Replace=true"]}}}
     team.by("admin").ask("PATCH", path, body, FORMS["merge"]).accepted()
-    release.deploy(tag=2)
+    release.sync(tag=2)
+    team.settled()
     team.propose("held", **steps(LIMIT, hold="1h"))
     assert "Replace=true" in team.ended("held")["message"]
     team.propose("plain", action=LIMIT)
