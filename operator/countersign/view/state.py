@@ -34,7 +34,10 @@ def state_of(request: ApprovalRequest) -> tuple[str, Tone]:
     is_unsolved = request.why_no_help or request.has_failing_url or request.has_lost_hold
     if is_unsolved or status.condition(ConditionType.REVERTED):
         return label, "bad"
-    return label, _TONES.get(request.phase, "") if label.startswith(request.phase) else ""
+    # A user has ended the observation, and nothing is known against the change.
+    is_stopped = request.progress and request.progress.was_kept_early and not request.spec.keep
+    has_tone = label.startswith(request.phase) and not is_stopped
+    return label, _TONES.get(request.phase, "") if has_tone else ""
 
 
 def is_failing(request: ApprovalRequest) -> bool:

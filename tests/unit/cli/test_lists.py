@@ -223,6 +223,11 @@ def test_options_filter_the_history(capsys: pytest.CaptureFixture[str]) -> None:
     )
 
 
+def test_the_table_marks_a_rollout_whose_pods_fail() -> None:
+    web = {"name": "Deployment shop/web", "ready": 2, "desired": 3, "trouble": "A pod is failing."}
+    assert "Executing, failing" in table(item(phase="Executing", status={"workloads": [web]}))[1]
+
+
 def test_history_shows_when_requests_ended_and_reverts() -> None:
     happened = {"status": "True", "reason": "x", "lastTransitionTime": "2026-11-27T11:59:00Z"}
     conditions = [{"type": each, **happened} for each in ("Finished", "Reverted")]

@@ -152,4 +152,5 @@ async def test_the_requester_cannot_avoid_a_required_rollback_with_it(user):
 async def test_a_plain_cancellation_still_fails_and_is_all_that_other_users_are_offered():
     harness = await kept(RELEASE, keep=None)
     assert (harness.phase, harness.request.outcome) == ("Failed", "Failed, change kept")
+    assert state_of(harness.request)[1] == ""
     assert offers(harness.before, Permissions("bob", keep=False))[0].command == "cancel {}"
