@@ -72,6 +72,7 @@ def test_an_auditor_gets_a_table_of_who_approved_what_and_when(people: People) -
         "New values": f"Deployment {team.namespace}/web "
         f"spec.template.metadata.annotations[kubectl.kubernetes.io/restartedAt]: {APPROVAL_TIME}",
         "Net change": f"Deployment {team.namespace}/web: restart",
+        "Cancellation": "",
     }
     assert restarted["Began at"] <= restarted["Ended at"] <= denied["Signed at"]
     assert denied["Signed by"] == "bob (denied)"
