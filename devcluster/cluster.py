@@ -17,6 +17,7 @@ from devcluster.controllers import Controllers
 from devcluster.credentials.kubeconfig import render, write_private
 from devcluster.errors import AddressInUseError, UnsupportedError
 from devcluster.operator_process import NAMESPACE, SERVICE_ACCOUNT, OperatorProcess
+from devcluster.policies import has_mutating_policies, wait_until_type_checked
 from devcluster.system.processes import Guard, Process
 
 _OPERATOR_START_ATTEMPTS = 3
@@ -126,18 +127,29 @@ class Cluster:
 
     def install(self, kustomization: Path) -> None:
         """Apply a kustomization, and wait until its CRDs are served and its policies enforced."""
-        installation.install(self._harness, kustomization)
+        installation.install(self._harness, kustomization, once_served=self._await_type_checks)
 
     def wait_until_in_force(self, applied: Iterable[str]) -> None:
         """Wait until CRDs that a test has applied are served, and policies are enforced."""
-        installation.wait_until_in_force(self._harness, applied)
+        installation.wait_until_in_force(
+            self._harness, applied, once_served=self._await_type_checks
+        )
 
     def install_project(self, *, once_served: Callable[[], None] = lambda: None) -> None:
         """Install the project's `manifests/cluster` and the users' role bindings.
 
         `once_served` is called as soon as the custom resources are served.
         """
-        installation.install_project(self._harness, once_served=once_served)
+
+        def before_enforcement() -> None:
+            once_served()
+            self._await_type_checks()
+
+        installation.install_project(self._harness, once_served=before_enforcement)
+
+    def _await_type_checks(self) -> None:
+        if self._controllers and not has_mutating_policies(self._harness):
+            wait_until_type_checked(self._harness)
 
     def process(self, name: str, argv: Sequence[str | Path], *, env: Mapping[str, str]) -> Process:
         """Create a process that ends with the cluster, but do not start it yet."""

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from devcluster.errors import CommandError
 from devcluster.kubectl import Kubectl
-from devcluster.policies import CustomResource, wait_until_enforced
+from devcluster.policies import CustomResource, has_mutating_policies, wait_until_enforced
 from devcluster.system.waiting import KUBECTL_INTERVAL, wait_until
 
 _MANIFESTS = Path(__file__).parent.parent / "manifests"
@@ -28,8 +28,7 @@ def install_project(kubectl: Kubectl, *, once_served: Callable[[], None] = lambd
 
 def project_manifests(kubectl: Kubectl) -> Path:
     """Return the folder that the documentation names for this cluster's version of Kubernetes."""
-    policies = kubectl.run("get", "--raw", "/apis/admissionregistration.k8s.io/v1").stdout
-    return _MANIFESTS if "mutatingadmissionpolicies" in policies else _MANIFESTS / "before-1.36"
+    return _MANIFESTS if has_mutating_policies(kubectl) else _MANIFESTS / "before-1.36"
 
 
 def install(

@@ -11,6 +11,7 @@ up every 5 seconds. Until then it rejects new objects that match the policy ("Th
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any, Final, Self
@@ -50,6 +51,31 @@ class CustomResource:
 
 
 _CONFIG_MAP = CustomResource("", ("v1",), "configmaps", "ConfigMap", namespaced=True)
+
+
+def has_mutating_policies(kubectl: Kubectl) -> bool:
+    """Whether the cluster serves MutatingAdmissionPolicy, as Kubernetes 1.36 and later do."""
+    resources = kubectl.run("get", "--raw", "/apis/admissionregistration.k8s.io/v1").stdout
+    return "mutatingadmissionpolicies" in resources
+
+
+def wait_until_type_checked(kubectl: Kubectl) -> None:
+    """Wait until kube-controller-manager has written the status of each validating policy.
+
+    That write makes the API server compile the policy again. Before Kubernetes 1.36, it can crash
+    if it evaluates a policy meanwhile: https://github.com/kubernetes/kubernetes/issues/135757.
+    Call `wait_until_enforced` afterward, which then also waits for the compilation.
+    """
+
+    def checked() -> bool:
+        listing = kubectl.run("get", "validatingadmissionpolicies", "--output=json").stdout
+        return all(
+            policy.get("status", {}).get("observedGeneration") == policy["metadata"]["generation"]
+            for policy in json.loads(listing)["items"]
+        )
+
+    what = "the admission policies to be type-checked"
+    wait_until(checked, timeout=_ENFORCED_TIMEOUT, what=what, interval=KUBECTL_INTERVAL)
 
 
 def wait_until_enforced(

@@ -16,7 +16,9 @@ import yaml
 
 from countersign.manifests.bundle import packaged
 from devcluster import Cluster, Options, start
-from tests.support.cluster.kubernetes import needs_defaults
+from devcluster.credentials.users import CONTROLLER_MANAGER, HARNESS
+from tests.support.cluster.audit_trail import AuditTrail
+from tests.support.cluster.kubernetes import HAS_DEFAULTS, needs_defaults
 from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
 
@@ -202,6 +204,21 @@ def test_the_api_server_finds_nothing_to_warn_about_in_a_policy(
         what="kube-controller-manager to check the expressions",
     )
     assert not policy()["status"].get("typeChecking")
+
+
+@pytest.mark.oldest
+@pytest.mark.skipif(HAS_DEFAULTS, reason="Kubernetes 1.36 can compile policies at any time")
+def test_a_cluster_is_ready_only_after_its_policies_were_compiled_for_the_last_time(
+    audit: AuditTrail,
+) -> None:
+    """The sentinel is compiled after earlier writes. See ``wait_until_type_checked``."""
+    sentinel = next(asked for asked in audit.by_user(HARNESS.name) if "sentinel" in asked.uri)
+    type_checks = [
+        asked
+        for asked in audit.by_user(CONTROLLER_MANAGER.name)
+        if asked.resource == "validatingadmissionpolicies/status" and asked.at < sentinel.at
+    ]
+    assert any("/countersign-signatures/" in asked.uri for asked in type_checks)
 
 
 @pytest.mark.oldest

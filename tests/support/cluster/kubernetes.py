@@ -8,20 +8,20 @@ from typing import Any
 import pytest
 
 _VERSION = os.environ.get("COUNTERSIGN_KUBERNETES") or "1.37"
-_HAS_DEFAULTS = int(_VERSION.partition(".")[2]) >= 36
+HAS_DEFAULTS = int(_VERSION.partition(".")[2]) >= 36
 """Whether the API server completes requests and signatures: from Kubernetes 1.36 on."""
-HAS_CONSTRAINED_IMPERSONATION = _HAS_DEFAULTS
+HAS_CONSTRAINED_IMPERSONATION = HAS_DEFAULTS
 """This came with the same version."""
 
 needs_defaults = pytest.mark.skipif(
-    not _HAS_DEFAULTS,
+    not HAS_DEFAULTS,
     reason="before Kubernetes 1.36 people write themselves who proposes and which plan they sign",
 )
 
 
 def complete(request: dict[str, Any], user: str) -> dict[str, Any]:
     """An ApprovalRequest as this user has to write it for this API server."""
-    if _HAS_DEFAULTS:
+    if HAS_DEFAULTS:
         return request
     spec = {"requestedBy": user, **request["spec"]}
     if spec["requestedBy"] != user:
