@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import asyncio
 from math import inf
+from unittest.mock import AsyncMock
 
 import pytest
 
@@ -50,13 +51,17 @@ async def kept(timeline, *, when=lambda request: request.is_observed, wait=12, *
         assert not attempt.done(), harness.message
         await asyncio.sleep(1)
     await asyncio.sleep(wait)
+    keep(harness, stop, **cancel)
+    await attempt
+    return harness
+
+
+def keep(harness, stop, **cancel):
     harness.before = harness.request
     fields = {"cancelled": True, "cancelled_by": "alice", "keep": True} | cancel
     spec = harness.request.spec.model_copy(update=fields)
     harness.request = harness.request.model_copy(update={"spec": spec})
     interruption(harness.request, stop)
-    await attempt
-    return harness
 
 
 def is_translated(harness):
@@ -112,6 +117,29 @@ async def test_a_change_that_shows_harm_stays_but_fails(timeline, sign):
     assert state_of(harness.request) == ("Failed, change kept", "bad")
     assert sign in harness.message.partition("It is not known to be healthy.")[2]
     assert harness.container["image"] == NEW_IMAGE
+
+
+@in_virtual_time
+async def test_a_check_that_fails_at_the_same_moment_is_harm():
+    """The cancellation arrives while the operator still writes the failed measurement."""
+    harness, stop = await proposed(RELEASE.having(metric=[1])), Stop()
+    harness.incident_repository.is_checked_by = AsyncMock(return_value=True)
+    save = harness.status_writer.save_if_unchanged
+
+    async def save_slowly(*arguments, **options):
+        saved = await save(*arguments, **options)
+        progress = harness.request.progress
+        has_failed = progress and any(check.state == "Failed" for check in progress.checks)
+        if has_failed and not harness.request.spec.cancelled:
+            keep(harness, stop)
+            await asyncio.sleep(1)
+        return saved
+
+    harness.status_writer.save_if_unchanged = save_slowly
+    await harness.approve()
+    await harness.reconciler.execute(harness.request, stop)
+    assert (harness.phase, harness.request.kept_by) == ("Failed", None)
+    assert "It is not known to be healthy. Check errors has failed." in harness.message
 
 
 @in_virtual_time

@@ -128,6 +128,15 @@ async def test_an_overwritten_step_is_not_reported_as_still_applied(written):
 
 
 @in_virtual_time
+async def test_a_revert_by_another_writer_is_not_described_as_a_rollback():
+    harness = await approved("rollback")
+    harness.later(10, scales(3, ARGO_CD))
+    await harness.reconcile()
+    assert "The change was overwritten" in harness.message
+    assert "rolled back" not in harness.message
+
+
+@in_virtual_time
 async def test_a_revert_of_one_target_rolls_back_the_others():
     harness = await approved("rollback", BOTH)
     harness.later(10, scales(3, ARGO_CD))

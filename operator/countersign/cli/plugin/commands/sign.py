@@ -290,7 +290,7 @@ async def cancel(
     if request.phase not in MOVING:
         screen.print((request.key, "bold"), " is cancelled.")
         return
-    what = "kept, and no longer observed" if keep else "being stopped"
+    what = "being stopped, and succeeds if nothing shows harm" if keep else "being stopped"
     what = "being stopped and rolled back" if request.cancel_rolls_back else what
     screen.print((request.key, "bold"), f" is {what}.")
     follow = f"kubectl countersign wait {api.command_name(request)}"
