@@ -45,7 +45,7 @@ def headline(request: ApprovalRequest, view: RequestView, language: Language = E
 def _outlook(request: ApprovalRequest) -> Phrase:
     """What becomes of a failing change if no user acts."""
     if request.has_rollback_left:
-        return Phrase("If it fails, it is rolled back automatically.")
+        return Phrase("If it keeps failing, it is rolled back automatically.")
     return Phrase("It has no automatic rollback. To reverse it, stop it first.")
 
 

@@ -112,7 +112,7 @@ async def test_a_change_that_shows_harm_stays_but_fails(timeline, sign):
     assert state_of(harness.before) == ("Executing, failing", "bad")
     first = headline(harness.before, view_of(harness.before))
     assert sign in first.alarm + first.text
-    assert first.caution == "If it fails, it is rolled back automatically."
+    assert first.caution == "If it keeps failing, it is rolled back automatically."
     assert [offer.action for offer in offers(harness.before)] == ["stop", "roll-back"]
     assert state_of(harness.request) == ("Failed, change kept", "bad")
     assert sign in harness.message.partition("It is not known to be healthy.")[2]
