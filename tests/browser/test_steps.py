@@ -110,7 +110,9 @@ def test_an_undo_shows_its_change_and_that_it_runs_immediately(web, opened):
     web.executed("fix", user="alice", action="kubectl scale deployment/web --replicas=5")
     page = opened("alice", size={"width": 390, "height": 664})
     show(page, web, "fix")
-    expect(page.locator("#ask-undo")).to_contain_text("opens a preview; the undo runs immediately")
+    expect(page.locator("#ask-undo")).to_contain_text(
+        "preview first; if confirmed, runs immediately"
+    )
     page.locator("#ask-undo").click()
     change = page.get_by_role("region", name="The undo changes")
     expect(change.locator("del, ins")).to_have_text(["5", "3"])
