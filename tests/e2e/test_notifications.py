@@ -8,7 +8,7 @@ import hmac
 import json
 from collections.abc import Iterator
 from dataclasses import dataclass
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from http.server import BaseHTTPRequestHandler
 from pathlib import Path
 from threading import Event, Thread
 from typing import Any
@@ -22,6 +22,7 @@ from tests.support.cluster.own_operators import without_operator
 from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.team import Team
 from tests.support.eventually import eventually
+from tests.support.services.http_server import ConcurrentServer
 
 KEY = base64.b64encode(b"a key of this test's own").decode()
 
@@ -96,7 +97,7 @@ def setup(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterato
         "gone": gone,
     }
     handler = type("OwnHook", (Hook,), parts)
-    server = ThreadingHTTPServer(("127.0.0.1", 0), handler)
+    server = ConcurrentServer(("127.0.0.1", 0), handler)
     serving = Thread(target=server.serve_forever, kwargs={"poll_interval": 0.05})
     serving.start()
     channels = {

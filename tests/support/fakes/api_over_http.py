@@ -6,10 +6,12 @@ import json
 import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from http.server import BaseHTTPRequestHandler
 from pathlib import Path
 from typing import Any
 from urllib.parse import parse_qsl, urlsplit
+
+from tests.support.services.http_server import ConcurrentServer
 
 JsonObject = dict[str, Any]
 GROUP = "/apis/countersign.dev/v1alpha1"
@@ -179,7 +181,7 @@ def served(api: StoringApi, directory: Path) -> Iterator[Path]:
         def log_message(self, format: str, *args: Any) -> None:  # noqa: A002 - the library's name
             """Keep the log out of the test output."""
 
-    server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
+    server = ConcurrentServer(("127.0.0.1", 0), Handler)
     thread = threading.Thread(target=server.serve_forever, kwargs={"poll_interval": 0.001})
     thread.start()
     path = directory / "config"

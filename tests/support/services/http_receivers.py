@@ -10,12 +10,14 @@ from collections import Counter
 from collections.abc import Awaitable, Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from http.server import BaseHTTPRequestHandler
 from pathlib import Path
 from threading import Thread
 from typing import Any, Self
 
 from aiohttp import web
+
+from tests.support.services.http_server import ConcurrentServer
 
 KEY = base64.b64encode(b"a key of these tests' own").decode()
 
@@ -28,7 +30,7 @@ class Hook:
         self.received: Counter[str] = Counter()
         self.bodies: dict[str, dict[str, Any]] = {}
         self.asked = 0
-        self._server = ThreadingHTTPServer(("127.0.0.1", 0), _handler_of(self))
+        self._server = ConcurrentServer(("127.0.0.1", 0), _handler_of(self))
         self._thread = Thread(target=self._server.serve_forever, kwargs={"poll_interval": 0.05})
 
     def __enter__(self) -> Self:

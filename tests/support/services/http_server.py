@@ -1,0 +1,11 @@
+"""The HTTP server of fakes whose clients send requests concurrently."""
+
+from __future__ import annotations
+
+from http.server import ThreadingHTTPServer
+
+
+class ConcurrentServer(ThreadingHTTPServer):
+    """With the default backlog of 5, the kernel delays or resets further connections."""
+
+    request_queue_size = 128
