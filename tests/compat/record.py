@@ -32,6 +32,7 @@ from tests.support.network.fault_proxy import Answer, Exchange, Fault, FaultProx
 from tests.support.releases import released
 from tests.support.releases.stored import FOLDER
 from tests.support.services import databases
+from tests.support.services.shop_page import shop_page
 
 _NAMESPACES = (
     "done",
@@ -50,6 +51,9 @@ _NAMESPACES = (
     "checks",
     "baselines",
     "tests",
+    "urls",
+    "url-waits",
+    "commands",
 )
 _KINDS = (
     "ServiceAccount",
@@ -76,7 +80,11 @@ wait minutes for the later check."""
 def record(release: str, folder: Path, scratch: Path) -> None:
     """Run the scenario with a release, and write what it has stored into a folder."""
     source = released.check_out(scratch / "source", release)
-    with start(Options(install=False)) as cluster, FaultProxy(cluster) as proxy:
+    with (
+        start(Options(install=False)) as cluster,
+        FaultProxy(cluster) as proxy,
+        shop_page() as page,
+    ):
         cluster.kubectl("apply", "--filename", USERS_MANIFEST)
         cluster.install(source / "manifests" / "cluster")
         scenario.install_relay(cluster, source)
@@ -84,7 +92,7 @@ def record(release: str, folder: Path, scratch: Path) -> None:
         kubeconfig = proxy.kubeconfig(
             cluster.service_account_kubeconfig(NAMESPACE, SERVICE_ACCOUNT)
         )
-        settings = _SETTINGS | {"KUBECONFIG": str(kubeconfig)}
+        settings = _SETTINGS | page.as_proxy | {"KUBECONFIG": str(kubeconfig)}
         answers = _record_databases(users, settings, folder, scratch)
         with released.operator(cluster, release, **settings) as operator:
             team = scenario.knowledge(users, "configmap")
@@ -97,6 +105,8 @@ def record(release: str, folder: Path, scratch: Path) -> None:
             scenario.held_object(users)
             scenario.object_held_against_client_side_apply(users)
             scenario.chat_links(users, scratch)
+            scenario.listed_command(users)
+            scenario.url_checks(users)
             scenario.interrupted_waits(users)
             scenario.copies_of_config_maps(users)
             scenario.interrupted_checks(users)

@@ -238,6 +238,44 @@ def chat_links(users: Users, scratch: Path) -> None:
         relay.terminate()
 
 
+def listed_command(users: Users) -> None:
+    """A command that a policy has approved in advance, with its output."""
+    team = users.namespace("commands", "web")
+    users.run(team, "admin", "setup", "--allow", "exec")
+    apply_policy(team, approvedCommands=[["echo", "hello"]])
+    users.propose(team, "listed", "kubectl exec deployment/web -- echo hello")
+    team.when("listed", lambda status: status.get("completedOn"), "to be complete")
+
+
+def url_checks(users: Users) -> None:
+    """Plans of format 7: two that are pending, two observed, one kept early, and one in a wait.
+
+    Each request scales its own Deployment NAME, and checks the page of the host NAME.example. The
+    exception is ``stated``, which has no URL check but a statement that a value is no password.
+    """
+    checked = ("pending", "healthy", "harmful", "kept")
+    team = users.namespace("urls", *checked, "stated")
+    waits = users.namespace("url-waits", "sleeping")
+    apply_policy(team, "two", signatures=2, match=_only("pending", "stated"))
+
+    def run(team: Team, name: str, period: str, *more: str) -> None:
+        check = {"name": "cart", "url": f"http://{name}.example/cart"}
+        required = {"rollbackOnFailure": True, "observeFor": period, "urlChecks": [check]}
+        apply_policy(team, name, **required, match=_only(name))
+        users.propose(team, name, " && ".join((_scale(name), *more)), approver="alice")
+
+    run(team, "pending", "1s")
+    variable = "kubectl set env deployment/stated TOKEN=eos"
+    users.propose(team, "stated", variable, "--not-password=TOKEN", approver="alice")
+    for name in ("healthy", "harmful", "kept"):
+        run(team, name, "10m")
+        team.when(name, lambda status: status.get("progress", {}).get("observedSince"))
+    users.run(team, "alice", "cancel", "kept", "--keep", "-m", "Looks good.")
+    team.when("kept", lambda status: status.get("completedOn"), "to be complete")
+    run(waits, "sleeping", "1s", "sleep 14m")
+    waits.when("sleeping", lambda status: "waitingSince" in str(status.get("progress")), "to wait")
+
+
 async def _never_sent(_exchange: Exchange) -> Answer:
     await asyncio.Event().wait()
     raise AssertionError("no one sets this event")
@@ -365,8 +403,8 @@ def interrupted_checks(users: Users) -> None:
 def interrupted_tests(users: Users) -> None:
     """Plans of format 6: two that are pending, and one at each point of a test.
 
-    Each request scales its own Deployment NAME, and then runs a test in the pod NAME. The exception
-    is ``timeout``, which deletes its Deployment. The pods ``passing`` and ``failing`` keep running.
+    Each request scales its own Deployment NAME, and then runs a test of that name. The exception is
+    ``timeout``, which deletes its Deployment. The tests ``passing`` and ``failing`` keep running.
     """
     names = ("pending", "created", "gated", "passing", "failing", "exited")
     team = users.namespace("tests", *names, "timeout")
@@ -384,11 +422,11 @@ def interrupted_tests(users: Users) -> None:
         def fits(asked: Asked) -> bool:
             is_dry_run = "dryRun" in asked.query or b"dryRun" in asked.body
             is_write = asked.method == method and not is_dry_run
-            return is_write and asked.path.endswith(f"/namespaces/{team.namespace}/{path}")
+            return is_write and f"/namespaces/{team.namespace}/{path}" in asked.path
 
         fault = users.proxy.inject(Fault(fits, happens))
         run(name, "example/passes")
-        eventually(lambda: fault.met and team.find("Pod", name), what=f"{method} {path}")
+        eventually(lambda: fault.met and team.every("Pod", f"run={name}"), what=f"{method} {path}")
 
     run("pending", "example/passes")
     run_until("created", "POST", "pods", _never_answered)
@@ -396,7 +434,9 @@ def interrupted_tests(users: Users) -> None:
     run_until("exited", "DELETE", "pods/exited", _never_sent)
     for name in ("passing", "failing"):
         run(name, "example/runs")
-        team.becomes("Pod", name, lambda pod: pod["status"]["phase"] == "Running", "to run")
+        [pod] = eventually(lambda name=name: team.every("Pod", f"run={name}"), what="its pod")
+        own = pod["metadata"]["name"]
+        team.becomes("Pod", own, lambda pod: pod["status"]["phase"] == "Running", "to run")
 
 
 def interrupted_repairs(users: Users) -> None:

@@ -33,13 +33,15 @@ from tests.support.releases.released import (
     BEFORE_FORMAT_4,
     BEFORE_FORMAT_5,
     BEFORE_FORMAT_6,
+    BEFORE_FORMAT_7,
     BEFORE_STEPS,
     ROOT,
 )
 from tests.support.releases.stored import FOLDER, RECORDED, key_of, restore, stored
 from tests.support.services import databases
+from tests.support.services.shop_page import shop_page
 
-EXPIRING = ("held", "held-client-side", "waits", "checks", "tests")
+EXPIRING = ("held", "held-client-side", "waits", "checks", "tests", "url-waits")
 """The namespaces with holds, waits or running tests."""
 
 
@@ -68,14 +70,15 @@ class Upgrade:
 def upgrade(request: pytest.FixtureRequest) -> Iterator[Upgrade]:
     """A cluster of its own, because all releases have used the same names."""
     written = {key_of(each): each for each in made_recent(stored("objects", request.param))}
-    with start(Options()) as cluster:
+    with start(Options()) as cluster, shop_page() as page:
+        page.broken_hosts = {"harmful.example", "sleeping.example"}
         install_relay(cluster, ROOT)
         restore(cluster, written.values())
         served = {key: when_served(cluster, each) for key, each in written.items()}
         for each in written.values():
             if each["kind"] == "Deployment":
                 when_its_pods_are_back(Team(cluster, each["metadata"]["namespace"]), each)
-        cluster.start_operator(env=OPERATOR_ENV)
+        cluster.start_operator(env=OPERATOR_ENV | page.as_proxy)
         yield Upgrade(cluster, request.param, written, served)
 
 
@@ -108,6 +111,9 @@ with_format_5 = pytest.mark.parametrize(
 )
 with_format_6 = pytest.mark.parametrize(
     "upgrade", [release for release in RECORDED if release not in BEFORE_FORMAT_6], indirect=True
+)
+with_format_7 = pytest.mark.parametrize(
+    "upgrade", [release for release in RECORDED if release not in BEFORE_FORMAT_7], indirect=True
 )
 
 
@@ -397,6 +403,12 @@ def test_an_interrupted_observation_keeps_the_baseline_from_before_the_repair(
 # --- Tests and timeouts ---------------------------------------------------------------------------
 
 
+def pod_of_test(upgrade: Upgrade, request: str) -> str:
+    """The name of the pod in which a request runs its test. Since 0.7.0, it has a suffix."""
+    status = upgrade.written[f"ApprovalRequest tests/{request}"]["status"]
+    return str(planned_steps(status)[-1]["target"]["name"])
+
+
 def ended_with_format_6(upgrade: Upgrade, name: str, phase: str) -> JsonObject:
     """Wait until a request has ended with the plan of format 6 that the release has stored."""
     team, before = upgrade.team("tests"), upgrade.written[f"ApprovalRequest tests/{name}"]["status"]
@@ -406,12 +418,14 @@ def ended_with_format_6(upgrade: Upgrade, name: str, phase: str) -> JsonObject:
     assert status["phase"] == phase, status["message"]
     assert list(missing(before["plan"], status["plan"])) == []
     assert People(team).run("alice", "show", name).status == 0
-    eventually(lambda: not team.find("Pod", name), what="the pod of the test to be gone")
+    pod = pod_of_test(upgrade, name)
+    eventually(lambda: not team.find("Pod", pod), what="the pod of the test to be gone")
     return status
 
 
-def scheduled_pods(team: Team, name: str) -> set[str]:
-    """The UIDs of the pods with this name that were given to a node since the upgrade."""
+def scheduled_pods(upgrade: Upgrade, request: str) -> set[str]:
+    """The UIDs of the pods of a request's test that were given to a node since the upgrade."""
+    team, name = upgrade.team("tests"), pod_of_test(upgrade, request)
     events = (event for event in team.every("Event") if event["reason"] == "Scheduled")
     return {event["regarding"]["uid"] for event in events if event["regarding"]["name"] == name}
 
@@ -427,8 +441,7 @@ def test_the_last_approval_runs_the_test_that_the_release_has_planned(upgrade: U
     give_last_approval(upgrade, "pending")
     status = ended_with_format_6(upgrade, "pending", "Succeeded")
     assert set(status["approval"]["signers"]) == {"carol", "erin"}
-    team = upgrade.team("tests")
-    assert len(eventually(lambda: scheduled_pods(team, "pending"), what="the Event")) == 1
+    assert len(eventually(lambda: scheduled_pods(upgrade, "pending"), what="the Event")) == 1
     assert upgrade.changes("tests", "pending") == 1
 
 
@@ -445,10 +458,10 @@ def test_the_last_approval_executes_a_deletion_with_a_timeout(upgrade: Upgrade) 
 def test_a_test_that_had_not_started_runs_in_the_pod_that_the_release_has_created(
     name: str, upgrade: Upgrade
 ) -> None:
-    pod = upgrade.written[f"Pod tests/{name}"]
+    pod = upgrade.written[f"Pod tests/{pod_of_test(upgrade, name)}"]
     assert pod["spec"]["schedulingGates"]
     ended_with_format_6(upgrade, name, "Succeeded")
-    scheduled = eventually(lambda: scheduled_pods(upgrade.team("tests"), name), what="the Event")
+    scheduled = eventually(lambda: scheduled_pods(upgrade, name), what="the Event")
     assert scheduled == {pod["metadata"]["uid"]}
     assert upgrade.changes("tests", name) == 0
 
@@ -462,20 +475,97 @@ def test_the_exit_code_of_a_running_test_decides_whether_the_change_stays(
     name: str, image: str, phase: str, replicas: int, upgrade: Upgrade
 ) -> None:
     team = upgrade.team("tests")
-    assert upgrade.written[f"Pod tests/{name}"]["status"]["phase"] == "Running"
+    assert (
+        upgrade.written[f"Pod tests/{pod_of_test(upgrade, name)}"]["status"]["phase"] == "Running"
+    )
     assert team.request(name)["status"]["phase"] == "Executing"
-    team.kubectl("set", "image", f"pod/{name}", f"{name}={image}")  # kwok then ends the container.
+    # kwok then ends the container.
+    team.kubectl("set", "image", f"pod/{pod_of_test(upgrade, name)}", f"{name}={image}")
     ended_with_format_6(upgrade, name, phase)
     assert team.get("Deployment", name)["spec"]["replicas"] == replicas
-    assert scheduled_pods(team, name) == set()
+    assert scheduled_pods(upgrade, name) == set()
 
 
 @with_format_6
 def test_a_test_that_had_exited_does_not_run_again(upgrade: Upgrade) -> None:
-    assert upgrade.written["Pod tests/exited"]["status"]["phase"] == "Succeeded"
+    assert (
+        upgrade.written[f"Pod tests/{pod_of_test(upgrade, 'exited')}"]["status"]["phase"]
+        == "Succeeded"
+    )
     ended_with_format_6(upgrade, "exited", "Succeeded")
-    assert scheduled_pods(upgrade.team("tests"), "exited") == set()
+    assert scheduled_pods(upgrade, "exited") == set()
     assert upgrade.changes("tests", "exited") == 0
+
+
+# --- URL checks, statements, early keeping and listed commands ------------------------------------
+
+
+def ended_with_format_7(upgrade: Upgrade, name: str, phase: str) -> JsonObject:
+    """Wait until a request has ended with the plan of format 7 that the release has stored."""
+    namespace, _, short = name.partition("/")
+    team, before = upgrade.team(namespace), upgrade.written[f"ApprovalRequest {name}"]["status"]
+    assert {step["format"] for step in planned_steps(before)} == {7}
+    assert before["phase"] not in TERMINAL
+    status = team.ended(short)
+    assert status["phase"] == phase, status["message"]
+    assert list(missing(before["plan"], status["plan"])) == []
+    assert People(team).run("alice", "show", short).status == 0
+    return status
+
+
+@with_format_7
+def test_the_last_approval_executes_the_plans_of_format_7(upgrade: Upgrade) -> None:
+    for name in ("pending", "stated"):
+        digest = upgrade.written[f"ApprovalRequest urls/{name}"]["status"]["plan"]["digest"]
+        upgrade.team("urls").sign(name, user="carol", plan=digest)
+    ended_with_format_7(upgrade, "urls/stated", "Succeeded")
+    [url] = ended_with_format_7(upgrade, "urls/pending", "Succeeded")["progress"]["urlChecks"]
+    assert (url["result"], url["rounds"][-1]["failures"]) == ("Same", 0)
+    assert [upgrade.changes("urls", name) for name in ("pending", "stated")] == [1, 1]
+
+
+@with_format_7
+@for_each(
+    ("name", "phase", "result", "replicas"),
+    [("healthy", "Succeeded", "Same", 2), ("harmful", "Failed", "Worse", 1)],
+)
+def test_an_interrupted_observation_compares_a_url_with_the_baseline_of_the_release(
+    name: str, phase: str, result: str, replicas: int, upgrade: Upgrade
+) -> None:
+    """Its period ends ten minutes after the recording."""
+    before = upgrade.written[f"ApprovalRequest urls/{name}"]["status"]["progress"]
+    assert before["observedSince"]
+    [url] = ended_with_format_7(upgrade, f"urls/{name}", phase)["progress"]["urlChecks"]
+    assert (url["rounds"][0], url["result"]) == (before["urlChecks"][0]["rounds"][0], result)
+    assert upgrade.team("urls").get("Deployment", name)["spec"]["replicas"] == replicas
+
+
+@with_format_7
+def test_a_worse_url_ends_the_wait_that_the_release_has_begun(upgrade: Upgrade) -> None:
+    [url] = ended_with_format_7(upgrade, "url-waits/sleeping", "Failed")["progress"]["urlChecks"]
+    assert url["result"] == "Worse"
+    assert upgrade.team("url-waits").get("Deployment", "sleeping")["spec"]["replicas"] == 1
+
+
+@with_format_7
+def test_a_request_that_was_kept_early_still_shows_who_kept_it(upgrade: Upgrade) -> None:
+    team, old = upgrade.team("urls"), upgrade.written["ApprovalRequest urls/kept"]["status"]
+    assert (old["phase"], old["progress"]["keptBy"]) == ("Succeeded", "alice")
+    assert list(missing(old, team.request("kept")["status"])) == []
+    assert "Kept by alice (Looks good.)" in People(team).run("bob", "show", "kept").out
+    assert upgrade.changes("urls", "kept") == 0
+
+
+@with_format_7
+def test_a_listed_command_keeps_its_output_and_its_policy_still_lists_it(upgrade: Upgrade) -> None:
+    team = upgrade.team("commands")
+    old = upgrade.written["ApprovalRequest commands/listed"]["status"]
+    assert old["approval"]["listedCommand"]
+    assert old["result"]["command"] == {"exitCode": 0, "stdout": "hello\n"}
+    assert list(missing(old, team.request("listed")["status"])) == []
+    assert "echo hello" in People(team).run("agent", "history", "--commands").out
+    again = People(team).run("agent", "exec", "deployment/web", "--", "echo", "hello")
+    assert (again.status, again.out) == (0, "hello\n"), again.err
 
 
 # --- Holds and chat links -------------------------------------------------------------------------

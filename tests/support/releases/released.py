@@ -28,6 +28,7 @@ RELEASES = {
     "0.4.0": "32c7c075ff5c30d5f59031e6450ace85119cb34a",
     "0.5.0": "f90b98265969b5f8cb91921a85092c323ff75504",
     "0.6.0": "d0a68c30b26f8c8c54d369cf43eafebe25f03c9e",
+    "0.7.0": "23921b9c2f3fb992415d0fd40645d075613b5879",
 }
 """The commit of each release, oldest first."""
 FIRST, *_, LATEST = RELEASES
@@ -39,6 +40,8 @@ BEFORE_FORMAT_5 = (*BEFORE_FORMAT_4, "0.4.0")
 """The releases without baselines, and without checks before the first step."""
 BEFORE_FORMAT_6 = (*BEFORE_FORMAT_5, "0.5.0")
 """The releases without tests, and without the ``--timeout`` of a drain or deletion."""
+BEFORE_FORMAT_7 = (*BEFORE_FORMAT_6, "0.6.0")
+"""The releases without URL checks, listed commands, ``notPasswords`` and ``cancel --keep``."""
 ROOT = Path(__file__).parents[3]
 
 

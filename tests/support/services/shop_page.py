@@ -20,16 +20,24 @@ class ShopPage(socketserver.ThreadingTCPServer):
         self.answer, self.url = answer, f"http://127.0.0.1:{self.server_address[1]}/cart"
         self.requests: list[bytes] = []
         """The first request of each connection."""
+        self.broken_hosts: set[str] = set()
+        """As a proxy, it answers for every host. These get the status 502."""
         self.ended = threading.Semaphore(0)
         """Released for each connection that has ended."""
+
+    @property
+    def as_proxy(self) -> dict[str, str]:
+        """The environment in which it gets the requests for all http:// URLs of other hosts."""
+        return {"http_proxy": self.url.removesuffix("/cart"), "no_proxy": "localhost"}
 
 
 class _Handler(socketserver.BaseRequestHandler):
     def handle(self) -> None:
         connection, server = self.request, self.server
         with suppress(OSError):
-            server.requests.append(connection.recv(65536))
-            answer = server.answer()
+            server.requests.append(request := connection.recv(65536))
+            is_broken = any(f"//{host}/".encode() in request for host in server.broken_hosts)
+            answer = 502 if is_broken else server.answer()
             if isinstance(answer, int):
                 headers = "Content-Length: 0\r\nLocation: /elsewhere\r\nSet-Cookie: a=b"
                 connection.sendall(f"HTTP/1.1 {answer} X\r\n{headers}\r\n\r\n".encode())
