@@ -80,6 +80,9 @@ containerd --config containerd.toml > containerd.log 2>&1 &
 until ctr version > /dev/null 2>&1; do sleep 0.2; done
 for archive in "$IMAGES"/*.tar ${EXTRA_IMAGE:+"$EXTRA_IMAGE"}; do ctr --namespace k8s.io images import "$archive"; done
 until [ -e "$STATE/plane-ready" ]; do sleep 0.2; done
-kubelet --config kubelet.yaml --kubeconfig "$pki/node-$n.kubeconfig" --node-ip "10.99.0.1$n" > kubelet.log 2>&1 &
+# As systemd would, start the kubelet again after a test has killed it.
+while :; do
+  kubelet --config kubelet.yaml --kubeconfig "$pki/node-$n.kubeconfig" --node-ip "10.99.0.1$n" || sleep 1
+done > kubelet.log 2>&1 &
 kube-proxy --config kube-proxy.yaml > kube-proxy.log 2>&1 &
 wait

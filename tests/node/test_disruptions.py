@@ -1,13 +1,16 @@
-"""Tests that stop the operator's pods. They run one at a time, after all others."""
+"""Tests that stop the operator's pods or a kubelet. They run one at a time, after all others."""
 
 from __future__ import annotations
 
+import os
+import subprocess
 from collections.abc import Iterator
 
 import pytest
 
 from devcluster import Cluster
 from tests.node.workloads import deployment
+from tests.support.cluster.steps import steps
 from tests.support.cluster.team import JsonObject, Team, condition
 from tests.support.eventually import eventually
 from tests.support.objects.workloads import pod
@@ -108,3 +111,38 @@ def test_a_restart_loses_no_request_to_the_server_and_spreads_the_replicas(
     for component in ("operator", "server"):
         pods = system.every("Pod", f"app.kubernetes.io/component={component}")
         assert len({each["spec"]["nodeName"] for each in pods}) == 2, component
+
+
+def kill_kubelet(node: str) -> None:
+    """Kill the kubelet of a node, which then starts it again. Its containers keep running."""
+    if state := os.environ.get("STATE"):  # This process sees those of the confined nodes.
+        command = ["pkill", "-KILL", "-f", f"^kubelet .*{state}/pki/{node}.kubeconfig"]
+    else:
+        command = ["docker", "exec", node, "pkill", "-KILL", "-x", "kubelet"]
+    subprocess.run(command, check=True)
+
+
+def test_a_command_has_an_unknown_outcome_if_its_kubelet_stops(team: Team) -> None:
+    team.add(deployment())
+    [web] = team.every("Pod")
+    in_pod = ("exec", web["metadata"]["name"], "--")
+    dump = "kubectl exec deployment/web -- sh -c 'sleep 600; exit 3'"
+    team.propose("dump", **steps(dump, "kubectl scale deployment/web --replicas=3"))
+    team.planned("dump")
+    team.approve("dump")
+
+    def is_running() -> bool:
+        return "sleep 600" in team.kubectl(*in_pod, "ps", check=False).stdout
+
+    eventually(is_running, what="the command to start")
+    kill_kubelet(web["spec"]["nodeName"])
+    status = team.ended("dump")
+
+    assert (status["phase"], condition(status, "Executed")["reason"]) == (
+        "Failed",
+        "OutcomeUnknown",
+    )
+    assert "exitCode" not in status["result"].get("command", {})
+    assert "The command of step 1 may still be running." in status["message"]
+    assert team.get("Deployment", "web")["spec"]["replicas"] == 1
+    eventually(is_running, what="the kubelet to be back, and to show that the command still runs")

@@ -1,7 +1,7 @@
 """Runs commands in containers, through a WebSocket to a pod's ``exec`` subresource.
 
-The protocol is v5.channel.k8s.io, which needs Kubernetes 1.30. The first byte of each message is
-the number of its channel. The last message, on channel 3, is a ``Status`` with the exit code.
+The first byte of each message is the number of its channel. The last message, on channel 3, is a
+``Status`` with the exit code.
 """
 
 from __future__ import annotations
@@ -9,6 +9,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Sequence
+from contextlib import aclosing
 from http import HTTPStatus
 
 from countersign.cluster.connection import Call
@@ -23,7 +24,14 @@ from countersign.cluster.transport.https import HttpsConnection
 from countersign.errors import ApiError, RejectedError
 from countersign.text.untrusted import ending, one_line
 
-_PROTOCOL = "v5.channel.k8s.io"
+_PROTOCOL = "v4.channel.k8s.io"
+"""The API server passes v4 through to the container runtime, so only the runtime sends a status.
+
+It translates v5 instead, and then reports a success if it loses the connection to the node:
+https://github.com/kubernetes/kubectl/issues/1726.
+"""
+_ANY_TYPE = "*/*"
+"""The kubelet gets the header Accept too, and rejects an exec request that asks for JSON."""
 _STDOUT, _STDERR, _STATUS = 1, 2, 3
 _BYTES_KEPT = 4 * (OUTPUT_LIMIT + 1)
 _REJECTED_CODES = (*range(400, 500), HTTPStatus.SERVICE_UNAVAILABLE)
@@ -54,14 +62,17 @@ async def run_in_pod(
         ("stdout", "true"),
         ("stderr", "true"),
     )
-    call = Call("GET", target.url, account=account, query=query)
+    call = Call("GET", target.url, account=account, query=query, accept=_ANY_TYPE)
     output = {_STDOUT: b"", _STDERR: b"", _STATUS: b""}
     printed = printed or Printed()
     try:
-        async for message in connection.messages(call, _PROTOCOL):
-            channel, data = message[0], message[1:]
-            if channel in output:
-                output[channel] = (output[channel] + data)[-_BYTES_KEPT:]
+        async with aclosing(connection.messages(call, _PROTOCOL)) as messages:
+            async for message in messages:
+                channel, data = message[0], message[1:]
+                if channel in output:
+                    output[channel] = (output[channel] + data)[-_BYTES_KEPT:]
+                if output[_STATUS]:
+                    break  # The command has ended, even if the connection hangs or breaks now.
     except ApiError as error:
         if error.code is not None and error.code not in _REJECTED_CODES:
             _check_started(str(error))

@@ -1,4 +1,4 @@
-"""A kubelet's exec as the API server serves it: WebSockets of v5.channel.k8s.io on 127.0.0.1."""
+"""A kubelet's exec as the API server serves it: WebSockets of v4.channel.k8s.io on 127.0.0.1."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import Any
 from aiohttp import WSCloseCode, web
 from aiohttp.web_ws import WebSocketResponse
 
-PROTOCOL = "v5.channel.k8s.io"
+PROTOCOL = "v4.channel.k8s.io"
 STDOUT, STDERR, STATUS = b"\x01", b"\x02", b"\x03"
 Script = Callable[[WebSocketResponse], Awaitable[None]]
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import itertools
+import json
 from collections.abc import AsyncIterator, Sequence
 
 import pytest
@@ -15,6 +16,7 @@ from countersign.errors import ApiError, RejectedError
 from tests.support.fakes.api_server import EXECUTOR
 from tests.support.fakes.container_server import (
     PROTOCOL,
+    STATUS,
     STDERR,
     STDOUT,
     SUCCESS,
@@ -69,6 +71,7 @@ async def test_the_exec_request_matches_kubectl_and_impersonates_the_account(
     assert request.headers["Impersonate-User"] == EXECUTOR.user
     assert request.headers["Authorization"] == "Bearer of-the-operator"
     assert request.headers["Sec-WebSocket-Protocol"] == PROTOCOL
+    assert request.headers["Accept"] == "*/*", "the kubelet rejects a request for JSON"
 
 
 async def test_without_a_container_none_is_named(server: ContainerServer) -> None:
@@ -158,6 +161,15 @@ async def test_a_connection_that_breaks_off_leaves_the_end_unknown(
         await run(server)
     assert caught.value.code is None
     assert len(server.requests) == 1, "a command is never sent twice"
+
+
+async def test_a_command_has_ended_once_its_status_has_arrived(server: ContainerServer) -> None:
+    async def never_closes(socket) -> None:
+        await socket.send_bytes(STATUS + json.dumps(exit_status(3)).encode())
+        await socket.receive()
+
+    server.script = never_closes
+    assert await run(server) == CommandResult(3, "", "")
 
 
 async def test_a_request_whose_answer_never_comes_is_not_sent_again(

@@ -9,7 +9,7 @@ from __future__ import annotations
 import asyncio
 import socket
 import weakref
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncGenerator, AsyncIterator, Iterator
 from contextlib import asynccontextmanager, contextmanager, suppress
 from typing import Any
 
@@ -151,7 +151,7 @@ class HttpsConnection(Connection):
                         # Not all was read. TLS's orderly shutdown could outlast the event loop.
                         answer.connection.transport.abort()
 
-    async def messages(self, call: Call, protocol: str) -> AsyncIterator[bytes]:
+    async def messages(self, call: Call, protocol: str) -> AsyncGenerator[bytes, None]:
         """Open a WebSocket and return its binary messages until it is closed.
 
         An ``ApiError`` with a code means that the WebSocket was rejected, one with a reason that
