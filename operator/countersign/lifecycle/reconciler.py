@@ -9,8 +9,8 @@ of ``reconcile`` makes one transition and writes the status, until there is noth
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable
-from contextlib import AbstractContextManager
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import cache, partial
@@ -41,7 +41,9 @@ from countersign.network.prometheus import Prometheus
 from countersign.network.url_rounds import UrlRounds
 from countersign.notifications.events import warnings_since
 from countersign.operations.model.checks import ROUND_SIZE
+from countersign.parsing.request_secrets import public_text
 from countersign.policy.decision import Done, Execute, Record, Reject
+from countersign.telemetry.logs import hiding
 from countersign.telemetry.metrics import PrometheusMeter
 from countersign.timing.clock import Clock
 from countersign.timing.stopping import Stop
@@ -298,7 +300,9 @@ def _needs_mark(
     return is_automatic or is_rejected or bool(spec.signatures)
 
 
-def _logging_about(request: ApprovalRequest) -> AbstractContextManager[None]:
-    return structlog.contextvars.bound_contextvars(
-        request=request.key, uid=request.metadata.uid, phase=str(request.phase)
-    )
+@contextmanager
+def _logging_about(request: ApprovalRequest) -> Iterator[None]:
+    """Name the request in each log line, and leave out the values under ``spec.notPasswords``."""
+    names = {"request": request.key, "uid": request.metadata.uid, "phase": str(request.phase)}
+    with structlog.contextvars.bound_contextvars(**names), hiding(partial(public_text, request)):
+        yield

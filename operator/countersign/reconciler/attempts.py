@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from contextlib import suppress
 from dataclasses import dataclass
+from functools import partial
 from itertools import starmap
 
 import structlog
@@ -12,8 +13,10 @@ import structlog
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import MOVING
 from countersign.lifecycle.reconciler import Reconciler
+from countersign.parsing.request_secrets import public_text
 from countersign.reconciler.tracked import TrackedRequest
 from countersign.reconciler.workqueue import WorkQueue, cancel_all
+from countersign.telemetry.logs import hiding
 from countersign.timing.clock import Clock
 from countersign.timing.stopping import Stop
 
@@ -89,7 +92,8 @@ class Attempts:
         try:
             result = await self._reconciler.execute(request, stop)
         except Exception as error:
-            log.exception("execution attempt failed", request=entry.key, error=str(error))
+            with hiding(partial(public_text, request)):
+                log.exception("execution attempt failed", request=entry.key, error=str(error))
             self._queue.add_after(entry.uid, self._sweep)
             return None
         if entry.accept(request, result):
@@ -100,7 +104,8 @@ class Attempts:
         if result.unwritten or after.phase not in MOVING or after.status.next_attempt_at is None:
             return None
         seconds = (after.status.next_attempt_at - self._clock.now()).total_seconds()
-        return FailedAttempt(f"{entry.key}: {after.status.message}", max(0.0, seconds))
+        message = public_text(after, after.status.message or "")  # Kopf logs it.
+        return FailedAttempt(f"{entry.key}: {message}", max(0.0, seconds))
 
 
 async def _finish_or_hand_over(attempt: asyncio.Task[FailedAttempt | None], stop: Stop) -> None:

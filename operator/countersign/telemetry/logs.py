@@ -4,12 +4,38 @@ from __future__ import annotations
 
 import logging
 import sys
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
 from typing import Literal
 
 import structlog
+from structlog.typing import EventDict
 
 _QUIET = ("kopf", "aiohttp", "asyncio", "kubernetes")
 """Libraries whose information is not logged, only their warnings and errors."""
+_hide: ContextVar[Callable[[str], str] | None] = ContextVar("hide", default=None)
+
+
+@contextmanager
+def hiding(hide: Callable[[str], str]) -> Iterator[None]:
+    """Rewrite the texts of all lines that the block logs, including those of tasks that it starts.
+
+    Errors and tracebacks can quote any value, so no single call can know what to leave out.
+    """
+    token = _hide.set(hide)
+    try:
+        yield
+    finally:
+        _hide.reset(token)
+
+
+def _hide_values(_logger: object, _method: str, line: EventDict) -> EventDict:
+    """Rewrite the texts of a line that have several words, unlike names and times."""
+    if (hide := _hide.get()) is None:
+        return line
+    texts = {key: text for key, text in line.items() if isinstance(text, str) and " " in text}
+    return {**line, **{key: hide(text) for key, text in texts.items()}}
 
 
 def set_up_logs(log_format: Literal["auto", "json", "console"], level: str) -> None:
@@ -25,17 +51,22 @@ def set_up_logs(log_format: Literal["auto", "json", "console"], level: str) -> N
         logger_factory=structlog.stdlib.LoggerFactory(),
         cache_logger_on_first_use=True,
     )
-    renderer: list[structlog.typing.Processor] = (
-        # The default traceback would show variables, which can contain tokens.
-        [structlog.dev.ConsoleRenderer(exception_formatter=structlog.dev.plain_traceback)]
+    renderer: structlog.typing.Processor = (
+        structlog.dev.ConsoleRenderer(exception_formatter=structlog.dev.plain_traceback)
         if as_console
-        else [structlog.processors.format_exc_info, structlog.processors.JSONRenderer()]
+        else structlog.processors.JSONRenderer()
     )
     handler = logging.StreamHandler(sys.stderr)
     handler.setFormatter(
         structlog.stdlib.ProcessorFormatter(
             foreign_pre_chain=shared,
-            processors=[structlog.stdlib.ProcessorFormatter.remove_processors_meta, *renderer],
+            processors=[
+                structlog.stdlib.ProcessorFormatter.remove_processors_meta,
+                # The console's own traceback would show variables, which can contain tokens.
+                structlog.processors.format_exc_info,
+                _hide_values,
+                renderer,
+            ],
         )
     )
     root = logging.getLogger()

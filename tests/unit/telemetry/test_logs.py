@@ -13,13 +13,17 @@ from typing import Any
 import pytest
 import structlog
 
+from countersign.errors import ApiError
 from countersign.lifecycle import reconciler
+from countersign.lifecycle.execution import engine
 from countersign.telemetry.logs import set_up_logs
 from tests.support.fakes.api_server import unavailable
 from tests.support.for_each import for_each
 from tests.support.harnesses.reconciler import UNWATCHED, OperatorHarness
-from tests.support.objects.builders import UID
+from tests.support.objects.builders import UID, workload
 from tests.support.virtual_time import in_virtual_time
+
+VALUE = "end-of-sentence"
 
 
 @pytest.fixture(autouse=True)
@@ -133,3 +137,33 @@ def test_every_line_about_a_request_has_its_name_uid_and_phase(
         assert (line["request"], line["uid"]) == ("shop/restart-web", UID)
         assert line.get("message") or "service unavailable" in line["event"]
     assert structlog.contextvars.get_contextvars() == {}
+
+
+@pytest.mark.parametrize("log_format", ["json", "console"])
+@pytest.mark.parametrize(
+    "error",
+    [*(ApiError(f'Invalid value: "{VALUE}"', code=code) for code in (422, 503)), ValueError(VALUE)],
+    ids=["failure", "retry", "traceback"],
+)
+def test_a_value_that_is_stated_to_be_no_password_is_not_logged(
+    log_format, error, capsys, monkeypatch
+) -> None:
+    set_up_logs(log_format, "debug")
+    for module in (reconciler, engine):
+        monkeypatch.setattr(module, "log", structlog.get_logger())
+
+    @in_virtual_time
+    async def go() -> None:
+        action = f"kubectl set env deployment/web STOP_TOKEN={VALUE}"
+        harness = OperatorHarness(**UNWATCHED | {"action": action}, not_passwords=["STOP_TOKEN"])
+        harness.cluster.put(workload(template={"spec": {"containers": [{"name": "main"}]}}))
+        await harness.propose()
+        harness.cluster.faults["patch"] += [error] * 2
+        await harness.sign_it()
+        await asyncio.sleep(120)
+        assert harness.phase.terminal
+
+    go()
+    logged = capsys.readouterr().err
+    assert "(hidden)" in logged
+    assert VALUE not in logged
