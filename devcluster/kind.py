@@ -22,6 +22,9 @@ NODE_IMAGES = {
 }
 """By Kubernetes version: those that were released with kind 0.33.0. The first is the default."""
 
+_ENGINES = ("docker", "nerdctl", "finch", "podman")
+"""In the order in which kind looks for them."""
+_PROVIDER = "KIND_EXPERIMENTAL_PROVIDER"
 _TOKENS = "/etc/countersign/tokens.csv"
 # kind translates a patch without a version for the kubeadm of each Kubernetes version.
 _KUBEADM = f"""\
@@ -49,6 +52,12 @@ def node_image(environ: Mapping[str, str] = os.environ) -> str:
             f"COUNTERSIGN_KUBERNETES is {version!r}; with kind it can be {', '.join(NODE_IMAGES)}"
         )
     return f"kindest/node:{NODE_IMAGES[version]}"
+
+
+def container_engine(environ: Mapping[str, str] = os.environ) -> str:
+    """Return the container engine that kind itself would choose."""
+    installed = (name for name in _ENGINES if shutil.which(name, path=environ.get("PATH")))
+    return environ.get(_PROVIDER) or next(installed, _ENGINES[0])
 
 
 def configuration(token_file: Path, workers: int = 0) -> str:
@@ -89,15 +98,15 @@ class KindCluster:
             f"--image={node_image()}",
             "--wait=180s",
         ]
-        engine = "docker" if shutil.which("docker") else "podman"
+        engine = container_engine()
         tag_image = [engine, "exec", f"{self.name}-control-plane", "sh", "-c", _TAG_IMAGE]
         load = [command[0], "load", "image-archive", f"--name={self.name}"]
         for each in (command, tag_image, *([*load, str(image)] for image in images)):
             result = subprocess.run(each, check=False, capture_output=True, text=True)
             if result.returncode:
                 raise StartError(
-                    "kind could not create a cluster (does Docker or Podman run?); --cluster "
-                    f"auto needs neither. It reported:\n{result.stderr.strip()}"
+                    f"kind could not create a cluster (does {engine} run?); --cluster auto needs "
+                    f"no container engine. It reported:\n{result.stderr.strip()}"
                 )
 
     def deletion(self) -> list[str]:

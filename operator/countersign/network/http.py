@@ -141,7 +141,7 @@ def _proxy(url: str, tls: ssl.SSLContext) -> httpx.Proxy:
 
 
 def _tls(ca_file: Path | None = None) -> ssl.SSLContext:
-    """Trust the authorities in the file, or else those in SSL_CERT_FILE or of the system."""
+    """Trust only the authorities in the file, or else those in SSL_CERT_FILE and SSL_CERT_DIR."""
     context = ssl.create_default_context(cafile=ca_file)
     # Since 3.13, Python would reject old corporate CAs that have no key identifiers.
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT

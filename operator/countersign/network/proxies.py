@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import urllib.request
+from collections.abc import Callable
 from contextlib import suppress
 from ipaddress import ip_address, ip_network
 from urllib.parse import urlsplit
-from urllib.request import getproxies_environment, proxy_bypass
+from urllib.request import getproxies_environment
 
 
 def proxy_for(url: str) -> str | None:
@@ -14,7 +16,16 @@ def proxy_for(url: str) -> str | None:
     proxy = proxies.get(parts.scheme)
     if not proxy or _is_near(parts.hostname or "", proxies.get("no", "")):
         return None
-    return None if proxy_bypass(parts.netloc.rpartition("@")[2]) else proxy
+    return None if _is_named(parts.netloc.rpartition("@")[2], proxies.get("no", "")) else proxy
+
+
+def _is_named(host_and_port: str, no_proxy: str) -> bool:
+    """Whether NO_PROXY names a host. Python accepts neither ``*.svc`` nor a ``*`` in a list."""
+    entries = [entry.strip() for entry in no_proxy.split(",")]
+    names = ",".join(entry[1:] if entry.startswith("*.") else entry for entry in entries)
+    # The type stubs of the standard library lack this function.
+    bypasses: Callable[..., bool] = vars(urllib.request)["proxy_bypass_environment"]
+    return "*" in entries or bypasses(host_and_port, {"no": names})
 
 
 def _is_near(host: str, no_proxy: str) -> bool:

@@ -16,7 +16,7 @@ from devcluster.credentials.keys import signing_key
 from devcluster.credentials.kubeconfig import impersonating, own_cluster, render, write_private
 from devcluster.credentials.users import PEOPLE, User, new_tokens, token_file
 from devcluster.errors import UnsupportedError
-from devcluster.kind import configuration, node_image
+from devcluster.kind import configuration, container_engine, node_image
 from tests.support.objects.manifests import documents
 
 
@@ -102,3 +102,11 @@ def test_only_kubeconfigs_of_the_cluster_that_ends_are_removed(tmp_path: Path) -
     remove_credentials("https://127.0.0.1:27433", tmp_path)
     remove_credentials("https://127.0.0.1:27433", tmp_path / "absent")
     assert sorted(tmp_path.iterdir()) == sorted([named, other])
+
+
+def test_the_container_engine_is_the_one_that_kind_chooses(tmp_path) -> None:
+    environ = {"PATH": str(tmp_path)}
+    for preferred in ("podman", "finch", "nerdctl", "docker"):
+        (tmp_path / preferred).touch(mode=0o755)
+        assert container_engine(environ) == preferred
+    assert container_engine(environ | {"KIND_EXPERIMENTAL_PROVIDER": "podman"}) == "podman"

@@ -91,6 +91,23 @@ def test_the_no_proxy_variable_is_read_as_clusters_set_it(url: str, proxy: str |
         assert proxy_for(url) == proxy
 
 
+@for_each(
+    ("no_proxy", "url", "proxy"),
+    [
+        ("localhost, *.svc", "https://web.shop.svc:8443/cart", None),
+        ("*.svc:8443", "https://web.shop.svc:8443/cart", None),
+        ("*.svc:8443", "https://web.shop.svc/cart", PROXY),
+        ("*.svc", "https://websvc", PROXY),
+        ("localhost,*", "https://example.com", None),
+    ],
+)
+def test_no_proxy_accepts_the_stars_that_kubectl_accepts(no_proxy, url, proxy) -> None:
+    with pytest.MonkeyPatch.context() as environment:
+        for name, value in {"https_proxy": PROXY, "no_proxy": no_proxy}.items():
+            environment.setenv(name, value)
+        assert proxy_for(url) == proxy
+
+
 async def test_an_old_authority_of_a_company_is_trusted_if_it_is_named(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
