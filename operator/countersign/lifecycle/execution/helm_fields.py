@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from copy import deepcopy
 
-from countersign.cluster.interface import FIELD_MANAGER, Api, PatchType
+from countersign.cluster.interface import FIELD_MANAGER, Api, JsonObject, PatchType
 from countersign.cluster.objects import part
 from countersign.errors import ApiError, RejectedError
 from countersign.lifecycle.execution.actions import StepRef
@@ -18,6 +18,7 @@ from countersign.lifecycle.execution.step import Execution
 from countersign.operations.bases.patch_operation import TRIES
 from countersign.operations.bases.stamp import path_of, stamps_on
 from countersign.operations.model.change import Change, is_path, keys_of
+from countersign.operations.model.plan import Plan
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.objects.fields import disown
 from countersign.operations.objects.gitops import is_applied_by_helm
@@ -30,15 +31,31 @@ async def release_helm_fields(execution: Execution) -> list[Notice]:
     journal, warnings = execution.journal, []
     for ref, changes in _restored(journal):
         target, outcome = journal.plan.steps[ref.index].target, execution.outcomes.get(ref)
-        if outcome is not None and not is_applied_by_helm(outcome.live or {}):
-            continue
         api = execution.cluster.acting_as(journal.account(ref))
+        # After a restart, this process has not seen the object yet.
+        live = await _read(api, target) if outcome is None else outcome.live
+        if not _is_of_helm(journal.plan, target, live):
+            continue
         try:
             await _release(api, target, changes, journal.request.metadata.uid)
         except (ApiError, RejectedError):
             text = f"A helm upgrade that changes {target.described} may need --force-conflicts."
             warnings.append(Notice.of("Helm", text, target.described))
     return warnings
+
+
+async def _read(api: Api, target: ObjectReference) -> JsonObject | None:
+    try:
+        return await api.get(await path_of(api, target))
+    except (ApiError, RejectedError):
+        return None
+
+
+def _is_of_helm(plan: Plan, target: ObjectReference, live: JsonObject | None) -> bool:
+    """Whether Helm applies an object. If that cannot be read, the plan's warnings decide."""
+    if live is not None:
+        return is_applied_by_helm(live)
+    return ("Helm", target.described) in ((n.reason, n.target) for n in plan.notices or ())
 
 
 def _restored(journal: Journal) -> Iterator[tuple[StepRef, Sequence[Change]]]:

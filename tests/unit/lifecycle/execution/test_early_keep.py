@@ -120,6 +120,16 @@ async def test_a_change_that_shows_harm_stays_but_fails(timeline, sign):
 
 
 @in_virtual_time
+async def test_a_workload_that_still_has_no_ready_pod_cannot_be_kept_as_a_success():
+    """No pod is new, and none is lost, so only the count shows that nothing serves."""
+    outage = Workload(2, CRASHING, CRASHING, change="mounted file")
+    harness = await kept(RELEASE.having(workloads=(outage,)))
+    assert not any(record.trouble for record in harness.request.status.workloads)
+    assert (harness.phase, harness.request.progress.kept_by) == ("Failed", None)
+    assert "It is not known to be healthy." in harness.message
+
+
+@in_virtual_time
 async def test_a_check_that_fails_at_the_same_moment_is_harm():
     """The cancellation arrives while the operator still writes the failed measurement."""
     harness, stop = await proposed(RELEASE.having(metric=[1])), Stop()

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import asyncio
+
 from countersign.errors import ApiError
 from countersign.evidence.effect import effect_of
 from countersign.operations.bases.stamp import STAMP
@@ -16,13 +18,19 @@ HELM = {"manager": "helm", "operation": "Apply", "fieldsV1": {"f:spec": {"f:sele
 FLUX = HELM | {"manager": "helm-controller"}
 
 
-async def rolled_back(*others, error=None):
-    """Scale without a controller, so that it times out. ``error`` answers the release once."""
+async def approved(*others):
+    """Scale without a controller, so that it times out. ``others`` are entries of managedFields."""
     spec = {"steps": [{"action": SCALE}], "rollback_on_failure": True}
     harness = ReconcilerHarness(clock=LoopClock(), action=None, **spec)
     ours = {"manager": "countersign", "operation": "Update", "fieldsV1": OURS}
     harness.cluster.objects[harness.path]["metadata"]["managedFields"] = [*others, ours]
     await harness.approve()
+    return harness
+
+
+async def rolled_back(*others, error=None):
+    """Return the harness and our fields. ``error`` answers the release once."""
+    harness = await approved(*others)
     faults = harness.cluster.faults["patch"]
 
     def until_rolled_back():
@@ -68,3 +76,39 @@ async def test_a_released_field_does_not_look_reverted():
     [step], live = harness.request.status.plan.steps, harness.cluster.objects[harness.path]
     assert live["metadata"]["annotations"][STAMP].startswith(UID)
     assert effect_of(step, live, request_uid=UID, is_managed=False).state == "restored"
+
+
+async def until_recovering(harness):
+    """Run an attempt until it has restored the replicas and waits for the pods."""
+    attempt = asyncio.create_task(harness.reconcile())
+    while not (harness.request.progress and harness.request.progress.recovering_since):
+        assert not attempt.done(), harness.message
+        await asyncio.sleep(1)
+    return attempt
+
+
+@in_virtual_time
+async def test_a_field_stays_owned_if_a_later_request_has_written_it():
+    harness = await approved(HELM)
+    attempt = await until_recovering(harness)
+    later = {STAMP: f"another-request {UID}"}
+    harness.cluster.change(harness.path, lambda live: live["metadata"].update(annotations=later))
+    await attempt
+    assert (
+        harness.cluster.objects[harness.path]["metadata"]["managedFields"][-1]["fieldsV1"] == OURS
+    )
+
+
+@for_each("is_of_helm", [False, True])
+@in_virtual_time
+async def test_after_a_restart_an_unreadable_object_is_warned_of_only_if_helm_was_seen(is_of_helm):
+    helm = HELM | {"fieldsV1": {"f:spec": {"f:replicas": {}}}}
+    harness = await approved(*[helm] * is_of_helm)
+    attempt = await until_recovering(harness)
+    attempt.cancel()
+    await asyncio.gather(attempt, return_exceptions=True)
+    harness.reconciler = harness.started()
+    harness.cluster.faults["get"] += [forbidden()] * 100
+    await harness.reconcile()
+    assert harness.phase == "Failed"
+    assert ("--force-conflicts" in harness.message) == is_of_helm

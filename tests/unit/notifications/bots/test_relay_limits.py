@@ -9,6 +9,8 @@ from countersign.api.chat_link import ChatLink, hash_of
 from countersign.api.signature import Signature
 from countersign.operations.model.operation import OPERATIONS
 from countersign.policy.assessment import PolicyContext, assess
+from countersign.policy.decide import decide
+from countersign.policy.decision import Deny, Wait
 from countersign.policy.requirements.chat import (
     CHAT_OPERATIONS,
     ChatOperations,
@@ -40,6 +42,14 @@ def test_a_relayed_entry_counts_only_after_the_operator_has_checked_it() -> None
     for relayed, counts in ((None, False), ({}, False), ({"alice": None}, True)):
         found = assess(signed, plan(), PolicyContext((), relayed=relayed), START)
         assert bool(found.quorum.approvals) is counts
+
+
+@for_each(("decision", "counts"), [("Approve", False), ("Deny", True)])
+def test_chat_cannot_approve_a_value_that_it_does_not_show_but_can_deny_it(decision, counts):
+    entry = ENTRY.to_json() | {"decision": decision}
+    signed = planned(request(signatures=[entry], not_passwords=["TOKEN"]))
+    decided = decide(signed, PolicyContext((), relayed={"alice": None}), START)
+    assert isinstance(decided, Deny if counts else Wait), decided
 
 
 def test_the_operations_that_need_no_policy_exist() -> None:
