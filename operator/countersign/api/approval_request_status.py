@@ -220,6 +220,12 @@ class ApprovalRequestStatus(Model):
         description="For a request without status.progress: when its latest verification or "
         "observation started.",
     )
+    waiting_for_request: str | None = Field(
+        default=None,
+        description="Before the first step: another request, as namespace/name, whose rollback "
+        "this one waits for because a URL that both check is failing.",
+        max_length=320,
+    )
     workloads: tuple[WorkloadRecord, ...] = Field(
         default=(),
         description="The health of the workloads that the request changes, from just before its "

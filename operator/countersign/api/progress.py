@@ -103,7 +103,7 @@ class StepProgress(Model):
     )
     job_ended: bool | None = Field(
         default=None,
-        description="True if the step has applied a new Job, which has ended. A rollback keeps it.",
+        description="True if the step has created a Job, which has ended. A rollback keeps it.",
     )
     reversal: Reversal | None = Field(default=None, description="For a rollback: what it changes.")
 

@@ -66,6 +66,7 @@ class StatusDraft:
             "conditions": tuple(self.conditions),
             "phase": phase,
             "message": clip_words(message),
+            "waiting_for_request": None,  # It holds only as long as the message that explains it.
             **self.fields,
         }
         status = self.request.status.model_copy(update=update)

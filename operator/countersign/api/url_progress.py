@@ -41,6 +41,12 @@ class UrlProgress(Model):
         description="A request with the same URL that has made a change since the baseline.",
         max_length=320,
     )
+    started_during: str | None = Field(
+        default=None,
+        description="A request that may have caused the failures of the baseline, and that was "
+        "still running after this one had waited two minutes for it.",
+        max_length=320,
+    )
 
     @property
     def baseline(self) -> int:

@@ -101,6 +101,20 @@ def _references(value: Any, kind: str, field: str) -> Iterator[str]:
         yield value
 
 
+def required_config_maps(spec: JsonObject) -> set[str]:
+    """Return the names of the ConfigMaps that a pod's spec refers to without ``optional: true``."""
+    sources: list[JsonObject] = []
+    for volume in listed(spec, "volumes"):
+        holders = (volume, *listed(part(volume, "projected"), "sources"))
+        sources += (part(holder, "configMap") for holder in holders)
+    for container in (*listed(spec, "initContainers"), *listed(spec, "containers")):
+        sources += (part(entry, "configMapRef") for entry in listed(container, "envFrom"))
+        variables = listed(container, "env")
+        sources += (part(variable, "valueFrom", "configMapKeyRef") for variable in variables)
+    required = (source.get("name") for source in sources if not source.get("optional"))
+    return {name for name in required if name and isinstance(name, str)}
+
+
 def _seconds_to_start(container: JsonObject) -> int:
     def seconds(name: str) -> int:
         if not (probe := part(container, name)):

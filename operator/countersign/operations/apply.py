@@ -257,7 +257,7 @@ class Apply(DryRunOperation):
     def undo(self, live: JsonObject | None, after: JsonObject) -> Operation | None:
         """Delete a new object, or restore the fields of an existing one."""
         if live is None:
-            return OPERATIONS["DeleteResource"](target=self.target)
+            return OPERATIONS["DeleteResource"](target=self.target).as_reverse()
         return super().undo(live, after)
 
     @property

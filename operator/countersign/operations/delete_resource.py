@@ -27,14 +27,15 @@ from countersign.operations.model.affected_pods import (
     AffectedPods,
     PodSearch,
 )
-from countersign.operations.model.change import DELETED_OBJECT, Change, digest_of
+from countersign.operations.model.change import DELETED_OBJECT, ORPHANED, Change, digest_of
 from countersign.operations.model.command import Command
-from countersign.operations.model.operation import register
+from countersign.operations.model.operation import Operation, register
 from countersign.operations.model.parameters import Flag, GracePeriod, Parameters
 from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
 from countersign.operations.model.roles import OBJECTS
+from countersign.operations.reverse.secret_owners import may_own_secret
 from countersign.schema.models import is_our_group
 from countersign.text.untrusted import clip
 
@@ -101,6 +102,15 @@ class DeleteResource(DeleteOperation):
     role = OBJECTS
     earns_trust = True
 
+    def as_reverse(self) -> Operation:
+        if not may_own_secret(self.one):
+            return self
+        return self.having(self.parameters.model_copy(update={"cascade": "orphan"}))
+
+    @property
+    def spares_secret(self) -> bool:
+        return self.parameters.cascade == "orphan" and may_own_secret(self.one)
+
     def risk(self, live: JsonObject | None) -> Reason:
         deletion = (risk.sensitivity(self.one).delete, f"a {self.one.kind} is deleted")
         return risk.highest(deletion, risk.of_pod(self.one.kind, live))
@@ -164,7 +174,7 @@ class DeleteResource(DeleteOperation):
         if self.parameters.cascade != "orphan":
             return changes
         text = "stay, without an owner"
-        return (*changes, Change(field="objects it owns", before=text, after=text, signed=()))
+        return (*changes, Change(field=ORPHANED, before=text, after=text, signed=()))
 
     def summary(self, live: JsonObject) -> str:
         kind, parameters = self.one.kind, self.parameters

@@ -11,11 +11,9 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import MAX_BLOCKS, Block
 from countersign.api.signature import Signature
 from countersign.api.status import Approval, ApprovalMode, MissingSignatures, PolicyReference
-from countersign.operations.impact.stops import only_stops_workloads
 from countersign.operations.model.plan import VALUE_LIMIT, Plan
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import Safeguards
-from countersign.operations.reverse.outlook import steps_without_rollback
 from countersign.policy.approval_policy import (
     ParsedPolicy,
     built_in_policy,
@@ -34,6 +32,7 @@ from countersign.policy.requirements.exemptions import (
 )
 from countersign.policy.requirements.holds import DEFAULT_MAX_HOLD, against_hold, too_long
 from countersign.policy.requirements.quorum import Quorum, RequiredSignatures, count_signatures
+from countersign.policy.safeguard_gaps import gap_in_safeguards
 from countersign.schema.models import format_seconds
 from countersign.schema.notices import sentence
 from countersign.schema.resources import DEFAULT_POLICY
@@ -303,7 +302,7 @@ class Assessment:
             return self.against_commands
         if objection := self._against_exemption(automatic):
             return (objection,)
-        if gap := _gap_in_safeguards(self.plan, self.safeguards):
+        if gap := gap_in_safeguards(self.plan, self.safeguards):
             return (Objection(gap),)
         found = tuple(
             replace(objection, message=f"Policy {each.name}: {objection.message}.")
@@ -464,21 +463,6 @@ class Assessment:
             now=self.now,
             is_listed_command=self.is_listed_command,
         )
-
-
-def _gap_in_safeguards(plan: Plan, safeguards: Safeguards) -> str | None:
-    """Return why the dry run or a required safeguard does not cover all of a plan, if so."""
-    if any(step.needs_earlier_step for step in plan.steps):
-        return "The API server could not validate a step."
-    if safeguards.url_checks and only_stops_workloads(plan.steps):
-        return "It only stops workloads, so its URL checks trigger no rollback."
-    if not safeguards.rollback_required:
-        return None
-    if lasting := steps_without_rollback(plan):
-        return f"A policy requires a rollback, which cannot fully undo step {lasting[0] + 1}."
-    if any(entry.unobserved for step in plan.steps for entry in step.affects or ()):
-        return "A policy requires a rollback, but not all affected workloads can be observed."
-    return None
 
 
 def _window(freeze: Delay) -> tuple[str, str | None] | None:

@@ -5,13 +5,16 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
+from typing import NamedTuple
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import COMPLETED_ON
 from countersign.api.conditions import ConditionType
 from countersign.api.phase import MOVING, Phase
+from countersign.api.progress import ExecutionProgress
 from countersign.api.status import ApprovalMode
 from countersign.errors import OUTCOME_UNKNOWN
+from countersign.operations.impact.stops import only_stops_workloads
 from countersign.operations.model.change import digest_of
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.risk import Risk
@@ -169,6 +172,14 @@ def _target(step: PlanStep, request_uid: str) -> TargetRef:
 # --- Earlier approvals ----------------------------------------------------------------------------
 
 
+class GuardedUrl(NamedTuple):
+    """A URL that a running request checks, with the failures of its first and its latest round."""
+
+    url: str
+    baseline: int
+    latest: int
+
+
 @dataclass(frozen=True, slots=True)
 class PastApproval:
     """A request that was approved, and when it was last active.
@@ -191,6 +202,8 @@ class PastApproval:
     urls: frozenset[str] = frozenset()
     changed_until: datetime | None = None
     is_listed_command: bool = False
+    guarded_urls: tuple[GuardedUrl, ...] = ()
+    """The URLs that it checks, while it can still roll back its changes or is doing so."""
 
     def has_changed(self, url: str, since: datetime) -> bool:
         """Whether it checks a URL, and has changed something since a time."""
@@ -245,7 +258,18 @@ def past_approval(
         running=running,
         ended_version=0 if running else known.ended_version or version,
         failed=_has_changed_nothing(request),
+        guarded_urls=_guarded_urls(plan, progress) if running and progress else (),
     )
+
+
+def _guarded_urls(plan: Plan, progress: ExecutionProgress) -> tuple[GuardedUrl, ...]:
+    has_rollback = any(plan.steps[index].rollback for index in progress.possibly_applied)
+    failure = progress.failure
+    keeps_changes = failure is not None and not (failure.roll_back or failure.observe)
+    if not has_rollback or keeps_changes or only_stops_workloads(plan.steps):
+        return ()
+    measured = zip(plan.safeguards.url_checks, progress.url_checks, strict=False)
+    return tuple(GuardedUrl(check.url, url.baseline, url.latest) for check, url in measured)
 
 
 def _has_changed_nothing(request: ApprovalRequest) -> bool:

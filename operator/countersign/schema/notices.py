@@ -15,6 +15,8 @@ UNDO = "Undo"
 NOT_HELD = "NotHeld"
 """The reason of the warning that a hold leaves out a field."""
 NOT_A_PASSWORD = "NotAPassword"  # noqa: S105 - it is the reason of a warning
+MISSING_CONFIG_MAP, CONFIG_MAP_UNKNOWN = "MissingConfigMap", "ConfigMapUnknown"
+"""The reasons of the warnings that new pods need a ConfigMap that is missing, or may be."""
 MERGE_UNSEEN = "MergeUnseen"
 """The reason of the advice to end a request's own hold after the merge."""
 VERIFIED_TOGETHER = "VerifiedTogether"

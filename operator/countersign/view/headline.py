@@ -62,7 +62,8 @@ def is_only_planned(request: ApprovalRequest) -> bool:
     """Whether its headline is about the plan: it has not started yet, or it is a dry run."""
     if request.phase is Phase.APPROVED:
         plan = request.status.plan  # Its message names what it waits for before the first step.
-        return request.progress is None and not (plan and plan.steps[0].waits_before)
+        is_waiting = request.status.waiting_for_request or (plan and plan.steps[0].waits_before)
+        return request.progress is None and not is_waiting
     is_dry_run = request.spec.dry_run and request.phase is Phase.SUCCEEDED
     return request.phase is Phase.PENDING or is_dry_run
 

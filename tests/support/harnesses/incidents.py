@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from contextlib import suppress
+from copy import copy
 from dataclasses import replace
 from datetime import timedelta
 from functools import partial
@@ -61,6 +62,13 @@ class IncidentHarness(ReconcilerHarness):
         """Before the approval: replace the commands, and fields of the spec."""
         self._spec |= spec
         self.request = self._proposal(commands)
+
+    def another_request(self, name, *commands, **spec):
+        """Return a harness for a second request, with the same cluster, operator and policies."""
+        other = copy(self)
+        steps = [{"action": command} for command in commands]
+        other.request = request(name=name, uid=f"uid-of-{name}", action=None, steps=steps, **spec)
+        return other
 
     def pin(self, node=NODES[-1]):
         """Before `break_it`: let the pods run only on one node."""

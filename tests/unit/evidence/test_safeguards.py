@@ -23,7 +23,15 @@ from tests.support.fakes.commands import TOOLBOX
 from tests.support.fakes.incident_pods import Behavior
 from tests.support.fakes.pages import HANGS, served_by_pods
 from tests.support.harnesses.incidents import KEPT, ROLLED_BACK
-from tests.support.harnesses.timelines import NEW_IMAGE, OK, Timeline, Workload, proposed, result_of
+from tests.support.harnesses.timelines import (
+    NEW_IMAGE,
+    OK,
+    Timeline,
+    Workload,
+    _create,
+    proposed,
+    result_of,
+)
 from tests.support.virtual_time import in_virtual_time
 from tests.unit.evidence.test_timelines import WRONG
 from tests.unit.evidence.timelines import (
@@ -39,10 +47,12 @@ from tests.unit.evidence.timelines import (
 SHARE = int(os.environ.get("SHARE") or 11)
 """One in so many combinations runs."""
 SERVED, HANGING = "a URL that the pods serve", "a mistyped URL that hangs"
+TRAILING_WAIT = "a trailing wait"
 ADDITIONS = {
     "a passing test": {"then": smoke("example/passes")},
     "a test that cannot start": {"then": smoke("example/missing")},
     "a command that hangs": {"then": f"kubectl exec {TOOLBOX} -- curl http://web"},
+    TRAILING_WAIT: {"then": "sleep 15m"},
     "a metric check without data": {"metric": []},
     "a URL that always answers": {"url": lambda _: 200},
     HANGING: {"url": lambda _: HANGS},
@@ -61,6 +71,7 @@ DIFFERENT = {
         KEPT, "Polls see such short faults by chance, and these end during the observation."),
     ("one of 5 pods is lost and finds no node", "a command that hangs"): (
         ROLLED_BACK, "The pod has used up its five minutes to start."),
+    ("one of 5 pods is lost and finds no node", TRAILING_WAIT): (ROLLED_BACK, "The same."),
     ("the operator restarts between a gain and an outage", "a command that hangs"): (
         ROLLED_BACK, "The gain begins and ends while the command runs, when no pods are polled."),
     ("a ConfigMap repairs one workload and crashes another", SERVED): (
@@ -127,6 +138,70 @@ async def test_an_addition_neither_keeps_harm_nor_undoes_a_repair(timeline, addi
         assert harness.verdict == different[0], harness.message
     else:
         assert_same_outcome(timeline, harness)
+
+
+def with_page(timeline):
+    """The page needs a pod of the first workload, and fails with the new image of `other`."""
+
+    def answer(harness):
+        other = (live for path, live in harness.cluster.objects.items() if path.name == "other")
+        return 502 if NEW_IMAGE in str(list(other)) else (timeline.url or served_by_pods)(harness)
+
+    return timeline.having(url=answer, may_help=True)
+
+
+HARMFUL = [
+    *(
+        timeline
+        for timeline in PLAIN
+        if timeline.right == ROLLS_BACK and not timeline.operator_down
+    ),
+    *(timeline for timeline in BROKEN if timeline.url),
+][::-1][:: min(SHARE, 5)]
+
+
+@pytest.mark.parametrize("timeline", HARMFUL, ids=lambda timeline: timeline.name)
+def test_a_trailing_wait_does_not_postpone_the_rollback_for_a_url(timeline):
+    harnesses = []
+
+    @in_virtual_time
+    async def run(then):
+        harnesses.append((await result_of(with_page(timeline).having(then=then)))[1])
+
+    run(None)
+    run("sleep 15m")
+    plain, waiting = harnesses
+    if plain.verdict == ROLLED_BACK:
+        assert waiting.verdict == ROLLED_BACK, waiting.message
+    if plain.request.progress.url_checks[0].result == "Worse":
+        assert seconds_until_rollback(waiting) <= seconds_until_rollback(plain) + 10
+
+
+@pytest.mark.parametrize("after", [3, 40])
+@pytest.mark.parametrize("timeline", HARMFUL, ids=lambda timeline: timeline.name)
+@in_virtual_time
+async def test_a_second_request_is_not_excused_by_the_outage_of_the_first(timeline, after):
+    first = await proposed(with_page(timeline))
+    _create(first, "other", Workload(1))
+    await first.approve()
+    running = asyncio.create_task(first.execute())
+    await asyncio.sleep(after)
+    second = first.another_request(
+        "second", f"kubectl set image deployment/other main={NEW_IMAGE}", rollback_on_failure=True
+    )
+    await second.approve()
+    await asyncio.gather(running, second.execute())
+    [url] = second.request.progress.url_checks
+    started = second.request.progress.steps[0].started_at
+    has_first_ended = first.request.status.attempts[-1].finished_at <= started
+    # A page that is down for good, or was down before both, cannot show the second harm.
+    was_down = url.baseline and (has_first_ended or first.request.progress.url_checks[0].baseline)
+    assert second.verdict == ROLLED_BACK or was_down or url.started_during, second.message
+    assert bool(url.started_during) == ("waiting two minutes" in second.message)
+    # If the second request may have made the URL worse, the first one keeps an earned gain.
+    [own] = first.request.progress.url_checks
+    is_spared = own.other_request and first.request.progress.kept
+    assert first.verdict == ROLLED_BACK or own.baseline or is_spared, first.message
 
 
 def run_with_error(timeline, failing):

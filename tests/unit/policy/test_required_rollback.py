@@ -49,6 +49,41 @@ async def test_a_step_that_cannot_be_rolled_back_needs_an_approver(then):
     assert objections(harness) == (gap if then else [])
 
 
+LABEL = "kubectl label deployment/web a=b"
+AVAILABLE = "kubectl wait --for=condition=Available deployment/web"
+
+
+@pytest.mark.parametrize(
+    ("lines", "require", "postponement"),
+    [
+        (["sleep 2m", LABEL], {}, None),
+        (["sleep 121", LABEL], {}, "2m1s"),
+        (["sleep 1m", LABEL, "sleep 90", "kubectl label deployment/web c=d"], {}, "2m30s"),
+        ([f"{AVAILABLE} --timeout=10m", LABEL], {}, "10m"),
+        (["kubectl rollout status deployment/web --timeout=10m", LABEL], {}, None),
+        (["sleep 15m"], {}, None),
+        (["sleep 15m"], {"checks": [CHECK]}, "15m"),
+        (["sleep 10m", LABEL], {"rollbackOnFailure": None}, None),
+    ],
+)
+@in_virtual_time
+async def test_waits_that_could_postpone_a_required_rollback_need_an_approver(
+    lines, require, postponement
+):
+    required = {"rollbackOnFailure": True, "autoApprove": {"riskAtMost": "high"}} | require
+    harness = await planned(Workload(2), policy(**required), then="\n".join(lines))
+    gap = f"waits could postpone it by {postponement}, which is more than 2m."
+    expected = [f"A policy requires a rollback, but {gap}"] if postponement else []
+    assert objections(harness) == expected
+
+
+@in_virtual_time
+async def test_a_wait_before_anything_can_be_rolled_back_postpones_nothing():
+    required = policy(rollbackOnFailure=True, autoApprove={"riskAtMost": "high"})
+    then = f"sleep 10m\nkubectl rollout restart deployment/web\nsleep 10m\n{LABEL}"
+    assert objections(await planned(Workload(2, change="none"), required, then=then)) == []
+
+
 @pytest.mark.parametrize(("users", "is_automatic"), [(31, True), (32, False)])
 @in_virtual_time
 async def test_more_workloads_than_can_be_observed_need_an_approver(users, is_automatic):

@@ -11,10 +11,9 @@ from countersign.cluster.access import is_allowed
 from countersign.cluster.connection import Connection
 from countersign.errors import ApiError, RejectedError
 from countersign.lifecycle.ports import RequestReader
-from countersign.operations.model.change import digest_of
 from countersign.operations.model.operation import Operation
 from countersign.policy.requirement import Undone
-from countersign.policy.requirements.undo import is_recorded_undo, recorded_undo
+from countersign.policy.requirements.undo import is_recorded_undo, recorded_undo, undo_key
 from countersign.schema.resources import permission_to_approve
 
 log = structlog.get_logger()
@@ -45,7 +44,7 @@ class UndoneRequests:
         parts = [_parts(each, request.metadata.namespace) for each in operations]
         _check(request, [part for each in parts for part in each], undone)
         types = {key: step.operation.type for key, step in recorded_undo(undone)}
-        return [types[digest_of(each[0].to_json())] if each else None for each in parts]
+        return [types[undo_key(each[0])] if each else None for each in parts]
 
     async def evidence(self, request: ApprovalRequest) -> Undone | None:
         """The request that another one undoes, for policies; None if it cannot be read."""

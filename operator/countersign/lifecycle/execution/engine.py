@@ -55,16 +55,15 @@ from countersign.lifecycle.execution.step import (
     StepRunner,
     SuspendedError,
 )
-from countersign.lifecycle.execution.url_checks import (
-    look_at_urls_after_rollback,
-    record_url_baselines,
-)
+from countersign.lifecycle.execution.url_baselines import record_url_baselines
+from countersign.lifecycle.execution.url_checks import look_at_urls_after_rollback
 from countersign.lifecycle.execution.waiting import run_check, run_wait
 from countersign.lifecycle.execution.weighing import weigh
 from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.ports import Followups
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.operations.model.wait import lasting
 from countersign.policy.decision import Deny, Wait
 from countersign.schema.notices import Notice
 from countersign.telemetry.metrics import PrometheusMeter
@@ -218,8 +217,8 @@ class Engine:
     ) -> None:
         match action:
             case Apply(step):
-                await record_url_baselines(execution)
-                await runner(step).apply()
+                if await _prepare_first_change(execution, step):
+                    await runner(step).apply()
             case Verify(step):
                 await runner(step).verify()
             case Pause():
@@ -323,6 +322,16 @@ class Engine:
         )
         name = f"retry-{plan.revision}-{len(request.status.attempts) + 1}"
         return Transition(waiting, events=(event_draft(name, "Retrying", waiting),))
+
+
+async def _prepare_first_change(execution: Execution, step: StepRef) -> bool:
+    """Record the baselines of URLs if nothing has changed yet. Returns whether the step may run."""
+    journal = execution.journal
+    has_waited = await record_url_baselines(execution)
+    if not (has_waited and (checks := lasting(journal.plan.steps[0].waits_before or ()))):
+        return True
+    await run_check(execution, Check(step, tuple(checks)))  # Their results are outdated now.
+    return journal.progress.failure is None
 
 
 def _stop_of(progress: ExecutionProgress | None, stop: Stop) -> Stop:

@@ -73,15 +73,27 @@ def stay_up_of(journal: Journal) -> timedelta:
 
 
 async def unless_harmed(
-    work: Coroutine[Any, Any, T], cluster: Cluster, journal: Journal, index: int
+    work: Coroutine[Any, Any, T],
+    cluster: Cluster,
+    journal: Journal,
+    index: int,
+    *other_watches: Coroutine[Any, Any, None],
 ) -> T:
-    """Await the work of the step with this index. Raises ``HarmError`` and ``TakenOverError``."""
-    tasks = (asyncio.create_task(work), asyncio.create_task(_watch(cluster, journal, index)))
+    """Await the work of the step with this index. Raises ``HarmError`` and ``TakenOverError``.
+
+    The ``other_watches`` run beside it, and can also interrupt it by raising an error.
+    """
+    working = asyncio.create_task(work)
+    watches = map(asyncio.create_task, (_watch(cluster, journal, index), *other_watches))
+    tasks: set[asyncio.Task[Any]] = {working, *watches}
     try:
-        await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
-        if not tasks[0].done():
-            tasks[1].result()
-        return await tasks[0]
+        running = tasks
+        while True:
+            ended, running = await asyncio.wait(running, return_when=asyncio.FIRST_COMPLETED)
+            if working in ended:
+                return working.result()
+            for watch in ended:
+                watch.result()
     finally:
         for task in tasks:
             task.cancel()

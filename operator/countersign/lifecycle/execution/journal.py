@@ -112,7 +112,8 @@ class Journal(ABC):
         if not ref.is_rollback or step.undo is None:
             return step.operation
         undo = step.undo.with_copy(forward.copy_uid) if forward and forward.copy_uid else step.undo
-        return undo.in_namespace(self.request.metadata.namespace)
+        # Releases up to 0.7.0 have planned to delete the owner of a Secret with its dependents.
+        return undo.as_reverse().in_namespace(self.request.metadata.namespace)
 
     def account(self, ref: StepRef) -> ServiceAccount:
         reverse = self.operation(ref) if ref.is_rollback else None
@@ -224,11 +225,13 @@ class Journal(ABC):
             self._reported = message, workloads
             return is_written
 
-    async def announce(self, message: str) -> None:
-        """Write a status message while a check runs, without moving the request to Executing."""
+    async def announce(self, message: str, *, waiting_for_request: str | None = None) -> None:
+        """Write what the next step waits for, without moving the request to Executing."""
         if self.request.phase is not Phase.APPROVED:
             return await self.checkpoint(message)
-        waiting = StatusDraft(self.request, self.clock.now()).done(message)
+        draft = StatusDraft(self.request, self.clock.now())
+        draft.fields["waiting_for_request"] = waiting_for_request
+        waiting = draft.done(message)
         try:
             self.request = await self._status_writer.save_if_unchanged(self.request, waiting)
         except ApiError as error:

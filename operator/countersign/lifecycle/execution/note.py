@@ -28,9 +28,11 @@ from countersign.lifecycle.execution.rollback_order import (
     still_to_roll_back,
 )
 from countersign.operations.impact.stops import only_stops_workloads
+from countersign.operations.model.change import ORPHANED
 from countersign.operations.model.plan import Plan
+from countersign.operations.reverse.secret_owners import may_own_secret
 from countersign.schema.notices import MAX_ADVICE, Notice, sentence
-from countersign.text.untrusted import clip_words
+from countersign.text.untrusted import clip_before, clip_words
 
 HOLD_ENDS = "The hold ends with the request, so syncs revert the fields that it held."
 _UNTESTED = "The test has no result, so it is unknown whether the change works."
@@ -51,8 +53,64 @@ def note_of(
     ``warnings`` become advice, such as about other requests' holds. ``records`` has the pod counts.
     """
     if progress.failure is not None:
-        return _failure_note(plan, progress, progress.failure, warnings, records, now)
-    is_unexplained = progress.has_failing_url and not only_stops_workloads(plan.steps)
+        note = _failure_note(plan, progress, progress.failure, warnings, records, now)
+    else:
+        note = _success_note(request, plan, progress, warnings, records, now)
+    caveats = (*_spared_secrets(request, plan, progress), *_doubtful_baselines(progress))
+    return note.model_copy(update={"state": clip_before(note.state, _after_space(caveats))})
+
+
+def _after_space(sentences: Sequence[str]) -> str:
+    return "".join(f" {text}" for text in sentences)
+
+
+def _spared_secrets(
+    request: ApprovalRequest, plan: Plan, progress: ExecutionProgress
+) -> Iterator[str]:
+    """Report that a rollback or an undo has deleted the owner of a Secret, but not the Secret."""
+    deletions = [
+        (entry.reversal.target, entry.reversal.changes)
+        for entry in progress.rollback
+        if entry.changed and entry.reversal
+    ]
+    if request.spec.undoes is not None:
+        deletions += ((plan.steps[at].target, plan.steps[at].changes) for at in progress.in_effect)
+    owners = [
+        target.described
+        for target, changes in deletions
+        if may_own_secret(target) and any(change.field == ORPHANED for change in changes)
+    ]
+    if len(owners) == 1:
+        yield f"{owners[0]} was deleted, but any Secret that it wrote stays, with its values."
+    elif owners:
+        yield (
+            f"{len(owners)} owners of Secrets were deleted, but any Secret that they wrote stays, "
+            "with its values."
+        )
+
+
+def _doubtful_baselines(progress: ExecutionProgress) -> Iterator[str]:
+    """Report that the request has stopped waiting for another one. See ``url_baselines.py``."""
+    others = (url.started_during for url in progress.url_checks if url.started_during)
+    if progress.possibly_applied and (other := next(others, None)):
+        yield (
+            f"It started after waiting two minutes for request {other}, while a URL was failing, "
+            "so that URL may not show harm."
+        )
+
+
+def _success_note(
+    request: ApprovalRequest,
+    plan: Plan,
+    progress: ExecutionProgress,
+    warnings: Sequence[Notice],
+    records: Sequence[WorkloadRecord],
+    now: datetime,
+) -> ResultNote:
+    # A URL that worked until another request made its change is not mistyped.
+    unexplained = (url for url in progress.url_checks if not url.started_during)
+    is_failing = any(url.result == "StillFailing" for url in unexplained)
+    is_unexplained = is_failing and not only_stops_workloads(plan.steps)
     advice = (_CHECK_URL, *warnings) if is_unexplained else tuple(warnings)
     return ResultNote(
         state=_joined(*_success(request, plan, progress, records), missing_pods(records, now)),
@@ -281,12 +339,14 @@ def _event(plan: Plan, progress: ExecutionProgress, failure: Failure) -> str:
             return by_result[failure.reason]
     if progress.was_kept_early:
         return "The observation was ended early, so the result is not verified."
-    return _where(plan, failure) if len(plan.steps) > 1 else _what(progress, failure)
+    return _where(plan, progress, failure) if len(plan.steps) > 1 else _what(progress, failure)
 
 
-def _where(plan: Plan, failure: Failure) -> str:
+def _where(plan: Plan, progress: ExecutionProgress, failure: Failure) -> str:
     """Name the step at which a plan with several steps has ended."""
     is_stopped = failure.reason == STOPPED
+    if failure.step is None and len(progress.steps) < len(plan.steps) and not is_stopped:
+        return f"Failed after step {len(progress.steps)}."  # A URL got worse during its wait.
     if failure.step is None:
         return "Stopped after the last step." if is_stopped else "Failed after the last step."
     position = f"{failure.step + 1} of {len(plan.steps)}"

@@ -8,7 +8,7 @@
 
 from __future__ import annotations
 
-from countersign.api.progress import ExecutionProgress
+from countersign.api.progress import ExecutionProgress, Failure, StepProgress
 from countersign.cluster.metadata import Workload
 from countersign.errors import OUTCOME_UNKNOWN
 from countersign.evidence.changed_workloads import (
@@ -27,7 +27,7 @@ from countersign.lifecycle.execution.actions import (
     Weigh,
 )
 from countersign.lifecycle.execution.result import REASONS
-from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.reverse.dependencies import (
     is_created,
     needed_steps,
@@ -105,8 +105,17 @@ def command_may_still_run(plan: Plan, progress: ExecutionProgress) -> bool:
     if failure is None or failure.step is None or failure.step not in left:
         return False
     step = plan.steps[failure.step]
-    is_command = step.creates_job or step.is_test or not step.operation.is_predictable
-    return is_command and failure.reason in (OUTCOME_UNKNOWN, REASONS["underway"])
+    if not step.runs_program or failure.reason not in (OUTCOME_UNKNOWN, REASONS["underway"]):
+        return False
+    # The failure can be that of a wait after the step, which says nothing about the step itself.
+    return not _has_exited(step, progress.of_step(failure.step), failure)
+
+
+def _has_exited(step: PlanStep, entry: StepProgress | None, failure: Failure) -> bool:
+    """Whether the operator has seen the end of the command, test or Job of a failed step."""
+    if step.is_test or step.operation.argv:
+        return failure.wait is not None  # Its waits start only after it has exited with 0.
+    return entry is not None and bool(entry.job_ended)
 
 
 def is_verified(plan: Plan, progress: ExecutionProgress, ref: StepRef) -> bool:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from collections import defaultdict
 from collections.abc import AsyncIterator, Callable, Coroutine, Iterable, Iterator
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass, field, replace
@@ -99,6 +100,28 @@ class Sources:
 
 
 @dataclass
+class UrlSeries:
+    """The rounds that this process has made on a URL in a row."""
+
+    failures: list[int] = field(default_factory=list)
+    """The number of failed requests in each round."""
+    next_start: float = 0.0
+    """When the next round is due, as a time of the event loop."""
+
+
+@dataclass
+class TrailingWaits:
+    """The URL rounds during the waits after the last change.
+
+    They continue from one wait to the next, so that many short waits hide no more than a long one.
+    """
+
+    since: datetime
+    series: defaultdict[int, UrlSeries] = field(default_factory=lambda: defaultdict(UrlSeries))
+    """By the index of the URL check."""
+
+
+@dataclass
 class Execution:
     """What the steps of one attempt share. ``slots`` limits concurrent changes of all requests."""
 
@@ -113,6 +136,8 @@ class Execution:
     """The responses to the changes that this attempt has made or found."""
     error: Exception | None = None
     """The error that made a step fail."""
+    trailing_waits: TrailingWaits | None = None
+    """Set when this attempt starts its first wait after the last change."""
 
 
 class StepRunner:
@@ -346,7 +371,8 @@ class StepRunner:
         progress = progress or Progress("unverified", "")
         self._journal.add_output(progress.output)
         has_ended = progress.state in ("done", "degraded") and not progress.continues
-        if has_ended and self._planned.creates_job and not self._ref.is_rollback:
+        is_job = self._planned.runs_program and not self._planned.is_test
+        if has_ended and is_job and not self._ref.is_rollback:
             self._note(job_ended=True)
         if progress.state in ("done", "unverified"):
             message = clip(

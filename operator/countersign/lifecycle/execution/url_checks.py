@@ -1,15 +1,17 @@
-"""Requests the URLs of a plan before its first step, after its last one, and after a rollback."""
+"""Requests the URLs of a plan after its last change, and after a rollback."""
 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncIterator, Awaitable, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from typing import Any
 
 from countersign.api.causes import Cause, Problem
 from countersign.api.url_progress import Round, UrlProgress
+from countersign.errors import CountersignError
 from countersign.evidence.recovery import stopped_workloads
 from countersign.evidence.urls import (
     SERIES,
@@ -21,42 +23,57 @@ from countersign.evidence.urls import (
 from countersign.lifecycle.execution.journal import Journal
 from countersign.lifecycle.execution.result import CHECK_FAILED
 from countersign.lifecycle.execution.rollback_order import command_may_still_run
-from countersign.lifecycle.execution.step import Execution
+from countersign.lifecycle.execution.step import Execution, TrailingWaits, UrlSeries
 from countersign.operations.impact.stops import only_stops_workloads
 from countersign.operations.model.checks import PlannedUrlCheck
+from countersign.schema.models import format_seconds
 from countersign.timing.stopping import StoppedError, unless_stopped
 
 _INTERVAL_SECONDS = 10
 
 
-async def record_url_baselines(execution: Execution) -> None:
-    """Note a round of each URL while nothing has changed. The start of a step stores it."""
-    journal = execution.journal
+class WorseUrlError(CountersignError):
+    """A URL has become worse during a wait, so waiting any longer would prolong an outage."""
 
-    async def baseline(check: PlannedUrlCheck) -> UrlProgress:
-        answers = await execution.sources.rounds_of(check.url, check.timeout_seconds).next_round()
-        first = Round(at=execution.clock.now(), failures=answers.failures)
-        return UrlProgress(rounds=(first,)).with_error(answers.commonest_error)
-
-    async def record() -> None:
-        baselines = await asyncio.gather(*map(baseline, journal.plan.safeguards.url_checks))
-        journal.update(url_checks=tuple(baselines))
-
-    has_changed_nothing = all(entry.has_done_nothing for entry in journal.progress.steps)
-    if journal.plan.safeguards.url_checks and has_changed_nothing:
-        with suppress(StoppedError):
-            await unless_stopped(record(), execution.stop)
+    def __init__(self, problem: Problem) -> None:
+        super().__init__(problem.message)
+        self.problem = problem
 
 
 async def look_at_urls_after_rollback(execution: Execution) -> None:
-    """Note whether the rollback has brought the URLs back."""
+    """Note whether the rollback has brought the URLs back. Raises ``TakenOverError``."""
+    journal, stop, since = execution.journal, execution.stop.of_rollback, execution.clock.now()
+    if not (journal.progress.rollback and journal.progress.url_checks) or stop.is_set():
+        return
 
     async def look() -> None:
-        await asyncio.gather(*(watch.until_recovered() for watch in url_watches(execution)))
+        await asyncio.gather(*(watch.until_recovered(since) for watch in url_watches(execution)))
 
-    if execution.journal.progress.rollback and execution.journal.progress.url_checks:
+    if delay := max(check.initial_delay_seconds for check in journal.plan.safeguards.url_checks):
+        until = format_seconds(since + timedelta(seconds=delay))
+        await journal.checkpoint(f"Rolled back. Waiting until {until} to request the URLs again.")
+        stop.only_watching.set()
+    try:
         with suppress(StoppedError):
-            await unless_stopped(look(), execution.stop.of_rollback)
+            await unless_stopped(look(), stop)
+    finally:
+        stop.only_watching.clear()
+
+
+def url_watches_during_wait(
+    execution: Execution, index: int, since: datetime, save: Callable[[], Awaitable[object]]
+) -> list[Coroutine[Any, Any, None]]:
+    """Return the rounds of each URL for a wait that has followed a step ``since`` some time.
+
+    They raise ``WorseUrlError``. There are none before the last change, because a later step may be
+    what brings a page back, as after a migration.
+    """
+    journal = execution.journal
+    has_later_change = any(step.stays_applied for step in journal.plan.steps[index + 1 :])
+    if has_later_change or _may_be_down_on_purpose(journal):
+        return []
+    waits = execution.trailing_waits = execution.trailing_waits or TrailingWaits(since)
+    return [watch.until_worse(waits, save) for watch in url_watches(execution)]
 
 
 def url_watches(execution: Execution) -> list[UrlWatch]:
@@ -70,7 +87,7 @@ def url_watches(execution: Execution) -> list[UrlWatch]:
 class UrlWatch:
     """Makes the rounds of one URL check, and notes them in the journal.
 
-    A decision rests only on the rounds of one call, so those before a restart are no evidence.
+    A decision rests only on the rounds of one series, so those before a restart are no evidence.
     """
 
     execution: Execution
@@ -85,19 +102,28 @@ class UrlWatch:
         """Request the URL until it is worse, or the period ends without an open series."""
         if self._progress.result is None:
             await self.wait_for_delay(since)
-            saved = self._progress
-            async for rounds in self._rounds():
+            async for rounds in self._saved_rounds(UrlSeries(), save):
                 is_over = len(rounds) >= SERIES and self.execution.clock.now() >= self.end(since)
                 is_worse = result_of(self._progress.baseline, rounds) == "Worse"
                 if is_worse or (is_over and not self._is_bad(rounds)):
                     self._conclude(rounds)
                     break
-                if saved != self._progress:
-                    saved = self._progress
-                    await save()
         if self._progress.result != "Worse":
             await save()
         return self.harm
+
+    async def until_worse(
+        self, waits: TrailingWaits, save: Callable[[], Awaitable[object]]
+    ) -> None:
+        """Request the URL during a wait, and raise ``WorseUrlError`` once it is worse."""
+        if self._progress.result is None:
+            await self.wait_for_delay(waits.since)
+            async for rounds in self._saved_rounds(waits.series[self.index], save):
+                if result_of(self._progress.baseline, rounds) == "Worse":
+                    self._conclude(rounds)
+                    break
+        if (harm := self.harm) is not None:
+            raise WorseUrlError(harm)
 
     @property
     def harm(self) -> Problem | None:
@@ -107,38 +133,60 @@ class UrlWatch:
         return Problem(Cause.FAILED, CHECK_FAILED, f"A URL got worse. {counts}")
 
     async def wait_for_delay(self, since: datetime) -> None:
+        """Sleep until ``initialDelay`` has passed since the last step ended at ``since``.
+
+        If waits have followed the last change, the application has had that time to start too.
+        """
+        waits = self.execution.trailing_waits
+        await self._sleep_for_delay(min(since, waits.since) if waits else since)
+
+    async def _sleep_for_delay(self, since: datetime) -> None:
         elapsed = (self.execution.clock.now() - since).total_seconds()
         await asyncio.sleep(max(0.0, self._check.initial_delay_seconds - elapsed))
 
     async def decide_now(self) -> None:
         """Make only as many rounds as it takes to tell whether the URL is worse or better."""
-        async for rounds in self._rounds():
+        async for rounds in self._rounds(UrlSeries()):
             is_open = self._is_bad(rounds) or is_repaired_round(self._progress.baseline, rounds[-1])
             if len(rounds) >= SERIES or not is_open:
                 self._conclude(rounds)
                 return
 
-    async def until_recovered(self) -> None:
-        """Make rounds until one is no worse than the baseline, but at most a series."""
-        async for rounds in self._rounds():
+    async def until_recovered(self, since: datetime) -> None:
+        """Make rounds until one is no worse than the baseline, but at most a series.
+
+        The rollback has ended at ``since``. The old version also needs ``initialDelay`` to answer.
+        """
+        await self._sleep_for_delay(since)
+        async for rounds in self._rounds(UrlSeries()):
             if len(rounds) >= SERIES or not self._is_bad(rounds):
                 return
 
-    async def _rounds(self) -> AsyncIterator[list[int]]:
-        """Make a round every ten seconds, and yield the failures of all rounds so far."""
+    async def _saved_rounds(
+        self, series: UrlSeries, save: Callable[[], Awaitable[object]]
+    ) -> AsyncIterator[list[int]]:
+        """Yield like ``_rounds``, and call ``save`` after each round that changes the record."""
+        saved = self._progress
+        async for rounds in self._rounds(series):
+            yield rounds
+            if saved != self._progress:
+                saved = self._progress
+                await save()
+
+    async def _rounds(self, series: UrlSeries) -> AsyncIterator[list[int]]:
+        """Add a round to a series every ten seconds, and yield the failures of all its rounds."""
         source = self.execution.sources.rounds_of(self._check.url, self._check.timeout_seconds)
-        rounds: list[int] = []
         while True:
+            await asyncio.sleep(max(0.0, series.next_start - asyncio.get_running_loop().time()))
             answers = await source.next_round()
             progress = self._progress.with_error(answers.commonest_error)
-            if rounds[-1:] != [answers.failures]:
+            if series.failures[-1:] != [answers.failures]:
                 now = self.execution.clock.now()
                 progress = progress.with_round(Round(at=now, failures=answers.failures))
             self._note(progress)
-            rounds.append(answers.failures)
-            yield rounds
-            elapsed = asyncio.get_running_loop().time() - answers.started
-            await asyncio.sleep(max(0.0, _INTERVAL_SECONDS - elapsed))
+            series.failures.append(answers.failures)
+            series.next_start = answers.started + _INTERVAL_SECONDS
+            yield series.failures
 
     def _is_bad(self, rounds: list[int]) -> bool:
         return is_bad_round(self._progress.baseline, rounds[-1])

@@ -1,9 +1,13 @@
-"""Runs the waits and checks between steps. They hold no execution slot."""
+"""Runs the waits and checks between steps. They hold no execution slot.
+
+Once a step has run, harm ends a wait early, so that the wait does not postpone the rollback.
+"""
 
 from __future__ import annotations
 
 import asyncio
 from datetime import datetime, timedelta
+from functools import partial
 
 from countersign.api.causes import Cause, Problem
 from countersign.api.conditions import STOPPED
@@ -15,6 +19,7 @@ from countersign.lifecycle.execution.actions import Check, Pause, StepRef
 from countersign.lifecycle.execution.health_watch import HarmError, unless_harmed
 from countersign.lifecycle.execution.metric_checks import PATIENCE
 from countersign.lifecycle.execution.step import Execution
+from countersign.lifecycle.execution.url_checks import WorseUrlError, url_watches_during_wait
 from countersign.operations.model.plan import VALUE_LIMIT
 from countersign.operations.model.wait import Wait
 from countersign.schema.models import format_seconds
@@ -34,28 +39,22 @@ async def run_wait(execution: Execution, action: Pause) -> None:
         raise ValueError("a wait follows a step that has not started")
     since = entry.waiting_since or execution.clock.now()
     end = since + timedelta(seconds=wait.seconds)
-    position: int | None
+    message = result.verifying_message(journal.plan, ref, _what(wait, end))
     try:
         if stop.is_set():
             raise StoppedError  # noqa: TRY301 - as if it had been set during the wait
         journal.note(ref, waiting_since=since)
-        await journal.report(result.verifying_message(journal.plan, ref, _what(wait, end)))
+        await journal.report(message)
         stop.only_watching.set()
-        work = unless_harmed(_complete(execution, wait, end), execution.cluster, journal, ref.index)
-        failed, position = await unless_stopped(work, stop), action.position
-    except HarmError as harm:
-        failed, position = (result.REASONS["degraded"], str(harm).removesuffix(".")), None
+        await unless_stopped(_wait_after_step(execution, action, since, message), stop)
     except StoppedError:
         following = ref.index + 1 if ref.index + 1 < len(journal.plan.steps) else None
         journal.fail(Problem(Cause.STOPPED, STOPPED, f"it was {stop.reason}", following))
-        return
     finally:
         stop.only_watching.clear()
         journal.note(ref, waiting_since=None)
-    if failed is None:
+    if journal.progress.failure is None:
         journal.note(ref, waited=action.position + 1)
-    else:
-        _fail_step(execution, ref, position, *failed)
 
 
 async def run_check(execution: Execution, action: Check) -> None:
@@ -65,23 +64,47 @@ async def run_check(execution: Execution, action: Check) -> None:
     """
     journal, stop, index = execution.journal, execution.stop, action.step.index
     for wait in action.waits:
-        end = execution.clock.now() + timedelta(seconds=wait.seconds)
+        since = execution.clock.now()
+        end = since + timedelta(seconds=wait.seconds)
+        message = f"Before step {index + 1}: {_what(wait, end)}."
         if wait.seconds:
-            await journal.announce(f"Before step {index + 1}: {_what(wait, end)}.")
+            await journal.announce(message)
         stop.only_watching.set()
         try:
-            failed = await unless_stopped(_complete(execution, wait, end), stop)
+            if index:
+                position = (journal.plan.steps[index - 1].waits or ()).index(wait)
+                again = Pause(StepRef(index - 1), position)
+                await unless_stopped(_wait_after_step(execution, again, since, message), stop)
+            elif failed := await unless_stopped(_complete(execution, wait, end), stop):
+                journal.fail(Problem(Cause.FAILED, result.NOT_MET, failed[1], step=0))
         except StoppedError:
             return  # The next action aborts the step.
         finally:
             stop.only_watching.clear()
-        if failed and index:
-            position = (journal.plan.steps[index - 1].waits or ()).index(wait)
-            _fail_step(execution, StepRef(index - 1), position, *failed)
-        elif failed:
-            journal.fail(Problem(Cause.FAILED, result.NOT_MET, failed[1], step=0))
-        if failed:
+        if journal.progress.failure is not None:
             return
+
+
+async def _wait_after_step(
+    execution: Execution, pause: Pause, since: datetime, message: str
+) -> None:
+    """Run a wait that has started at ``since``, and record its failure or any harm meanwhile.
+
+    ``message`` is the status message with which new rounds of URL checks are written.
+    """
+    journal, ref = execution.journal, pause.step
+    wait = (journal.plan.steps[ref.index].waits or ())[pause.position]
+    work = _complete(execution, wait, since + timedelta(seconds=wait.seconds))
+    urls = url_watches_during_wait(execution, ref.index, since, partial(journal.report, message))
+    try:
+        failed = await unless_harmed(work, execution.cluster, journal, ref.index, *urls)
+    except HarmError as harm:
+        _fail_step(execution, ref, None, result.REASONS["degraded"], str(harm).removesuffix("."))
+    except WorseUrlError as worse:
+        journal.fail(worse.problem)
+    else:
+        if failed is not None:
+            _fail_step(execution, ref, pause.position, *failed)
 
 
 def _fail_step(

@@ -35,6 +35,7 @@ from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.plan import MAX_STEPS, STEPS_FORMAT, VALUE_LIMIT, Danger, PlanStep
 from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.objects.secrets import HIDDEN
+from countersign.operations.reverse.secret_owners import why_secret_could_be_deleted
 from countersign.schema.notices import VERIFIED_TOGETHER, Notice
 from countersign.text.untrusted import clip, clip_before
 
@@ -159,6 +160,9 @@ class PlanBuilder:
             raise RejectedError(error.reason, message) from error
         if request.spec.undoes is not None:
             draft = replace(draft, is_reverse=True)
+            is_deleted = operation.is_deletion and draft.changes
+            if is_deleted and (why := why_secret_could_be_deleted(draft.target, draft.live)):
+                raise RejectedError("Invalid", why)
         return draft, self._anticipating.assumed
 
     @property

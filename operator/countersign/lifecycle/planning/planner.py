@@ -19,6 +19,7 @@ from countersign.lifecycle.planning.dry_runs import explained, split
 from countersign.lifecycle.planning.formats import with_format
 from countersign.lifecycle.planning.holds import changed_objects, with_held_fields, with_hold
 from countersign.lifecycle.planning.lookup import look_up
+from countersign.lifecycle.planning.missing_config_maps import missing_config_maps
 from countersign.lifecycle.planning.other_holds import OtherHolds
 from countersign.lifecycle.planning.plan_builder import PlanBuilder
 from countersign.lifecycle.planning.ranking import with_notices
@@ -116,6 +117,7 @@ class Planner:
         notices = (
             *_statement(stated or ()),
             *doomed,
+            *await missing_config_maps(api, drafts),
             *_ignored_urls(steps, safeguards),
             *holds,
             *(Notice.of("DoubtfulCheck", text) for text in waits.warnings),
@@ -178,6 +180,9 @@ class Planner:
 
         A fresh plan for a single action is not checked. Raises ``ApiError`` and ``StaleError``.
         """
+        for step in plan.steps if request.spec.undoes else ():
+            if step.operation != step.operation.as_reverse():  # An earlier release has planned it.
+                return f"Deleting {step.described} as planned would also delete its Secret."
         planned = request.status.risk_level
         # A later step that has become stale must be found before the first one runs.
         if planned is None or (now - plan.planned_at < _RISK_IS_CURRENT and not plan.is_sequence):
@@ -270,7 +275,8 @@ class Planner:
         operation = await look_up(request, operation, builder.view)
         first = len(builder.drafts)
         async for on_one in split(request, operation, builder.view):
-            await builder.add(request, on_one.for_request(request.metadata.uid), undone)
+            own = on_one.as_reverse() if undone else on_one.for_request(request.metadata.uid)
+            await builder.add(request, own, undone)
         if operation.manifest:
             builder.verify_together(first)
 

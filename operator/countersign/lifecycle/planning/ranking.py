@@ -6,8 +6,10 @@ from collections.abc import Iterable
 
 from countersign.operations.model.plan import MAX_WARNINGS, Plan
 from countersign.schema.notices import (
+    CONFIG_MAP_UNKNOWN,
     MAX_NOTICES,
     MERGE_UNSEEN,
+    MISSING_CONFIG_MAP,
     NOT_A_PASSWORD,
     NOT_HELD,
     VERIFIED_TOGETHER,
@@ -20,9 +22,11 @@ _REASONS = (
     NOT_A_PASSWORD,  # Approvers have to confirm it.
     "HeldElsewhere",  # It reports success without having its effect.
     *("SideEffect", "RollbackDeletesData"),  # It does more than its changes show.
+    MISSING_CONFIG_MAP,
     *("WillFail", "UrlsIgnored", "DoubtfulCheck", "EndsHold", "ReplicasNotRestored"),
     *("Autoscaled", "GitOps", NOT_HELD, "GitValueUnknown", "Owned"),  # It may not last.
     *("IncompleteRollback", "TakesOverHold", "NotValidated", "AutoscalerUnknown"),
+    CONFIG_MAP_UNKNOWN,
     *("Helm", MERGE_UNSEEN, "HandedBack", VERIFIED_TOGETHER),
 )
 """The reasons of warnings, the most important first."""

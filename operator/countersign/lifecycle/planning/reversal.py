@@ -24,6 +24,7 @@ from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.operations.objects.differences import EMPTIED
 from countersign.operations.reverse.json_patch import changed_since
+from countersign.operations.reverse.secret_owners import why_secret_could_be_deleted
 
 
 class OverwrittenError(StaleError):
@@ -56,6 +57,8 @@ async def plan_rollback(
         raise OverwrittenError(changed_since(changed, step.described))
     if is_deletion and (user := await _new_user(api, plan, step, live)):
         raise StaleError(f"{user} uses {step.described} now, so it was left as it is.")
+    if is_deletion and (why := why_secret_could_be_deleted(step.target, live)):
+        raise StaleError(why)
     # Only a plan of critical risk can have announced that its rollback deletes claims.
     deletes = () if is_deletion else with_data_loss(undo, draft).deletes
     if deletes and step.risk is not Risk.CRITICAL:

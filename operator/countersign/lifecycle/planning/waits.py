@@ -18,6 +18,7 @@ from countersign.lifecycle.planning.plan_builder import PlanBuilder
 from countersign.operations.model.operation import MAX_TARGETS, Draft
 from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.target import Target
+from countersign.operations.model.verified_rollouts import step_that_verifies
 from countersign.operations.model.wait import (
     MAX_WAIT_SECONDS,
     MAX_WAIT_SECONDS_BEFORE,
@@ -119,32 +120,15 @@ class WaitPlanner:
         Before another step, such a wait is kept, so that it can be repeated after a suspension.
         """
         for wait in self._waits[len(so_far) - 1]:
-            numbers = [self._verified_by(target, so_far) for target in wait.targets]
-            is_verified = wait.until == "rolledOut" and all(numbers)
-            if not is_verified or len(so_far) < len(self._builder.drafts):
-                self._covered += wait.seconds if is_verified else 0
+            verifier = step_that_verifies(wait, so_far) if self._verification.enabled else None
+            if verifier is None or len(so_far) < len(self._builder.drafts):
+                self._covered += 0 if verifier is None else wait.seconds
                 yield wait
             else:
                 self.notes.append(
-                    f"kubectl rollout status is left out, because step {max(numbers)} is verified "
+                    f"kubectl rollout status is left out, because step {verifier + 1} is verified "
                     "anyway."
                 )
-
-    def _verified_by(self, target: Target, so_far: Sequence[PlanStep]) -> int:
-        """The number of the step whose verification waits for the rollout; 0 if there is none.
-
-        After a step on another object, such as the deletion of a pod, the rollout has to be
-        complete again.
-        """
-        for index in reversed(range(len(so_far))):
-            step = so_far[index]
-            rolls_out = any(change.field.startswith("spec.") for change in step.in_full)
-            is_verified = (step.verified_after or 0) < len(so_far) and self._verification.enabled
-            if step.described == target.described:
-                return index + 1 if rolls_out and is_verified and not step.is_deletion else 0
-            if step.target.kind != target.kind:
-                break
-        return 0
 
     async def _readable(self, target: Target, action: Action) -> Target | None:
         """Return the target with the kind that the API server has; None if it is left out."""

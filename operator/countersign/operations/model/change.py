@@ -21,6 +21,8 @@ _TEXT: JsonDict = {"maxLength": MAX_PLAN_BYTES}
 APPROVAL_TIME = "the time of the approval"
 DELETED_OBJECT = "object"
 """The field of the first change of a deletion."""
+ORPHANED = "objects it owns"
+"""The field of the change by which a deletion states that it leaves the object's dependents."""
 REPLICAS = "spec.replicas"
 SCALED_REPLICAS = "replicas"
 """The field of the replicas that a custom kind has in its ``scale`` subresource."""

@@ -84,5 +84,7 @@ class PlannedUrlCheck(Model):
     url: str = Field(description="The URL.", max_length=URL_LIMIT)
     timeout_seconds: int = Field(description="How long each request may take.", ge=1, le=10)
     initial_delay_seconds: int = Field(
-        description="The time from the end of the last step to the next request.", ge=0
+        description="The time from the end of the last change, or of a rollback, to the next "
+        "request.",
+        ge=0,
     )

@@ -167,6 +167,15 @@ class Operation(Definition, ABC):
         """Return an undo with the UID of the copy that has its old values, if it needs one."""
         return self
 
+    def as_reverse(self) -> Operation:
+        """Return what runs if this operation, on one object, is a rollback or part of an undo."""
+        return self
+
+    @property
+    def spares_secret(self) -> bool:
+        """Whether it deletes an object such as a SealedSecret without the Secret that it owns."""
+        return False
+
     def split(self, namespace: str) -> tuple[Operation, ...]:
         """Return one operation for each object that the parameters name."""
         return (self,)

@@ -292,6 +292,11 @@ class PlanStep(Model):
         return self.target.kind == "Job" and self.target.uid in (None, FUTURE_UID)
 
     @property
+    def runs_program(self) -> bool:
+        """Whether it runs a command in a container, a test or a Job."""
+        return self.creates_job or self.is_test or not self.operation.is_predictable
+
+    @property
     def stays_applied(self) -> bool:
         """Whether it changes something that is still there afterward, unlike the pod of a test."""
         return bool(self.changes) and not self.is_test

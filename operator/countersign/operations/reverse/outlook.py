@@ -89,4 +89,6 @@ def _limit(step: PlanStep) -> Phrase | None:
         return Phrase("Deleted data stays lost.")
     if step.target.uid is None and step.target.kind in ("Job", "Pod"):
         return Phrase("An undo deletes the Job or pod, but does not reverse what it did.")
+    if step.undo is not None and step.undo.spares_secret:
+        return Phrase("The object is deleted, but its Secret stays, with the new values.")
     return step.operation.undo_limit(step.planned)

@@ -168,7 +168,7 @@ def is_recorded_undo(operations: Iterable[Operation], other: ApprovalRequest) ->
 
     Its status has them. Nothing else may be done in the name of an undo.
     """
-    wanted = [digest_of(each.to_json()) for each in operations]
+    wanted = [undo_key(each) for each in operations]
     if other.status.plan is not None and other.status.plan.is_ordered:
         # A part of the steps, or another order, could leave a state that no one has approved. What
         # an earlier undo has left completes it.
@@ -177,8 +177,13 @@ def is_recorded_undo(operations: Iterable[Operation], other: ApprovalRequest) ->
     return bool(wanted) and len(set(wanted)) == len(wanted) and set(wanted) <= recorded
 
 
+def undo_key(operation: Operation) -> str:
+    """Return a digest of what an operation on one object does as part of an undo."""
+    return digest_of(operation.as_reverse().to_json())
+
+
 def recorded_undo(other: ApprovalRequest) -> list[tuple[str, PlanStep]]:
-    """The digest of each operation that can be part of a request's undo, with its step."""
+    """The ``undo_key`` of each operation that can be part of a request's undo, with its step."""
     return [pair for undo in _undos(other) for pair in undo]
 
 
@@ -192,7 +197,7 @@ def _undos(request: ApprovalRequest) -> Iterator[list[tuple[str, PlanStep]]]:
         plain,
         [pair for pair in plain if pair[0].state != "Undone"],
     ):
-        yield [(digest_of(operation.to_json()), step.planned) for step, operation in undo]
+        yield [(undo_key(operation), step.planned) for step, operation in undo]
 
 
 def changes_back(plan: Plan, other: ApprovalRequest) -> bool:
@@ -206,7 +211,7 @@ def changes_back(plan: Plan, other: ApprovalRequest) -> bool:
         return False
     recorded = recorded_undo(other)
     for step in plan.steps:
-        key = digest_of(step.operation.to_json())
+        key = undo_key(step.operation)
         _, done = recorded.pop(next(at for at, each in enumerate(recorded) if each[0] == key))
         if done.target.uid is None or step.target.uid != done.target.uid or not _fits(step, done):
             return False

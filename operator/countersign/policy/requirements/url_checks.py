@@ -52,8 +52,9 @@ class UrlCheck(LeanModel):
     )
     initial_delay: Duration | None = Field(
         default=None,
-        description="The time from the end of the last step to the next request, for an "
-        "application that is ready before it answers. The default is 0s, and the maximum is 1h.",
+        description="The time from the end of the last change, or of a rollback, to the next "
+        "request, for an application that is ready before it answers. The default is 0s, and the "
+        "maximum is 1h.",
         json_schema_extra=_RANGES["initial_delay"].schema,
     )
 

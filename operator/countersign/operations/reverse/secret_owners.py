@@ -1,0 +1,37 @@
+"""Recognizes objects such as SealedSecrets, whose deletion would also delete a Secret.
+
+Their controllers can adopt a Secret that existed before, and that pods use. The operator cannot
+read Secrets to find that out, so a rollback or an undo always leaves the Secret of such an object.
+"""
+
+from __future__ import annotations
+
+from countersign.cluster.interface import JsonObject
+from countersign.cluster.objects import part
+from countersign.operations.model.target import ObjectReference, Target
+
+_OTHER_KINDS = frozenset({"Certificate", "OnePasswordItem"})
+"""The kinds of cert-manager and 1Password. Most other tools name theirs like ExternalSecret."""
+
+
+def may_own_secret(target: Target | ObjectReference) -> bool:
+    """Whether a target is of a custom kind whose controller writes a Secret."""
+    is_custom = "/" in (target.api_version or "")
+    return is_custom and (target.kind.endswith("Secret") or target.kind in _OTHER_KINDS)
+
+
+def why_secret_could_be_deleted(target: ObjectReference, live: JsonObject | None) -> str | None:
+    """Explain why even deleting an object without its dependents may delete its Secret.
+
+    A controller with a finalizer can delete the Secret itself, as that of 1Password does. External
+    Secrets adds a finalizer to every object, but does so only with ``deletionPolicy: Delete``.
+    """
+    if not (may_own_secret(target) and part(live, "metadata").get("finalizers")):
+        return None
+    is_external_secret = (target.key[0], target.kind) == ("external-secrets.io", "ExternalSecret")
+    if is_external_secret and part(live, "spec", "target").get("deletionPolicy") != "Delete":
+        return None
+    return (
+        f"{target.described} has a finalizer, so its controller may delete its Secret with it. If "
+        "no pod needs that Secret, propose the deletion yourself."
+    )

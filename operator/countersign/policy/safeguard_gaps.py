@@ -1,0 +1,54 @@
+"""Finds what the safeguards of a plan do not cover. Such a plan is not approved automatically."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from countersign.api.duration import format_duration
+from countersign.operations.impact.stops import only_stops_workloads
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.safeguards import Safeguards
+from countersign.operations.model.verified_rollouts import step_that_verifies
+from countersign.operations.reverse.outlook import steps_without_rollback
+
+_LONGEST_POSTPONEMENT = timedelta(minutes=2)
+
+
+def gap_in_safeguards(plan: Plan, safeguards: Safeguards) -> str | None:
+    """Return why the dry run or a required safeguard does not cover all of a plan, if so."""
+    if any(step.needs_earlier_step for step in plan.steps):
+        return "The API server could not validate a step."
+    if safeguards.url_checks and only_stops_workloads(plan.steps):
+        return "It only stops workloads, so its URL checks trigger no rollback."
+    return _gap_in_rollback(plan, safeguards) if safeguards.rollback_required else None
+
+
+def _gap_in_rollback(plan: Plan, safeguards: Safeguards) -> str | None:
+    if lasting := steps_without_rollback(plan):
+        return f"A policy requires a rollback, which cannot fully undo step {lasting[0] + 1}."
+    if any(entry.unobserved for step in plan.steps for entry in step.affects or ()):
+        return "A policy requires a rollback, but not all affected workloads can be observed."
+    if (time := _postponement(plan, safeguards)) > _LONGEST_POSTPONEMENT:
+        delay, limit = format_duration(time), format_duration(_LONGEST_POSTPONEMENT)
+        return (
+            f"A policy requires a rollback, but waits could postpone it by {delay}, which is more "
+            f"than {limit}."
+        )
+    return None
+
+
+def _postponement(plan: Plan, safeguards: Safeguards) -> timedelta:
+    """Return how long the waits of a plan can keep harm from triggering its rollback.
+
+    Between two changes, no URL is requested, and a workload may be stopped on purpose. After the
+    last change, waits postpone only metric checks, which start when all steps and waits have ended.
+    """
+    steps = plan.steps
+    first = next((index for index, step in enumerate(steps) if step.rollback), len(steps))
+    last_change = max((index for index, step in enumerate(steps) if step.stays_applied), default=0)
+    seconds = 0
+    for index in range(first, len(steps) if safeguards.checks else last_change):
+        for wait in steps[index].waits or ():
+            if step_that_verifies(wait, steps[: index + 1]) is None:
+                seconds += wait.seconds
+    return timedelta(seconds=seconds)

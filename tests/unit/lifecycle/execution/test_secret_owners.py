@@ -1,0 +1,134 @@
+"""A rollback or an undo leaves the Secret of an object that it deletes.
+
+`tests/e2e/steps/test_secret_owners.py` has the real garbage collector.
+"""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+from countersign.client.proposing.undo_operations import undo_operations
+from countersign.cluster.kinds import Resource
+from countersign.i18n.language import Language, Locale
+from countersign.operations.delete_resource import DeleteResource
+from countersign.view.request import view_of
+from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.objects.builders import request
+from tests.support.virtual_time import LoopClock, in_virtual_time
+
+SEALED, EXTERNAL = "bitnami.com/v1alpha1 SealedSecret", "external-secrets.io/v1 ExternalSecret"
+FAILS = {"action": "kubectl wait --for=delete deployment/web --timeout=1s"}
+STAYS = "shop/db was deleted, but any Secret that it wrote stays, with its values."
+
+
+async def approved(what, *later, finalizers=(), **spec):
+    """Approve a request that creates an object. `harness.policies_sent` are those of deletions."""
+    version, kind = what.split()
+    metadata = {"name": "db", "finalizers": list(finalizers)}
+    body = {"apiVersion": version, "kind": kind, "metadata": metadata, "spec": spec}
+    create = {"operation": {"type": "Apply", "apply": {"manifest": json.dumps(body)}}}
+    steps = {"steps": [create, *later], "rollback_on_failure": True, "observe_for": "1s"}
+    harness = ReconcilerHarness(clock=LoopClock(), action=None, **steps)
+    harness.cluster.custom = [Resource(kind, version, f"{kind.lower()}s")]
+    delete, harness.policies_sent = harness.cluster.delete, []
+
+    async def recording(path, options, *arguments, dry_run=False):
+        if not dry_run:
+            harness.policies_sent.append(options.get("propagationPolicy"))
+            harness.cluster.objects[path]["metadata"]["finalizers"] = []
+        return await delete(path, options, *arguments, dry_run=dry_run)
+
+    harness.cluster.delete = recording
+    await harness.approve()
+    return harness
+
+
+def propose_undo(harness):
+    original = harness.request
+    harness.incident_repository.put(original)
+    [operation] = undo_operations(original)
+    harness.request = request(name="undo", uid="u", operation=operation, undoes="restart-web")
+
+
+@pytest.fixture
+def as_in_0_7_0(monkeypatch):
+    """Until the returned function is called, reverse steps are planned as they were."""
+    monkeypatch.setattr(DeleteResource, "as_reverse", lambda self: self)
+    return monkeypatch.undo
+
+
+@pytest.mark.parametrize(
+    ("what", "is_owner"),
+    [
+        (SEALED, True),
+        (EXTERNAL, True),
+        ("secrets.hashicorp.com/v1beta1 VaultStaticSecret", True),
+        ("cert-manager.io/v1 Certificate", True),
+        ("postgresql.cnpg.io/v1 Cluster", False),
+    ],
+)
+@in_virtual_time
+async def test_a_rollback_deletes_only_the_owner_of_a_secret_without_its_dependents(what, is_owner):
+    harness = await approved(what, FAILS)
+    assert ("its Secret stays" in str(view_of(harness.request))) == is_owner
+    await harness.reconcile()
+    assert harness.policies_sent == ["Orphan" if is_owner else "Background"]
+    assert (STAYS in harness.message) == is_owner
+    assert "wrote" not in Language(Locale.ZH_TW).translate(harness.message)
+
+
+@pytest.mark.parametrize(
+    ("what", "target", "is_deleted"),
+    [
+        (EXTERNAL, {}, True),
+        (EXTERNAL, {"deletionPolicy": "Delete"}, False),
+        ("onepassword.com/v1 OnePasswordItem", {}, False),
+    ],
+)
+@pytest.mark.parametrize("way", ["rollback", "undo"])
+@in_virtual_time
+async def test_an_owner_stays_if_its_finalizer_may_delete_the_secret(way, what, target, is_deleted):
+    later = [FAILS] if way == "rollback" else []
+    harness = await approved(what, *later, finalizers=["example.org/cleanup"], target=target)
+    await harness.reconcile()
+    if way == "undo":
+        propose_undo(harness)
+        await (harness.approve() if is_deleted else harness.reconcile())
+        await harness.reconcile()
+    assert harness.policies_sent == ["Orphan"] * is_deleted
+    assert (STAYS in harness.message) == is_deleted
+    assert ("has a finalizer, so its controller may delete" in harness.message) != is_deleted
+
+
+@in_virtual_time
+async def test_a_rollback_that_an_earlier_release_has_planned_leaves_the_secret(as_in_0_7_0):
+    harness = await approved(SEALED, FAILS)
+    as_in_0_7_0()
+    await harness.reconcile()
+    assert (harness.policies_sent, STAYS in harness.message) == (["Orphan"], True)
+
+
+@in_virtual_time
+async def test_the_undo_of_a_request_of_an_earlier_release_leaves_the_secret(as_in_0_7_0):
+    harness = await approved(SEALED)
+    await harness.reconcile()
+    propose_undo(harness)
+    as_in_0_7_0()
+    await harness.approve()
+    await harness.reconcile()
+    assert (harness.policies_sent, STAYS in harness.message) == (["Orphan"], True)
+
+
+@in_virtual_time
+async def test_an_undo_that_an_earlier_release_has_planned_needs_a_new_approval(as_in_0_7_0):
+    harness = await approved(SEALED)
+    await harness.reconcile()
+    propose_undo(harness)
+    await harness.approve()
+    as_in_0_7_0()
+    await harness.reconcile()
+    assert (harness.policies_sent, harness.condition("Planned")) == ([], "False/Stale")
+    await harness.reconcile()
+    assert harness.request.status.plan.steps[0].operation.spares_secret
