@@ -62,8 +62,8 @@ def has_mutating_policies(kubectl: Kubectl) -> bool:
 def wait_until_type_checked(kubectl: Kubectl) -> None:
     """Wait until kube-controller-manager has written the status of each validating policy.
 
-    That write makes the API server compile the policy again. Before Kubernetes 1.36, it can crash
-    if it evaluates a policy meanwhile: https://github.com/kubernetes/kubernetes/issues/135757.
+    That write makes the API server compile the policy again. Kubernetes 1.31 to 1.33 can crash if
+    they evaluate a policy of Countersign 0.7.0 or earlier meanwhile (docs/reference/kubernetes.md).
     Call `wait_until_enforced` afterward, which then also waits for the compilation.
     """
 

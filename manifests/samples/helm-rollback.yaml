@@ -19,8 +19,9 @@ spec:
       containers:
       - name: helm
         image: registry.example.com/helm:4  # An image that you trust, with your pipeline's version of Helm.
-        # Always name the revision. Without it, a second run restores the bad one. For Helm 3, omit --force-conflicts.
-        command: [helm, rollback, shop, "1", --namespace=shop, --force-conflicts, --wait, --timeout=4m]
+        # Always name the revision. Without it, a second run restores the bad one. If the image has Helm 3, omit
+        # --server-side and --force-conflicts. Helm 4 needs both for a release that Helm 3 has installed.
+        command: [helm, rollback, shop, "1", --namespace=shop, --server-side=true, --force-conflicts, --wait, --timeout=4m]
         securityContext:
           allowPrivilegeEscalation: false
           capabilities: {drop: [ALL]}

@@ -9,6 +9,7 @@ import pytest
 from tests.support.cluster.plugin import People
 from tests.support.cluster.steps import steps
 from tests.support.cluster.team import temporary_team
+from tests.support.objects.manifests import MANIFESTS, documents
 from tests.support.objects.workloads import config_map, workload
 from tests.support.services.helm import Helm
 
@@ -97,3 +98,21 @@ def test_a_restored_port_needs_an_upgrade_with_unchanged_values_first(team, upgr
     assert "can fail, even with --force-conflicts" in str(status["plan"]["warnings"])
     assert upgrade(1).stderr == ""
     assert upgrade(2, port=8081).stderr == ""
+
+
+@pytest.mark.parametrize("server_side", ["true", "false"], ids=["Helm 4", "as Helm 3"])
+def test_the_command_of_the_sample_job_rolls_a_release_back(team, tmp_path, server_side):
+    helm, chart = Helm(tmp_path, team.cluster.env), tmp_path / "chart"
+    (chart / "templates").mkdir(parents=True)
+    (chart / "Chart.yaml").write_text("{apiVersion: v2, name: shop, version: 1.0.0}")
+    (chart / "templates/all.yaml").write_text(json.dumps(config_map(level="{{ .Values.level }}")))
+    release = ("shop", str(chart), f"--namespace={team.namespace}", f"--server-side={server_side}")
+    for level in ("good", "bad"):
+        helm.run("upgrade", "--install", *release, f"--set=level={level}")
+    team.patch("ConfigMap", "settings", {"data": {"level": "repaired"}})
+
+    [job] = documents(MANIFESTS / "samples/helm-rollback.yaml")
+    [container] = job["spec"]["template"]["spec"]["containers"]
+    helm.run(*container["command"][1:], f"--namespace={team.namespace}")
+
+    assert team.get("ConfigMap", "settings")["data"] == {"level": "good"}

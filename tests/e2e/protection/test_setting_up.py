@@ -8,6 +8,7 @@ from tests.e2e.protection.conftest import REJECTED, Account, binding, service_ac
 from tests.support.cluster.pod_accounts import request_token
 from tests.support.cluster.team import EXECUTOR, Team
 from tests.support.cluster.users import RBAC
+from tests.support.eventually import eventually
 from tests.support.for_each import for_each
 
 pytestmark = [pytest.mark.core, pytest.mark.oldest]
@@ -104,3 +105,54 @@ def test_an_account_without_a_namespace_is_of_this_namespace(shop: Team) -> None
     body = binding("pods", "countersign-can-pods", {"kind": "ServiceAccount", "name": EXECUTOR})
     shop.by("admin").create(body, shop.namespace).accepted()
     shop.by("admin").delete("RoleBinding", shop.namespace, "pods").accepted()
+
+
+def own_account(name: str, namespace: str = "countersign-system") -> dict:
+    return {"kind": "ServiceAccount", "name": f"countersign-{name}", "namespace": namespace}
+
+
+@for_each(
+    ("role", "account"),
+    [
+        ("countersign-relay-low", "relay"),
+        ("countersign-relay-medium", "relay"),
+        ("countersign-server-callers", "server"),
+        ("countersign-server-callers:shop", "server"),
+    ],
+)
+def test_users_with_the_protect_verb_turn_on_chat_and_remote_agents(shop, role, account) -> None:
+    admin, where = shop.by("admin"), shop.namespace
+    with unprotected(shop):  # RBAC must not be what stops alice.
+        may_bind = {"apiGroups": [RBAC], "resources": ["clusterroles"], "verbs": ["bind"]}
+        about = {"apiVersion": f"{RBAC}/v1", "kind": "Role", "metadata": {"name": "binder"}}
+        admin.apply(about | {"rules": [may_bind]}, where, manager="admin").accepted()
+        own = binding("binder", "binder", {"apiGroup": RBAC, "kind": "User", "name": "alice"})
+        own["roleRef"]["kind"] = "Role"
+        admin.apply(own, where, manager="admin").accepted()
+    body = binding("feature", role, own_account(account))
+    eventually(lambda: _PROTECT in shop.by("alice").create(body, where).message, what="a rejection")
+    admin.create(body, where).accepted()
+    others = (
+        own_account("operator"),
+        own_account("server" if account == "relay" else "relay"),
+        own_account(account, "default"),
+        {"apiGroup": RBAC, "kind": "User", "name": f"countersign-{account}"},
+        {"apiGroup": RBAC, "kind": "Group", "name": "system:serviceaccounts:countersign-system"},
+    )
+    for other in others:
+        more = {"subjects": [own_account(account), other]}
+        admin.merge("RoleBinding", where, "feature", more).refused(REJECTED)
+    admin.delete("RoleBinding", where, "feature").accepted()
+
+
+@for_each("account", ["relay", "server"])
+@for_each("role", ["edit", "countersign-can-objects", "countersign-relay-low2"])
+def test_the_relay_and_the_server_get_no_other_role(shop, role, account) -> None:
+    body = binding("other", role, own_account(account))
+    shop.by("admin").create(body, shop.namespace).refused(REJECTED)
+
+
+def test_a_role_of_the_namespace_cannot_pose_as_that_of_the_server(shop) -> None:
+    body = binding("other", "countersign-server-callers", own_account("server"))
+    body["roleRef"]["kind"] = "Role"
+    shop.by("admin").create(body, shop.namespace).refused(REJECTED)

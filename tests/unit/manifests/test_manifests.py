@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import functools
+import json
+import re
 from pathlib import Path
 from typing import Any
 
@@ -130,3 +132,31 @@ def test_the_termination_grace_period_covers_a_graceful_shutdown() -> None:
     kopf = kopf_settings(Settings()).queueing.exit_timeout
     longest = operator.DRAIN_SECONDS + kopf + 2 * operator.FLUSH_SECONDS
     assert deployment["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] > longest + 5
+
+
+def policies(kind: str = "") -> list[dict[str, Any]]:
+    """The admission policies of all folders, including optional ones."""
+    found = (document for file in OBJECTS for document in documents(file))
+    return [each for each in found if each.get("kind", "").endswith(f"{kind}AdmissionPolicy")]
+
+
+def test_no_validating_policy_reads_a_variable_in_the_form_that_crashes_an_api_server() -> None:
+    """The kustomization of their folder explains it. Mutating policies need 1.36, which is safe."""
+    assert policies("Validating")
+    for policy in policies("Validating"):
+        plain = re.findall(r"(?<!dyn\()\bvariables\s*[.\[].{0,30}", json.dumps(policy["spec"]))
+        assert plain == [], f"write dyn(variables).NAME in {policy['metadata']['name']}"
+
+
+def test_expressions_use_only_variables_that_are_defined_before_them() -> None:
+    def used(part: object) -> set[str]:
+        return set(re.findall(r"\bvariables\)?\.(\w+)", json.dumps(part)))
+
+    assert any(used(policy) for policy in policies())
+    for policy in policies():
+        spec, defined = dict(policy["spec"]), set()
+        assert used(spec.get("matchConditions")) == set()
+        for variable in spec.pop("variables", ()):
+            assert used(variable) - defined == set(), (policy["metadata"]["name"], variable["name"])
+            defined.add(variable["name"])
+        assert used(spec) - defined == set(), policy["metadata"]["name"]

@@ -27,13 +27,13 @@ spec:
       has(oldObject.status) && has(oldObject.status.phase) ? oldObject.status.phase : 'Pending'
   validations:
   - expression: >-
-      !(variables.phase in ['Approved', 'Executing']) ||
+      !(dyn(variables).phase in ['Approved', 'Executing']) ||
       has(namespaceObject.metadata.deletionTimestamp) ||
       authorizer.group('countersign.dev').resource('approvalrequests').subresource('status')
       .namespace(oldObject.metadata.namespace).name(oldObject.metadata.name).check('operate').allowed()
     reason: Forbidden
     messageExpression: >-
-      'This request is ' + variables.phase + ' and cannot be deleted until it has finished. '
+      'This request is ' + dyn(variables).phase + ' and cannot be deleted until it has finished. '
       + 'If the operator was removed, a user with the operate verb on approvalrequests/status can delete it.'
 ---
 apiVersion: admissionregistration.k8s.io/v1

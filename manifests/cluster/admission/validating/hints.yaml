@@ -35,20 +35,20 @@ spec:
   validations:
   # The plan in a signature was added by admission, so server-side apply has no owner for it: applying
   # {signer: alice} again changes nothing.
-  - expression: variables.own.all(s, !has(s.plan) || s.plan == variables.digest)
+  - expression: dyn(variables).own.all(s, !has(s.plan) || s.plan == dyn(variables).digest)
     messageExpression: >-
       'Your approval is for a different plan, so it does not count. To renew it, '
-      + 'review status.plan and add this to your entry: plan: ' + variables.digest
+      + 'review status.plan and add this to your entry: plan: ' + dyn(variables).digest
   # The next two are for servers without countersign-defaults, which adds both.
-  - expression: variables.own.all(s, has(s.plan)) || variables.digest == ''
+  - expression: dyn(variables).own.all(s, has(s.plan)) || dyn(variables).digest == ''
     messageExpression: >-
       'Your approval has no plan digest, so it does not count if one is required, as for high risk. Add '
-      + 'this to your entry: plan: ' + variables.digest
+      + 'this to your entry: plan: ' + dyn(variables).digest
   # It adds no groups either if there are more than an entry can contain.
-  - expression: variables.own.all(s, has(s.groups)) || variables.groups.size() == 0
+  - expression: dyn(variables).own.all(s, has(s.groups)) || dyn(variables).groups.size() == 0
     messageExpression: >-
       'Your approval lists no groups, so it does not count for any group. Add the groups that policies require to '
-      + 'your entry, for example: groups: [' + variables.groups[0] + '].'
+      + 'your entry, for example: groups: [' + dyn(variables).groups[0] + '].'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

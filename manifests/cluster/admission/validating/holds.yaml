@@ -35,7 +35,7 @@ spec:
       o.metadata.?labels[?'countersign.dev/held'].orValue('') == oldObject.metadata.uid
       ? o.metadata.?annotations[?'countersign.dev/hold'].orValue('').split('\n') : [])
   validations:
-  - expression: variables.lines[0].all(l, l == '' || l in variables.lines[1])
+  - expression: dyn(variables).lines[0].all(l, l == '' || l in dyn(variables).lines[1])
     reason: Forbidden
     message: >-
       Only an approved request can start or change a hold. Leave the annotation countersign.dev/hold unchanged, or end
@@ -84,16 +84,18 @@ spec:
       (has(oldObject.status.hold) ? oldObject.status.hold.state == 'Held'
       : has(oldObject.spec.hold) && has(oldObject.status.progress))
   validations:
-  - expression: variables.isHeld
+  - expression: bool(dyn(variables).isHeld)
     message: This request has no hold that can be ended, so spec.holdEnded and spec.holdEndedBy cannot be changed.
-  - expression: has(object.spec.holdEnded) && has(object.spec.holdEndedBy) && object.spec.holdEndedBy == variables.caller
+  - expression: >-
+      has(object.spec.holdEnded) && has(object.spec.holdEndedBy) && object.spec.holdEndedBy == dyn(variables).caller
     reason: Forbidden
     messageExpression: >-
-      'To end a hold, set spec.holdEnded to true and spec.holdEndedBy to your own user name, ' + variables.caller + '.'
+      'To end a hold, set spec.holdEnded to true and spec.holdEndedBy to your own user name, ' + dyn(variables).caller
+      + '.'
   - expression: >-
-      !variables.isHeld ||
-      has(object.spec.requestedBy) && object.spec.requestedBy == variables.caller ||
-      has(object.spec.submittedBy) && object.spec.submittedBy == variables.caller ||
+      !dyn(variables).isHeld ||
+      has(object.spec.requestedBy) && object.spec.requestedBy == dyn(variables).caller ||
+      has(object.spec.submittedBy) && object.spec.submittedBy == dyn(variables).caller ||
       authorizer.group('countersign.dev').resource('approvalrequests').subresource(oldObject.status.riskLevel)
       .namespace(object.metadata.namespace).name(object.metadata.name).check('approve').allowed()
     reason: Forbidden

@@ -32,18 +32,18 @@ spec:
   - name: mayGet
     expression: >-
       authorizer.group('countersign.dev').resource('incidents')
-      .namespace(variables.parts[0]).name(variables.parts[1]).check('get').allowed()
+      .namespace(dyn(variables).parts[0]).name(dyn(variables).parts[1]).check('get').allowed()
   - name: mayUpdate
     expression: >-
       authorizer.group('countersign.dev').resource('incidents')
-      .namespace(variables.parts[0]).name(variables.parts[1]).check('update').allowed()
+      .namespace(dyn(variables).parts[0]).name(dyn(variables).parts[1]).check('update').allowed()
   validations:
-  - expression: "!variables.elsewhere || variables.mayUpdate && variables.mayGet"
+  - expression: "!dyn(variables).elsewhere || dyn(variables).mayUpdate && dyn(variables).mayGet"
     reason: Forbidden
     messageExpression: >-
       'Linking a request to incident ' + object.spec.incident + ' requires the get and update verbs on it, and ' +
       request.userInfo.username + ' does not have both. Ask for the role countersign-proposer in namespace ' +
-      variables.parts[0] + ', or propose without the incident.'
+      dyn(variables).parts[0] + ', or propose without the incident.'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -44,14 +44,14 @@ spec:
       authorizer.group('countersign.dev').resource('incidents')
       .namespace(object.metadata.namespace).name(object.metadata.name).check('delete').allowed()
   validations:
-  - expression: "!variables.judges || variables.mayJudge"
+  - expression: "!dyn(variables).judges || dyn(variables).mayJudge"
     reason: Forbidden
     messageExpression: >-
       'Setting spec.effectivenessScore, spec.learningNotes or spec.closed requires the judge verb on '
       + 'incidents, which ' + request.userInfo.username + ' does not have in namespace ' +
       object.metadata.namespace + '. Leave these fields unchanged.'
   # The garbage collector deletes objects without their owner, so setting an owner is like deleting.
-  - expression: variables.owners == variables.ownersBefore || variables.mayDelete
+  - expression: dyn(variables).owners == dyn(variables).ownersBefore || dyn(variables).mayDelete
     reason: Forbidden
     messageExpression: >-
       'An incident is deleted together with its owners, so changing metadata.ownerReferences '

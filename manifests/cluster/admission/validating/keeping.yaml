@@ -41,25 +41,25 @@ spec:
     reason: Forbidden
     message: spec.keep and spec.rollBack cannot be combined.
   - expression: >-
-      !(variables.caller in [object.spec.?requestedBy.orValue(''), object.spec.?submittedBy.orValue('')])
+      !(dyn(variables).caller in [object.spec.?requestedBy.orValue(''), object.spec.?submittedBy.orValue('')])
     reason: Forbidden
     messageExpression: >-
-      variables.caller + ' proposed this request and cannot end it as a success. Ask an approver to keep it.'
+      dyn(variables).caller + ' proposed this request and cannot end it as a success. Ask an approver to keep it.'
   # Only an impersonated service account has no UID.
-  - expression: has(request.userInfo.uid) || !variables.caller.startsWith('system:serviceaccount:')
+  - expression: has(request.userInfo.uid) || !dyn(variables).caller.startsWith('system:serviceaccount:')
     reason: Forbidden
     message: Agents cannot end a request as a success. Ask an approver to keep it.
   - expression: >-
-      authorizer.group('countersign.dev').resource('approvalrequests').subresource(variables.risk)
+      authorizer.group('countersign.dev').resource('approvalrequests').subresource(dyn(variables).risk)
       .namespace(object.metadata.namespace).name(object.metadata.name).check('approve').allowed()
     reason: Forbidden
     messageExpression: >-
-      'Keeping this change requires the role countersign-approver-' + variables.risk + ' in namespace ' +
-      object.metadata.namespace + ', which ' + variables.caller + ' does not have.'
-  - expression: object.spec.?cancelledBy.orValue('') == variables.caller
+      'Keeping this change requires the role countersign-approver-' + dyn(variables).risk + ' in namespace ' +
+      object.metadata.namespace + ', which ' + dyn(variables).caller + ' does not have.'
+  - expression: object.spec.?cancelledBy.orValue('') == dyn(variables).caller
     reason: Forbidden
     messageExpression: >-
-      'spec.keep requires your name. Add "cancelledBy: ' + variables.caller + '".'
+      'spec.keep requires your name. Add "cancelledBy: ' + dyn(variables).caller + '".'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -27,10 +27,10 @@ spec:
   - name: stateBefore
     expression: "oldObject != null && has(oldObject.spec.state) ? oldObject.spec.state : 'Draft'"
   - name: approves
-    expression: variables.state == 'Approved' && variables.stateBefore != 'Approved'
+    expression: dyn(variables).state == 'Approved' && dyn(variables).stateBefore != 'Approved'
   - name: changesWhatWasDecided
     expression: >-
-      variables.stateBefore != 'Draft' && (variables.state != variables.stateBefore
+      dyn(variables).stateBefore != 'Draft' && (dyn(variables).state != dyn(variables).stateBefore
       || (has(object.spec.title) ? object.spec.title : '') !=
       (has(oldObject.spec.title) ? oldObject.spec.title : '')
       || (has(object.spec.description) ? object.spec.description : '') !=
@@ -55,19 +55,19 @@ spec:
       authorizer.group('countersign.dev').resource('playbooks')
       .namespace(object.metadata.namespace).name(object.metadata.name).check('delete').allowed()
   validations:
-  - expression: "!variables.approves || variables.mayApprove"
+  - expression: "!dyn(variables).approves || dyn(variables).mayApprove"
     reason: Forbidden
     messageExpression: >-
       'Approving a playbook requires the approve verb on playbooks, which ' + request.userInfo.username +
       ' does not have in namespace ' + object.metadata.namespace + '. Leave spec.state at Draft.'
-  - expression: "!variables.changesWhatWasDecided || variables.mayApprove"
+  - expression: "!dyn(variables).changesWhatWasDecided || dyn(variables).mayApprove"
     reason: Forbidden
     messageExpression: >-
-      'This playbook is ' + variables.stateBefore + '. Changing it requires the approve verb on playbooks, '
+      'This playbook is ' + dyn(variables).stateBefore + '. Changing it requires the approve verb on playbooks, '
       + 'which ' + request.userInfo.username + ' does not have in namespace ' +
       object.metadata.namespace + '. Create a new draft instead.'
   # The garbage collector deletes objects without their owner, so setting an owner is like deleting.
-  - expression: variables.owners == variables.ownersBefore || variables.mayDelete
+  - expression: dyn(variables).owners == dyn(variables).ownersBefore || dyn(variables).mayDelete
     reason: Forbidden
     messageExpression: >-
       'A playbook is deleted together with its owners, so changing metadata.ownerReferences '

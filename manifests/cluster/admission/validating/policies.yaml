@@ -27,7 +27,7 @@ spec:
     expression: object.spec.?match.?requesters.hasValue()
   - name: matchesEverything
     expression: >-
-      !variables.operations && !variables.requesters
+      !dyn(variables).operations && !dyn(variables).requesters
       && object.spec.?match.?targetKinds.orValue([]).size() == 0
       && object.spec.?match.?targetNames.orValue([]).size() == 0
       && object.spec.?match.?riskLevels.orValue([]).size() == 0
@@ -44,27 +44,27 @@ spec:
       .all(zone, timestamp('2026-01-01T00:00:00Z').getHours(zone) >= 0)
   validations:
   - expression: >-
-      !has(object.spec.require.autoApprove) || variables.operations || variables.requesters
+      !has(object.spec.require.autoApprove) || dyn(variables).operations || dyn(variables).requesters
       || object.spec.require.autoApprove.?operations.orValue([]).size() > 0
       || has(object.spec.require.autoApprove.requesters)
     messageExpression: >-
       'Everything that this policy matches is approved automatically, up to '
       + object.spec.require.autoApprove.riskAtMost + ' risk and for any requester. To limit that, add '
       + 'operations or requesters to autoApprove.'
-  - expression: "!variables.matchesEverything || !has(object.spec.require.deny)"
+  - expression: "!dyn(variables).matchesEverything || !has(object.spec.require.deny)"
     message: This policy denies every request in the cluster. To limit that, add conditions to match.
-  - expression: "!variables.matchesEverything || !object.spec.require.?suspend.orValue(false)"
+  - expression: "!dyn(variables).matchesEverything || !object.spec.require.?suspend.orValue(false)"
     message: >-
       This policy stops every request in the cluster until suspend is false. To limit that, add conditions to
       match.
   # One signature counts for one threshold, so those that the same users must meet are added up.
   - expression: >-
-      variables.named.all(t,
-      variables.named.filter(o, o.users.all(u, u in t.users)).map(o, o.count).sum() <= t.users.size())
+      dyn(variables).named.all(t,
+      dyn(variables).named.filter(o, o.users.all(u, u in t.users)).map(o, o.count).sum() <= t.users.size())
     message: >-
       This policy cannot be satisfied: `from` requires more approvals than it lists users. Each approval
       counts toward only one threshold.
-  - expression: variables.everyTimeZoneExists
+  - expression: bool(dyn(variables).everyTimeZoneExists)
     message: A time zone does not exist.  # The API server shows its own error instead.
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -36,7 +36,7 @@ spec:
     expression: "has(object.spec.requestedBy) ? object.spec.requestedBy : ''"
   # The account that created it; with request-as it differs from requestedBy.
   - name: submitter
-    expression: "has(object.spec.submittedBy) ? object.spec.submittedBy : variables.requester"
+    expression: "has(object.spec.submittedBy) ? object.spec.submittedBy : dyn(variables).requester"
   - name: account
     expression: >-
       has(object.spec.serviceAccountName) ? object.spec.serviceAccountName : 'countersign-executor'
@@ -46,7 +46,7 @@ spec:
       oldObject != null && has(oldObject.status) && has(oldObject.status.riskLevel)
   # Requests without a plan count as critical.
   - name: risk
-    expression: "variables.planned ? oldObject.status.riskLevel : 'critical'"
+    expression: "dyn(variables).planned ? oldObject.status.riskLevel : 'critical'"
   - name: digest
     expression: >-
       oldObject != null && has(oldObject.status) && has(oldObject.status.plan)
@@ -59,26 +59,26 @@ spec:
   # A changed entry is in both lists: the new and the old version.
   - name: written
     expression: >-
-      variables.after.filter(s, !variables.before.exists(b, b.signer == s.signer && b == s))
+      dyn(variables).after.filter(s, !dyn(variables).before.exists(b, b.signer == s.signer && b == s))
   - name: lost
     expression: >-
-      variables.before.filter(s, !variables.after.exists(a, a.signer == s.signer && a == s))
+      dyn(variables).before.filter(s, !dyn(variables).after.exists(a, a.signer == s.signer && a == s))
   # Signatures that approvers wrote themselves, including removed entries recorded in the caller's name.
   - name: signsOrWithdraws
     expression: >-
-      variables.written.exists(s, s.signer == variables.caller && !has(s.recordedBy)) ||
-      variables.lost.exists(s, s.signer == variables.caller &&
-      (!has(s.recordedBy) || s.recordedBy != variables.caller))
+      dyn(variables).written.exists(s, s.signer == dyn(variables).caller && !has(s.recordedBy)) ||
+      dyn(variables).lost.exists(s, s.signer == dyn(variables).caller &&
+      (!has(s.recordedBy) || s.recordedBy != dyn(variables).caller))
   # Entries that the caller records, or recorded before, for others.
   - name: records
     expression: >-
-      (variables.written + variables.lost).exists(s,
-      has(s.recordedBy) && s.recordedBy == variables.caller && !has(s.chatLink))
+      (dyn(variables).written + dyn(variables).lost).exists(s,
+      has(s.recordedBy) && s.recordedBy == dyn(variables).caller && !has(s.chatLink))
   # The same for entries from chat, which the operator checks further.
   - name: relays
     expression: >-
-      (variables.written + variables.lost).exists(s,
-      has(s.recordedBy) && s.recordedBy == variables.caller && has(s.chatLink))
+      (dyn(variables).written + dyn(variables).lost).exists(s,
+      has(s.recordedBy) && s.recordedBy == dyn(variables).caller && has(s.chatLink))
   # Approvers to name in messages: those whose approvals counted or are missing.
   - name: whoCan
     expression: >-
@@ -114,9 +114,9 @@ spec:
   # Unchanged entries of others, as the keys that managedFields use for them.
   - name: leftAlone
     expression: >-
-      variables.before.filter(b, b.signer != variables.caller &&
-      !(has(b.recordedBy) && b.recordedBy == variables.caller) &&
-      variables.after.exists(a, a.signer == b.signer && a == b))
+      dyn(variables).before.filter(b, b.signer != dyn(variables).caller &&
+      !(has(b.recordedBy) && b.recordedBy == dyn(variables).caller) &&
+      dyn(variables).after.exists(a, a.signer == b.signer && a == b))
       .map(b, 'k:{"signer":"' + b.signer + '"}')
   - name: appliers
     expression: >-
@@ -142,12 +142,12 @@ spec:
       m.manager in ['argocd-controller', 'helm', 'helm-controller', 'kustomize-controller'])))
   # A break-glass approval.
   - name: breaksGlass
-    expression: "variables.written.exists(s, has(s.breakGlass) && s.breakGlass)"
+    expression: "dyn(variables).written.exists(s, has(s.breakGlass) && s.breakGlass)"
   # RBAC checks, each made at most once and only if needed: one takes a third of the cost limit of an
   # expression.
   - name: mayApprove
     expression: >-
-      authorizer.group('countersign.dev').resource('approvalrequests').subresource(variables.risk)
+      authorizer.group('countersign.dev').resource('approvalrequests').subresource(dyn(variables).risk)
       .namespace(object.metadata.namespace).name(object.metadata.name).check('approve').allowed()
   # Any approver in the namespace may stop a running request, because stopping is safer than continuing.
   - name: runs
@@ -180,184 +180,184 @@ spec:
       .namespace(object.metadata.namespace).name(object.metadata.name).check('sign-as').allowed()
   - name: mayRelay
     expression: >-
-      authorizer.group('countersign.dev').resource('approvalrequests').subresource(variables.risk)
+      authorizer.group('countersign.dev').resource('approvalrequests').subresource(dyn(variables).risk)
       .namespace(object.metadata.namespace).name(object.metadata.name).check('relay').allowed()
   - name: mayUse
     expression: >-
       authorizer.group('').resource('serviceaccounts').namespace(object.metadata.namespace)
-      .name(variables.account).check('use').allowed()
+      .name(dyn(variables).account).check('use').allowed()
   - name: mayDelete
     expression: >-
       authorizer.group('countersign.dev').resource('approvalrequests')
       .namespace(object.metadata.namespace).name(object.metadata.name).check('delete').allowed()
   - name: mayBreakGlass
     expression: >-
-      authorizer.group('countersign.dev').resource('approvalrequests').subresource(variables.risk)
+      authorizer.group('countersign.dev').resource('approvalrequests').subresource(dyn(variables).risk)
       .namespace(object.metadata.namespace).name(object.metadata.name).check('break-glass').allowed()
   validations:
 
   # Who proposes.
-  - expression: oldObject != null || variables.requester != ''
+  - expression: oldObject != null || dyn(variables).requester != ''
     # Only where countersign-defaults is not installed. The clients look for the first sentence.
     messageExpression: >-
-      'spec.requestedBy is empty. Set it to your user name: "requestedBy: ' + variables.caller + '".'
+      'spec.requestedBy is empty. Set it to your user name: "requestedBy: ' + dyn(variables).caller + '".'
   - expression: >-
-      oldObject != null || variables.requester == variables.caller || variables.mayRequestAs
+      oldObject != null || dyn(variables).requester == dyn(variables).caller || dyn(variables).mayRequestAs
     reason: Forbidden
     messageExpression: >-
-      'spec.requestedBy is ' + variables.requester + ', and you are ' + variables.caller +
+      'spec.requestedBy is ' + dyn(variables).requester + ', and you are ' + dyn(variables).caller +
       '. Set it to your own user name. Proposing for another user requires the request-as verb on approvalrequests.'
-  - expression: oldObject != null || variables.submitter == variables.caller
+  - expression: oldObject != null || dyn(variables).submitter == dyn(variables).caller
     reason: Forbidden
     messageExpression: >-
-      'spec.submittedBy says who created a request for ' + variables.requester + ', so here it can only be '
-      + variables.caller + '. Set it to that name.'
+      'spec.submittedBy says who created a request for ' + dyn(variables).requester + ', so here it can only be '
+      + dyn(variables).caller + '. Set it to that name.'
   # The operator judges an undo by these groups. No policy approves a request with submittedBy, so a copy from
   # a backup can keep the groups of its original.
   - expression: >-
       oldObject != null || !has(object.spec.requesterGroups) || has(object.spec.submittedBy) ||
-      object.spec.requesterGroups.all(g, g in variables.callerGroups)
+      object.spec.requesterGroups.all(g, g in dyn(variables).callerGroups)
     reason: Forbidden
     messageExpression: >-
-      'You are not in ' + object.spec.requesterGroups.filter(g, !(g in variables.callerGroups))[0] +
+      'You are not in ' + object.spec.requesterGroups.filter(g, !(g in dyn(variables).callerGroups))[0] +
       '. In spec.requesterGroups, list only groups that kubectl auth whoami shows.'
   # Requesters may not choose a more powerful account.
   - expression: >-
-      oldObject != null || variables.account == 'countersign-executor' || variables.mayUse
+      oldObject != null || dyn(variables).account == 'countersign-executor' || dyn(variables).mayUse
     reason: Forbidden
     messageExpression: >-
-      'Running an action as service account ' + variables.account + ' requires the use verb on it. User "'
-      + variables.caller + '" cannot use resource "serviceaccounts" in API group "" in the namespace "'
+      'Running an action as service account ' + dyn(variables).account + ' requires the use verb on it. User "'
+      + dyn(variables).caller + '" cannot use resource "serviceaccounts" in API group "" in the namespace "'
       + object.metadata.namespace + '". Omit spec.serviceAccountName to use countersign-executor.'
 
   # Whose entries change.
   - expression: >-
-      variables.lost.all(s, s.signer == variables.caller ||
-      has(s.recordedBy) && s.recordedBy == variables.caller)
+      dyn(variables).lost.all(s, s.signer == dyn(variables).caller ||
+      has(s.recordedBy) && s.recordedBy == dyn(variables).caller)
     reason: Forbidden
     messageExpression: >-
-      'This would change or remove the signature of ' + variables.lost.filter(s,
-      s.signer != variables.caller && !(has(s.recordedBy) && s.recordedBy == variables.caller))
-      .map(s, s.signer).join(', ') + ', and you are ' + variables.caller +
+      'This would change or remove the signature of ' + dyn(variables).lost.filter(s,
+      s.signer != dyn(variables).caller && !(has(s.recordedBy) && s.recordedBy == dyn(variables).caller))
+      .map(s, s.signer).join(', ') + ', and you are ' + dyn(variables).caller +
       '. Send only your own entry: use kubectl apply --server-side with your own --field-manager '
       + '(in Argo CD: ServerSideApply=true).'
-  - expression: variables.written.all(s, has(s.recordedBy) || s.signer == variables.caller)
+  - expression: dyn(variables).written.all(s, has(s.recordedBy) || s.signer == dyn(variables).caller)
     reason: Forbidden
     messageExpression: >-
-      'You are ' + variables.caller + ' and cannot approve or deny for ' + variables.written.filter(s,
-      !has(s.recordedBy) && s.signer != variables.caller).map(s, s.signer).join(', ') +
+      'You are ' + dyn(variables).caller + ' and cannot approve or deny for ' + dyn(variables).written.filter(s,
+      !has(s.recordedBy) && s.signer != dyn(variables).caller).map(s, s.signer).join(', ') +
       '. Approvers add their own entries. An account with the sign-as verb on approvalrequests can record '
       + 'entries for them by setting recordedBy to its own name.'
   - expression: >-
-      variables.written.all(s, !has(s.recordedBy) || s.recordedBy == variables.caller)
+      dyn(variables).written.all(s, !has(s.recordedBy) || s.recordedBy == dyn(variables).caller)
     reason: Forbidden
     messageExpression: >-
       'recordedBy is the account that records an entry for an approver, so it must be ' +
-      variables.caller + '. Omit it in your own entry.'
-  - expression: "!variables.records || variables.maySignAs"
+      dyn(variables).caller + '. Omit it in your own entry.'
+  - expression: "!dyn(variables).records || dyn(variables).maySignAs"
     reason: Forbidden
     messageExpression: >-
       'Recording approvals for other users requires the sign-as verb on approvalrequests, which ' +
-      variables.caller + ' does not have. Omit recordedBy in your own entry.'
-  - expression: variables.written.all(s, !has(s.chatLink) || has(s.recordedBy) && has(s.plan))
+      dyn(variables).caller + ' does not have. Omit recordedBy in your own entry.'
+  - expression: dyn(variables).written.all(s, !has(s.chatLink) || has(s.recordedBy) && has(s.plan))
     message: An entry with chatLink requires recordedBy and plan. Omit chatLink in your own entry.
-  - expression: "!variables.relays || variables.mayRelay"
+  - expression: "!dyn(variables).relays || dyn(variables).mayRelay"
     reason: Forbidden
     messageExpression: >-
-      'Recording a decision from chat requires the relay verb on approvalrequests/' + variables.risk +
-      ', which ' + variables.caller + ' does not have in namespace ' + object.metadata.namespace + '.'
+      'Recording a decision from chat requires the relay verb on approvalrequests/' + dyn(variables).risk +
+      ', which ' + dyn(variables).caller + ' does not have in namespace ' + object.metadata.namespace + '.'
   # Only an impersonated service account has no UID. The server impersonates agents (manifests/server/callers).
   # Argo CD can impersonate too, but it records signatures and has none of its own.
   - expression: >-
-      !variables.signsOrWithdraws || has(request.userInfo.uid) ||
-      !variables.caller.startsWith('system:serviceaccount:')
+      !dyn(variables).signsOrWithdraws || has(request.userInfo.uid) ||
+      !dyn(variables).caller.startsWith('system:serviceaccount:')
     reason: Forbidden
     messageExpression: >-
-      'Service accounts can approve only with their own tokens, and ' + variables.caller +
+      'Service accounts can approve only with their own tokens, and ' + dyn(variables).caller +
       ' is being impersonated. Agents cannot approve: ask an approver.'
 
   # Contents of an entry.
   - expression: >-
-      variables.written.all(s, has(s.recordedBy) || !has(s.groups) ||
-      s.groups.all(g, g in variables.callerGroups))
+      dyn(variables).written.all(s, has(s.recordedBy) || !has(s.groups) ||
+      s.groups.all(g, g in dyn(variables).callerGroups))
     reason: Forbidden
     messageExpression: >-
-      'You are not in ' + variables.written.filter(s, !has(s.recordedBy) && has(s.groups))
-      .map(s, s.groups.filter(g, !(g in variables.callerGroups)).join(', ')).join(', ') +
+      'You are not in ' + dyn(variables).written.filter(s, !has(s.recordedBy) && has(s.groups))
+      .map(s, s.groups.filter(g, !(g in dyn(variables).callerGroups)).join(', ')).join(', ') +
       '. Omit groups, or list only groups that kubectl auth whoami shows.'
   - expression: >-
-      variables.written.all(s, !has(s.plan) || s.plan == variables.digest)
+      dyn(variables).written.all(s, !has(s.plan) || s.plan == dyn(variables).digest)
     messageExpression: >-
-      variables.digest == ''
+      dyn(variables).digest == ''
       ? 'The request has no plan yet. Omit plan from your entry, or wait for status.plan.'
-      : 'Your entry is for a different plan. The current plan is ' + variables.digest +
+      : 'Your entry is for a different plan. The current plan is ' + dyn(variables).digest +
       '. Review status.plan, and then approve that plan.'
 
   # No one approves their own request.
   - expression: >-
-      variables.written.all(s, s.signer != variables.requester)
+      dyn(variables).written.all(s, s.signer != dyn(variables).requester)
     reason: Forbidden
     messageExpression: >-
-      variables.requester + ' proposed this request and cannot approve or deny it. Ask another approver.'
+      dyn(variables).requester + ' proposed this request and cannot approve or deny it. Ask another approver.'
   # Otherwise request-as would allow approving one's own proposal under an invented name.
   - expression: >-
-      variables.written.all(s, s.signer != variables.submitter)
+      dyn(variables).written.all(s, s.signer != dyn(variables).submitter)
     reason: Forbidden
     messageExpression: >-
-      variables.submitter + ' created this request for ' + variables.requester +
+      dyn(variables).submitter + ' created this request for ' + dyn(variables).requester +
       ' and cannot approve or deny it. Ask another approver.'
   - expression: >-
-      variables.written.size() == 0 || variables.caller != variables.requester
+      dyn(variables).written.size() == 0 || dyn(variables).caller != dyn(variables).requester
     reason: Forbidden
     messageExpression: >-
-      'You (' + variables.caller + ') proposed this request and cannot record approvals on it. '
+      'You (' + dyn(variables).caller + ') proposed this request and cannot record approvals on it. '
       + 'Create the request with the name of its author in spec.requestedBy.'
 
   # RBAC.
-  - expression: "!variables.signsOrWithdraws || variables.mayApprove"
+  - expression: "!dyn(variables).signsOrWithdraws || dyn(variables).mayApprove"
     reason: Forbidden
     messageExpression: >-
-      variables.planned
-      ? 'This request is ' + variables.risk + ' risk. User "' + variables.caller
-      + '" cannot approve resource "approvalrequests/' + variables.risk + '" in API group "countersign.dev" '
+      dyn(variables).planned
+      ? 'This request is ' + dyn(variables).risk + ' risk. User "' + dyn(variables).caller
+      + '" cannot approve resource "approvalrequests/' + dyn(variables).risk + '" in API group "countersign.dev" '
       + 'in the namespace "' + object.metadata.namespace + '". To approve, deny or withdraw, ask for the role '
-      + 'countersign-approver-' + variables.risk + '.'
+      + 'countersign-approver-' + dyn(variables).risk + '.'
       : 'This request has not been planned yet, so its risk is unknown. Wait for the plan (kubectl '
       + 'wait --for=condition=Planned). Approving earlier requires the approve verb on '
       + 'approvalrequests/critical.'
   - expression: >-
-      variables.written.all(s, !has(s.breakGlass) || !s.breakGlass ||
+      dyn(variables).written.all(s, !has(s.breakGlass) || !s.breakGlass ||
       !has(s.recordedBy) && has(s.comment) && s.comment.trim() != '')
     message: >-
       breakGlass requires a comment with the reason, and cannot be combined with recordedBy.
-  - expression: "!variables.breaksGlass || variables.mayBreakGlass"
+  - expression: "!dyn(variables).breaksGlass || dyn(variables).mayBreakGlass"
     reason: Forbidden
     messageExpression: >-
-      'A break-glass approval requires the break-glass verb. User "' + variables.caller
-      + '" cannot break-glass resource "approvalrequests/' + variables.risk + '" in API group "countersign.dev" '
+      'A break-glass approval requires the break-glass verb. User "' + dyn(variables).caller
+      + '" cannot break-glass resource "approvalrequests/' + dyn(variables).risk + '" in API group "countersign.dev" '
       + 'in the namespace "' + object.metadata.namespace + '". Omit breakGlass to give a regular approval.'
   - expression: >-
-      !variables.cancels || variables.caller in [variables.requester, variables.submitter] ||
-      variables.mayApprove || variables.runs && (variables.mayApproveLow ||
-      variables.mayApproveMedium || variables.mayApproveHigh || variables.mayApproveCritical)
+      !dyn(variables).cancels || dyn(variables).caller in [dyn(variables).requester, dyn(variables).submitter] ||
+      dyn(variables).mayApprove || dyn(variables).runs && (dyn(variables).mayApproveLow ||
+      dyn(variables).mayApproveMedium || dyn(variables).mayApproveHigh || dyn(variables).mayApproveCritical)
     reason: Forbidden
     messageExpression: >-
-      'Only ' + variables.requester + ', who proposed this request, and ' + (variables.runs
+      'Only ' + dyn(variables).requester + ', who proposed this request, and ' + (dyn(variables).runs
       ? 'users who may approve requests in namespace ' + object.metadata.namespace + ' can stop it'
-      : 'users who may approve ' + variables.risk + ' risk there can cancel it') +
-      (variables.whoCan == '' ? '' : ': ' + variables.whoCan) + '.'
+      : 'users who may approve ' + dyn(variables).risk + ' risk there can cancel it') +
+      (dyn(variables).whoCan == '' ? '' : ': ' + dyn(variables).whoCan) + '.'
   - expression: >-
-      variables.cancellation == variables.cancellationBefore ||
-      variables.cancels && variables.cancellation[0] in ['', variables.caller]
+      dyn(variables).cancellation == dyn(variables).cancellationBefore ||
+      dyn(variables).cancels && dyn(variables).cancellation[0] in ['', string(dyn(variables).caller)]
     reason: Forbidden
     message: >-
       spec.cancelledBy and spec.cancelComment can be set only together with spec.cancelled, and cannot be changed.
       Omit spec.cancelledBy, or set it to your own user name.
-  - expression: variables.rollsBack == variables.rolledBackBefore || variables.cancels
+  - expression: dyn(variables).rollsBack == dyn(variables).rolledBackBefore || dyn(variables).cancels
     reason: Forbidden
     message: spec.rollBack can be set only together with spec.cancelled, and cannot be changed.
   - expression: >-
-      !variables.rollsBack || variables.rolledBackBefore || oldObject == null ||
+      !dyn(variables).rollsBack || dyn(variables).rolledBackBefore || oldObject == null ||
       has(oldObject.status) && has(oldObject.status.plan) &&
       oldObject.status.plan.steps.exists(step, has(step.rollback) && step.rollback)
     reason: Forbidden
@@ -365,16 +365,16 @@ spec:
 
   # Metadata.
   # The garbage collector deletes objects without their owner, so setting an owner is like deleting.
-  - expression: variables.owners == variables.ownersBefore || variables.mayDelete
+  - expression: dyn(variables).owners == dyn(variables).ownersBefore || dyn(variables).mayDelete
     reason: Forbidden
     messageExpression: >-
       'A request is deleted together with its owners, so changing metadata.ownerReferences requires the '
-      + 'delete verb on approvalrequests, which ' + variables.caller + ' does not have.'
+      + 'delete verb on approvalrequests, which ' + dyn(variables).caller + ' does not have.'
   # Server-side apply removes a signature only if managedFields has its manager. Anyone who may label the
   # request could otherwise clear that.
   - expression: >-
-      variables.leftAlone.all(key, variables.appliers.all(b,
-      !(key in b.fieldsV1['f:spec']['f:signatures']) || variables.appliersAfter.exists(a,
+      dyn(variables).leftAlone.all(key, dyn(variables).appliers.all(b,
+      !(key in b.fieldsV1['f:spec']['f:signatures']) || dyn(variables).appliersAfter.exists(a,
       a.manager == b.manager && key in a.fieldsV1['f:spec']['f:signatures'])))
     reason: Forbidden
     messageExpression: >-
@@ -385,11 +385,11 @@ spec:
   - expression: >-
       oldObject == null ||
       (has(object.metadata.generateName) ? object.metadata.generateName : '') ==
-      (has(oldObject.metadata.generateName) ? oldObject.metadata.generateName : '') || variables.mayDelete
+      (has(oldObject.metadata.generateName) ? oldObject.metadata.generateName : '') || dyn(variables).mayDelete
     reason: Forbidden
     message: metadata.generateName cannot be changed without the delete verb on approvalrequests.
   - expression: >-
-      oldObject == null || !variables.managed[0] || variables.managed[1] || variables.mayDelete
+      oldObject == null || !dyn(variables).managed[0] || dyn(variables).managed[1] || dyn(variables).mayDelete
     reason: Forbidden
     message: >-
       A program such as Argo CD, Flux, Helm or kubectl apply manages this request. Removing its annotation or

@@ -37,11 +37,11 @@ spec:
       ['plan', 'operation', 'target', 'riskLevel', 'undo', 'undoneOperation', 'policies', 'requiredSignatures',
       'signed', 'approval', 'approvedAt', 'expiresAt', 'attempts', 'progress', 'appliedSteps', 'result',
       'quorumReachedAt', 'denials', 'message'].filter(f,
-      f in variables.before
-      ? !(f in variables.after) || variables.after[f] != variables.before[f] : f in variables.after)
+      f in dyn(variables).before
+      ? !(f in dyn(variables).after) || dyn(variables).after[f] != dyn(variables).before[f] : f in dyn(variables).after)
   - name: finalConditions
     expression: >-
-      [variables.before, variables.after].map(s,
+      [dyn(variables).before, dyn(variables).after].map(s,
       has(s.conditions) ? s.conditions.filter(c, !(c.type in ['Reverted', 'Recorded'])) : [])
   validations:
   - expression: >-
@@ -59,10 +59,10 @@ spec:
     messageExpression: >-
       'This status belongs to a deleted object (UID ' + object.status.uid +
       '), not to the current object with the same name.'
-  - expression: "!variables.finished || variables.changed.size() == 0"
+  - expression: "!dyn(variables).finished || dyn(variables).changed.size() == 0"
     messageExpression: >-
-      'This request has finished, so status.' + variables.changed[0] + ' cannot be changed.'
-  - expression: "!variables.finished || variables.finalConditions[0] == variables.finalConditions[1]"
+      'This request has finished, so status.' + dyn(variables).changed[0] + ' cannot be changed.'
+  - expression: "!dyn(variables).finished || dyn(variables).finalConditions[0] == dyn(variables).finalConditions[1]"
     message: This request has finished, so only the conditions Reverted and Recorded can be changed.
 ---
 apiVersion: admissionregistration.k8s.io/v1
