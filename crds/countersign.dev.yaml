@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   name: approvalrequests.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
 spec:
   group: countersign.dev
   scope: Namespaced
@@ -4485,7 +4485,8 @@ spec:
                               maximum: 10
                             initialDelaySeconds:
                               type: integer
-                              description: The time from the end of the last step to the next request.
+                              description: The time from the end of the last change, or of a rollback,
+                                to the next request.
                               minimum: 0
                           required:
                           - name
@@ -4663,7 +4664,7 @@ spec:
                           description: True if the step is a test whose pod has been deleted.
                         jobEnded:
                           type: boolean
-                          description: True if the step has applied a new Job, which has ended. A rollback
+                          description: True if the step has created a Job, which has ended. A rollback
                             keeps it.
                         reversal:
                           type: object
@@ -4861,6 +4862,11 @@ spec:
                         otherRequest:
                           type: string
                           description: A request with the same URL that has made a change since the baseline.
+                          maxLength: 320
+                        startedDuring:
+                          type: string
+                          description: A request that may have caused the failures of the baseline, and
+                            that was still running after this one had waited two minutes for it.
                           maxLength: 320
                       required:
                       - rounds
@@ -5063,7 +5069,7 @@ spec:
                           description: True if the step is a test whose pod has been deleted.
                         jobEnded:
                           type: boolean
-                          description: True if the step has applied a new Job, which has ended. A rollback
+                          description: True if the step has created a Job, which has ended. A rollback
                             keeps it.
                         reversal:
                           type: object
@@ -5224,7 +5230,7 @@ spec:
                           description: True if the step is a test whose pod has been deleted.
                         jobEnded:
                           type: boolean
-                          description: True if the step has applied a new Job, which has ended. A rollback
+                          description: True if the step has created a Job, which has ended. A rollback
                             keeps it.
                         reversal:
                           type: object
@@ -5381,6 +5387,11 @@ spec:
                 description: 'For a request without status.progress: when its latest verification or observation
                   started.'
                 format: date-time
+              waitingForRequest:
+                type: string
+                description: 'Before the first step: another request, as namespace/name, whose rollback
+                  this one waits for because a URL that both check is failing.'
+                maxLength: 320
               workloads:
                 type: array
                 description: The health of the workloads that the request changes, from just before its
@@ -6658,7 +6669,7 @@ kind: CustomResourceDefinition
 metadata:
   name: approvalpolicies.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
 spec:
   group: countersign.dev
   scope: Cluster
@@ -7205,9 +7216,9 @@ spec:
                             rule: duration(self) >= duration('1s') && duration(self) <= duration('10s')
                         initialDelay:
                           type: string
-                          description: The time from the end of the last step to the next request, for
-                            an application that is ready before it answers. The default is 0s, and the
-                            maximum is 1h.
+                          description: The time from the end of the last change, or of a rollback, to
+                            the next request, for an application that is ready before it answers. The
+                            default is 0s, and the maximum is 1h.
                           pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                           maxLength: 32
                           x-kubernetes-validations:
@@ -7592,7 +7603,7 @@ kind: CustomResourceDefinition
 metadata:
   name: incidents.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
 spec:
   group: countersign.dev
   scope: Namespaced
@@ -7923,7 +7934,7 @@ kind: CustomResourceDefinition
 metadata:
   name: playbooks.countersign.dev
   labels:
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
 spec:
   group: countersign.dev
   scope: Namespaced

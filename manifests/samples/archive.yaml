@@ -106,7 +106,7 @@ spec:
               type: RuntimeDefault
           containers:
           - name: archive
-            image: countersign:0.7.0   # The operator's image.
+            image: countersign:0.8.0   # The operator's image.
             args: [archive, --older-than=90d]
             env:
             - name: COUNTERSIGN_STORE

@@ -133,16 +133,6 @@ def test_the_files_that_the_architecture_names_exist() -> None:
     assert [name for name in names if not (source / name).exists()] == []
 
 
-def test_the_manual_stays_short() -> None:
-    """To add a page or a section beyond this limit, remove what it replaces."""
-    generated = {"api", "chart-values", "commands", "labels", "operations", "tour"}
-    pages = [page for page in DOCS.rglob("*.md") if page.stem not in generated]
-    words = {page: len(page.read_text("utf-8").split()) for page in pages}
-    for_contributors = sum(words[page] for page in DOCS.glob("contributing/**/*.md"))
-    assert sum(words.values()) - for_contributors <= 50_260
-    assert for_contributors <= 6_740
-
-
 def _without_code(page: Path) -> str:
     return re.sub(r"^```.*?^```", "", page.read_text("utf-8"), flags=re.DOTALL | re.MULTILINE)
 

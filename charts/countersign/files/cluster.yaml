@@ -7,7 +7,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
   name: approvalpolicies.countersign.dev
 spec:
   group: countersign.dev
@@ -862,9 +862,10 @@ spec:
                       description: A page that must answer with a 2xx status.
                       properties:
                         initialDelay:
-                          description: The time from the end of the last step to the
-                            next request, for an application that is ready before
-                            it answers. The default is 0s, and the maximum is 1h.
+                          description: The time from the end of the last change, or
+                            of a rollback, to the next request, for an application
+                            that is ready before it answers. The default is 0s, and
+                            the maximum is 1h.
                           maxLength: 32
                           pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$
                           type: string
@@ -1019,7 +1020,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
   name: approvalrequests.countersign.dev
 spec:
   group: countersign.dev
@@ -4284,8 +4285,8 @@ spec:
                             step than before the first.
                           properties:
                             initialDelaySeconds:
-                              description: The time from the end of the last step
-                                to the next request.
+                              description: The time from the end of the last change,
+                                or of a rollback, to the next request.
                               minimum: 0
                               type: integer
                             name:
@@ -6482,8 +6483,8 @@ spec:
                           maxItems: 32
                           type: array
                         jobEnded:
-                          description: True if the step has applied a new Job, which
-                            has ended. A rollback keeps it.
+                          description: True if the step has created a Job, which has
+                            ended. A rollback keeps it.
                           type: boolean
                         message:
                           description: The result.
@@ -6651,8 +6652,8 @@ spec:
                           maxItems: 32
                           type: array
                         jobEnded:
-                          description: True if the step has applied a new Job, which
-                            has ended. A rollback keeps it.
+                          description: True if the step has created a Job, which has
+                            ended. A rollback keeps it.
                           type: boolean
                         message:
                           description: The result.
@@ -6820,8 +6821,8 @@ spec:
                           maxItems: 32
                           type: array
                         jobEnded:
-                          description: True if the step has applied a new Job, which
-                            has ended. A rollback keeps it.
+                          description: True if the step has created a Job, which has
+                            ended. A rollback keeps it.
                           type: boolean
                         message:
                           description: The result.
@@ -7011,6 +7012,12 @@ spec:
                           maxItems: 32
                           minItems: 1
                           type: array
+                        startedDuring:
+                          description: A request that may have caused the failures
+                            of the baseline, and that was still running after this
+                            one had waited two minutes for it.
+                          maxLength: 320
+                          type: string
                       required:
                       - rounds
                       type: object
@@ -7914,6 +7921,12 @@ spec:
                   type: object
                 maxItems: 32
                 type: array
+              waitingForRequest:
+                description: 'Before the first step: another request, as namespace/name,
+                  whose rollback this one waits for because a URL that both check
+                  is failing.'
+                maxLength: 320
+                type: string
               waitingSince:
                 description: 'For a request without status.progress: when its latest
                   verification or observation started.'
@@ -8155,7 +8168,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
   name: incidents.countersign.dev
 spec:
   group: countersign.dev
@@ -8509,7 +8522,7 @@ metadata:
   labels:
     app.kubernetes.io/name: countersign
     app.kubernetes.io/part-of: countersign
-    app.kubernetes.io/version: 0.7.0
+    app.kubernetes.io/version: 0.8.0
   name: playbooks.countersign.dev
 spec:
   group: countersign.dev
@@ -11034,12 +11047,12 @@ spec:
       - approvalrequests
       scope: Namespaced
   validations:
-  - expression: '!(variables.phase in [''Approved'', ''Executing'']) || has(namespaceObject.metadata.deletionTimestamp)
+  - expression: '!(dyn(variables).phase in [''Approved'', ''Executing'']) || has(namespaceObject.metadata.deletionTimestamp)
       || authorizer.group(''countersign.dev'').resource(''approvalrequests'').subresource(''status'')
       .namespace(oldObject.metadata.namespace).name(oldObject.metadata.name).check(''operate'').allowed()'
-    messageExpression: '''This request is '' + variables.phase + '' and cannot be
-      deleted until it has finished. '' + ''If the operator was removed, a user with
-      the operate verb on approvalrequests/status can delete it.'''
+    messageExpression: '''This request is '' + dyn(variables).phase + '' and cannot
+      be deleted until it has finished. '' + ''If the operator was removed, a user
+      with the operate verb on approvalrequests/status can delete it.'''
     reason: Forbidden
   variables:
   - expression: 'has(oldObject.status) && has(oldObject.status.phase) ? oldObject.status.phase
@@ -11073,19 +11086,20 @@ spec:
       - approvalrequests
       scope: Namespaced
   validations:
-  - expression: variables.own.all(s, !has(s.plan) || s.plan == variables.digest)
+  - expression: dyn(variables).own.all(s, !has(s.plan) || s.plan == dyn(variables).digest)
     messageExpression: '''Your approval is for a different plan, so it does not count.
       To renew it, '' + ''review status.plan and add this to your entry: plan: ''
-      + variables.digest'
-  - expression: variables.own.all(s, has(s.plan)) || variables.digest == ''
+      + dyn(variables).digest'
+  - expression: dyn(variables).own.all(s, has(s.plan)) || dyn(variables).digest ==
+      ''
     messageExpression: '''Your approval has no plan digest, so it does not count if
       one is required, as for high risk. Add '' + ''this to your entry: plan: '' +
-      variables.digest'
-  - expression: variables.own.all(s, has(s.groups)) || variables.groups.size() ==
-      0
+      dyn(variables).digest'
+  - expression: dyn(variables).own.all(s, has(s.groups)) || dyn(variables).groups.size()
+      == 0
     messageExpression: '''Your approval lists no groups, so it does not count for
       any group. Add the groups that policies require to '' + ''your entry, for example:
-      groups: ['' + variables.groups[0] + ''].'''
+      groups: ['' + dyn(variables).groups[0] + ''].'''
   variables:
   - expression: 'has(oldObject.status) && has(oldObject.status.plan) ? oldObject.status.plan.digest
       : '''''
@@ -11129,17 +11143,17 @@ spec:
       - approvalrequests
       scope: Namespaced
   validations:
-  - expression: variables.isHeld
+  - expression: bool(dyn(variables).isHeld)
     message: This request has no hold that can be ended, so spec.holdEnded and spec.holdEndedBy
       cannot be changed.
   - expression: has(object.spec.holdEnded) && has(object.spec.holdEndedBy) && object.spec.holdEndedBy
-      == variables.caller
+      == dyn(variables).caller
     messageExpression: '''To end a hold, set spec.holdEnded to true and spec.holdEndedBy
-      to your own user name, '' + variables.caller + ''.'''
+      to your own user name, '' + dyn(variables).caller + ''.'''
     reason: Forbidden
-  - expression: '!variables.isHeld || has(object.spec.requestedBy) && object.spec.requestedBy
-      == variables.caller || has(object.spec.submittedBy) && object.spec.submittedBy
-      == variables.caller || authorizer.group(''countersign.dev'').resource(''approvalrequests'').subresource(oldObject.status.riskLevel)
+  - expression: '!dyn(variables).isHeld || has(object.spec.requestedBy) && object.spec.requestedBy
+      == dyn(variables).caller || has(object.spec.submittedBy) && object.spec.submittedBy
+      == dyn(variables).caller || authorizer.group(''countersign.dev'').resource(''approvalrequests'').subresource(oldObject.status.riskLevel)
       .namespace(object.metadata.namespace).name(object.metadata.name).check(''approve'').allowed()'
     message: Only the requester and users who can approve this request can end its
       hold.
@@ -11184,7 +11198,7 @@ spec:
       - '*/*'
       scope: Namespaced
   validations:
-  - expression: variables.lines[0].all(l, l == '' || l in variables.lines[1])
+  - expression: dyn(variables).lines[0].all(l, l == '' || l in dyn(variables).lines[1])
     message: Only an approved request can start or change a hold. Leave the annotation
       countersign.dev/hold unchanged, or end the hold first with kubectl countersign
       release.
@@ -11222,11 +11236,11 @@ spec:
       - approvalrequests
       scope: Namespaced
   validations:
-  - expression: '!variables.elsewhere || variables.mayUpdate && variables.mayGet'
+  - expression: '!dyn(variables).elsewhere || dyn(variables).mayUpdate && dyn(variables).mayGet'
     messageExpression: '''Linking a request to incident '' + object.spec.incident
       + '' requires the get and update verbs on it, and '' + request.userInfo.username
       + '' does not have both. Ask for the role countersign-proposer in namespace
-      '' + variables.parts[0] + '', or propose without the incident.'''
+      '' + dyn(variables).parts[0] + '', or propose without the incident.'''
     reason: Forbidden
   variables:
   - expression: has(object.spec.incident) && object.spec.incident.matches('^[a-z0-9-]+/[A-Za-z0-9.-]+$')
@@ -11234,9 +11248,9 @@ spec:
     name: elsewhere
   - expression: object.spec.incident.lowerAscii().split('/')
     name: parts
-  - expression: authorizer.group('countersign.dev').resource('incidents') .namespace(variables.parts[0]).name(variables.parts[1]).check('get').allowed()
+  - expression: authorizer.group('countersign.dev').resource('incidents') .namespace(dyn(variables).parts[0]).name(dyn(variables).parts[1]).check('get').allowed()
     name: mayGet
-  - expression: authorizer.group('countersign.dev').resource('incidents') .namespace(variables.parts[0]).name(variables.parts[1]).check('update').allowed()
+  - expression: authorizer.group('countersign.dev').resource('incidents') .namespace(dyn(variables).parts[0]).name(dyn(variables).parts[1]).check('update').allowed()
     name: mayUpdate
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -11267,13 +11281,13 @@ spec:
       - incidents
       scope: Namespaced
   validations:
-  - expression: '!variables.judges || variables.mayJudge'
+  - expression: '!dyn(variables).judges || dyn(variables).mayJudge'
     messageExpression: '''Setting spec.effectivenessScore, spec.learningNotes or spec.closed
       requires the judge verb on '' + ''incidents, which '' + request.userInfo.username
       + '' does not have in namespace '' + object.metadata.namespace + ''. Leave these
       fields unchanged.'''
     reason: Forbidden
-  - expression: variables.owners == variables.ownersBefore || variables.mayDelete
+  - expression: dyn(variables).owners == dyn(variables).ownersBefore || dyn(variables).mayDelete
     messageExpression: '''An incident is deleted together with its owners, so changing
       metadata.ownerReferences '' + ''requires the delete verb on incidents, which
       '' + request.userInfo.username + '' does not have.'''
@@ -11336,21 +11350,22 @@ spec:
   - expression: '!object.spec.?rollBack.orValue(false)'
     message: spec.keep and spec.rollBack cannot be combined.
     reason: Forbidden
-  - expression: '!(variables.caller in [object.spec.?requestedBy.orValue(''''), object.spec.?submittedBy.orValue('''')])'
-    messageExpression: variables.caller + ' proposed this request and cannot end it
-      as a success. Ask an approver to keep it.'
+  - expression: '!(dyn(variables).caller in [object.spec.?requestedBy.orValue(''''),
+      object.spec.?submittedBy.orValue('''')])'
+    messageExpression: dyn(variables).caller + ' proposed this request and cannot
+      end it as a success. Ask an approver to keep it.'
     reason: Forbidden
-  - expression: has(request.userInfo.uid) || !variables.caller.startsWith('system:serviceaccount:')
+  - expression: has(request.userInfo.uid) || !dyn(variables).caller.startsWith('system:serviceaccount:')
     message: Agents cannot end a request as a success. Ask an approver to keep it.
     reason: Forbidden
-  - expression: authorizer.group('countersign.dev').resource('approvalrequests').subresource(variables.risk)
+  - expression: authorizer.group('countersign.dev').resource('approvalrequests').subresource(dyn(variables).risk)
       .namespace(object.metadata.namespace).name(object.metadata.name).check('approve').allowed()
     messageExpression: '''Keeping this change requires the role countersign-approver-''
-      + variables.risk + '' in namespace '' + object.metadata.namespace + '', which
-      '' + variables.caller + '' does not have.'''
+      + dyn(variables).risk + '' in namespace '' + object.metadata.namespace + '',
+      which '' + dyn(variables).caller + '' does not have.'''
     reason: Forbidden
-  - expression: object.spec.?cancelledBy.orValue('') == variables.caller
-    messageExpression: '''spec.keep requires your name. Add "cancelledBy: '' + variables.caller
+  - expression: object.spec.?cancelledBy.orValue('') == dyn(variables).caller
+    messageExpression: '''spec.keep requires your name. Add "cancelledBy: '' + dyn(variables).caller
       + ''".'''
     reason: Forbidden
   variables:
@@ -11387,18 +11402,18 @@ spec:
       - playbooks
       scope: Namespaced
   validations:
-  - expression: '!variables.approves || variables.mayApprove'
+  - expression: '!dyn(variables).approves || dyn(variables).mayApprove'
     messageExpression: '''Approving a playbook requires the approve verb on playbooks,
       which '' + request.userInfo.username + '' does not have in namespace '' + object.metadata.namespace
       + ''. Leave spec.state at Draft.'''
     reason: Forbidden
-  - expression: '!variables.changesWhatWasDecided || variables.mayApprove'
-    messageExpression: '''This playbook is '' + variables.stateBefore + ''. Changing
+  - expression: '!dyn(variables).changesWhatWasDecided || dyn(variables).mayApprove'
+    messageExpression: '''This playbook is '' + dyn(variables).stateBefore + ''. Changing
       it requires the approve verb on playbooks, '' + ''which '' + request.userInfo.username
       + '' does not have in namespace '' + object.metadata.namespace + ''. Create
       a new draft instead.'''
     reason: Forbidden
-  - expression: variables.owners == variables.ownersBefore || variables.mayDelete
+  - expression: dyn(variables).owners == dyn(variables).ownersBefore || dyn(variables).mayDelete
     messageExpression: '''A playbook is deleted together with its owners, so changing
       metadata.ownerReferences '' + ''requires the delete verb on playbooks, which
       '' + request.userInfo.username + '' does not have.'''
@@ -11409,13 +11424,14 @@ spec:
   - expression: 'oldObject != null && has(oldObject.spec.state) ? oldObject.spec.state
       : ''Draft'''
     name: stateBefore
-  - expression: variables.state == 'Approved' && variables.stateBefore != 'Approved'
+  - expression: dyn(variables).state == 'Approved' && dyn(variables).stateBefore !=
+      'Approved'
     name: approves
-  - expression: 'variables.stateBefore != ''Draft'' && (variables.state != variables.stateBefore
-      || (has(object.spec.title) ? object.spec.title : '''') != (has(oldObject.spec.title)
-      ? oldObject.spec.title : '''') || (has(object.spec.description) ? object.spec.description
-      : '''') != (has(oldObject.spec.description) ? oldObject.spec.description : '''')
-      || (has(object.spec.category) ? object.spec.category : '''') != (has(oldObject.spec.category)
+  - expression: 'dyn(variables).stateBefore != ''Draft'' && (dyn(variables).state
+      != dyn(variables).stateBefore || (has(object.spec.title) ? object.spec.title
+      : '''') != (has(oldObject.spec.title) ? oldObject.spec.title : '''') || (has(object.spec.description)
+      ? object.spec.description : '''') != (has(oldObject.spec.description) ? oldObject.spec.description
+      : '''') || (has(object.spec.category) ? object.spec.category : '''') != (has(oldObject.spec.category)
       ? oldObject.spec.category : '''') || has(object.spec.symptoms) != has(oldObject.spec.symptoms)
       || has(object.spec.symptoms) && object.spec.symptoms != oldObject.spec.symptoms)'
     name: changesWhatWasDecided
@@ -11458,30 +11474,30 @@ spec:
       - approvalpolicies
       scope: Cluster
   validations:
-  - expression: '!has(object.spec.require.autoApprove) || variables.operations ||
-      variables.requesters || object.spec.require.autoApprove.?operations.orValue([]).size()
+  - expression: '!has(object.spec.require.autoApprove) || dyn(variables).operations
+      || dyn(variables).requesters || object.spec.require.autoApprove.?operations.orValue([]).size()
       > 0 || has(object.spec.require.autoApprove.requesters)'
     messageExpression: '''Everything that this policy matches is approved automatically,
       up to '' + object.spec.require.autoApprove.riskAtMost + '' risk and for any
       requester. To limit that, add '' + ''operations or requesters to autoApprove.'''
-  - expression: '!variables.matchesEverything || !has(object.spec.require.deny)'
+  - expression: '!dyn(variables).matchesEverything || !has(object.spec.require.deny)'
     message: This policy denies every request in the cluster. To limit that, add conditions
       to match.
-  - expression: '!variables.matchesEverything || !object.spec.require.?suspend.orValue(false)'
+  - expression: '!dyn(variables).matchesEverything || !object.spec.require.?suspend.orValue(false)'
     message: This policy stops every request in the cluster until suspend is false.
       To limit that, add conditions to match.
-  - expression: variables.named.all(t, variables.named.filter(o, o.users.all(u, u
-      in t.users)).map(o, o.count).sum() <= t.users.size())
+  - expression: dyn(variables).named.all(t, dyn(variables).named.filter(o, o.users.all(u,
+      u in t.users)).map(o, o.count).sum() <= t.users.size())
     message: 'This policy cannot be satisfied: `from` requires more approvals than
       it lists users. Each approval counts toward only one threshold.'
-  - expression: variables.everyTimeZoneExists
+  - expression: bool(dyn(variables).everyTimeZoneExists)
     message: A time zone does not exist.
   variables:
   - expression: object.spec.?match.?operations.orValue([]).size() > 0
     name: operations
   - expression: object.spec.?match.?requesters.hasValue()
     name: requesters
-  - expression: '!variables.operations && !variables.requesters && object.spec.?match.?targetKinds.orValue([]).size()
+  - expression: '!dyn(variables).operations && !dyn(variables).requesters && object.spec.?match.?targetKinds.orValue([]).size()
       == 0 && object.spec.?match.?targetNames.orValue([]).size() == 0 && object.spec.?match.?riskLevels.orValue([]).size()
       == 0 && object.spec.?match.?namespaceSelector.?matchLabels.orValue({}).size()
       == 0 && object.spec.?match.?namespaceSelector.?matchExpressions.orValue([]).size()
@@ -11506,7 +11522,7 @@ metadata:
 spec:
   auditAnnotations:
   - key: shell
-    valueExpression: 'variables.isShell ? string(request.name) : '''''
+    valueExpression: 'dyn(variables).isShell ? string(request.name) : '''''
   failurePolicy: Fail
   matchConditions:
   - expression: '!(request.userInfo.username.startsWith(''system:serviceaccount:'')
@@ -11582,73 +11598,74 @@ spec:
       - pods/attach
       scope: Namespaced
   validations:
-  - expression: variables.isWriter || variables.isDryRun || variables.reportsStatus
-      || variables.electsLeader || variables.annotatesPod || variables.opensShell
-      || variables.changesNothing || variables.finishesDeletion || variables.drains
-      || variables.requestsToken && variables.isPod || variables.changesOwnAccount
-      && request.operation == 'DELETE' || variables.setsUp && variables.mayProtect
+  - expression: dyn(variables).isWriter || dyn(variables).isDryRun || dyn(variables).reportsStatus
+      || dyn(variables).electsLeader || dyn(variables).annotatesPod || dyn(variables).opensShell
+      || dyn(variables).changesNothing || dyn(variables).finishesDeletion || dyn(variables).drains
+      || dyn(variables).requestsToken && dyn(variables).isPod || dyn(variables).changesOwnAccount
+      && request.operation == 'DELETE' || dyn(variables).setsUp && dyn(variables).mayProtect
     message: 'Changes in this namespace need an approval. Propose them: kubectl countersign
       propose ''YOUR COMMAND'''
-    messageExpression: 'variables.isWriter ? '''' : request.resource.group == ''countersign.dev''
-      ? ''Service accounts of the protected namespace '' + request.namespace + ''
-      can record signatures or write the '' + ''status of a request only with a token
-      that is bound to a pod. Use an account of another namespace.'' : ''Changes in
-      namespace '' + request.namespace + '' need an approval. '' + (variables.setsUp
+    messageExpression: 'dyn(variables).isWriter ? '''' : request.resource.group ==
+      ''countersign.dev'' ? ''Service accounts of the protected namespace '' + request.namespace
+      + '' can record signatures or write the '' + ''status of a request only with
+      a token that is bound to a pod. Use an account of another namespace.'' : ''Changes
+      in namespace '' + request.namespace + '' need an approval. '' + (dyn(variables).setsUp
       ? "Countersign''s service accounts, its role bindings and tokens are exempt
-      for users with " + ''the protect verb on the namespace.'' : variables.subresource
+      for users with " + ''the protect verb on the namespace.'' : dyn(variables).subresource
       == ''ephemeralcontainers'' ? ''A debug container cannot be proposed. Propose
-      a pod with your tool instead (docs/guides/everyday.md).'' : variables.subresource
-      == ''status'' && size(variables.rolloutVerb) == 0 ? ''A status cannot be proposed.
-      If a controller writes it, name the controller as a writer (docs/guides/protection.md).''
-      : variables.resource == ''pods/exec'' && variables.command != '''' ? ''Use:
-      '' + variables.command : variables.resource in [''pods/attach'', ''pods/exec'']
-      ? ''To run one command, use: kubectl countersign exec POD -- COMMAND. A shell
-      or kubectl cp requires the role '' + ''countersign-shell, and does not work
-      for administrators or in the pods of Helm (docs/guides/everyday.md).'' : variables.command
-      != '''' ? "Propose it: kubectl countersign propose ''" + variables.command +
-      "''" : request.resource.resource == ''secrets'' && request.operation != ''DELETE''
-      ? ''A Secret cannot be proposed, because its values would be in the request.
-      Propose a SealedSecret or ExternalSecret (docs/guides/secrets.md). For Helm,
-      see docs/guides/everyday.md.'' : "Propose your command: kubectl countersign
-      propose ''YOUR COMMAND''. Instead of kubectl edit, propose kubectl patch. "
-      + ''For a complete manifest, run: kubectl countersign propose -f FILE'')'
+      a pod with your tool instead (docs/guides/everyday.md).'' : dyn(variables).subresource
+      == ''status'' && size(dyn(variables).rolloutVerb) == 0 ? ''A status cannot be
+      proposed. If a controller writes it, name the controller as a writer (docs/guides/protection.md).''
+      : dyn(variables).resource == ''pods/exec'' && dyn(variables).command != ''''
+      ? ''Use: '' + dyn(variables).command : dyn(variables).resource in [''pods/attach'',
+      ''pods/exec''] ? ''To run one command, use: kubectl countersign exec POD --
+      COMMAND. A shell or kubectl cp requires the role '' + ''countersign-shell, and
+      does not work for administrators or in the pods of Helm (docs/guides/everyday.md).''
+      : dyn(variables).command != '''' ? "Propose it: kubectl countersign propose
+      ''" + dyn(variables).command + "''" : request.resource.resource == ''secrets''
+      && request.operation != ''DELETE'' ? ''A Secret cannot be proposed, because
+      its values would be in the request. Propose a SealedSecret or ExternalSecret
+      (docs/guides/secrets.md). For Helm, see docs/guides/everyday.md.'' : "Propose
+      your command: kubectl countersign propose ''YOUR COMMAND''. Instead of kubectl
+      edit, propose kubectl patch. " + ''For a complete manifest, run: kubectl countersign
+      propose -f FILE'')'
     reason: Forbidden
   variables:
   - expression: 'request.userInfo.username.matches(''^system:serviceaccount:[^:]+:[^:]+$'')
       ? request.userInfo.username.split('':'')[2] : '''''
     name: accountNamespace
-  - expression: variables.accountNamespace != '' && has(request.userInfo.extra) &&
-      'authentication.kubernetes.io/pod-name' in request.userInfo.extra
+  - expression: dyn(variables).accountNamespace != '' && has(request.userInfo.extra)
+      && 'authentication.kubernetes.io/pod-name' in request.userInfo.extra
     name: isPod
-  - expression: '!(variables.accountNamespace in ['''', request.namespace])'
+  - expression: '!(dyn(variables).accountNamespace in ['''', request.namespace])'
     name: isOutsideAccount
   - expression: namespaceObject.metadata.?annotations[?'countersign.dev/writers'].orValue('').split(',').map(w,
       w.trim())
     name: writers
-  - expression: 'variables.writers.exists(w, w.startsWith(''user:'') ? w == ''user:''
-      + request.userInfo.username : w.startsWith(''namespace:'') ? variables.accountNamespace
-      != '''' && w == ''namespace:'' + variables.accountNamespace : variables.isPod
+  - expression: 'dyn(variables).writers.exists(w, w.startsWith(''user:'') ? w == ''user:''
+      + request.userInfo.username : w.startsWith(''namespace:'') ? dyn(variables).accountNamespace
+      != '''' && w == ''namespace:'' + dyn(variables).accountNamespace : dyn(variables).isPod
       && ''system:serviceaccount:'' + w.replace(''/'', '':'') == request.userInfo.username)'
     name: isWriter
-  - expression: (variables.accountNamespace == '' || variables.isPod || variables.isOutsideAccount
-      && has(request.userInfo.uid)) && authorizer.group('').resource('namespaces').namespace(request.namespace).name(request.namespace)
+  - expression: (dyn(variables).accountNamespace == '' || dyn(variables).isPod ||
+      dyn(variables).isOutsideAccount && has(request.userInfo.uid)) && authorizer.group('').resource('namespaces').namespace(request.namespace).name(request.namespace)
       .check('protect').allowed()
     name: mayProtect
   - expression: authorizer.group('').resource('nodes').check('patch').allowed() ||
       authorizer.group('').resource('nodes').check('update').allowed()
     name: mayChangeNodes
-  - expression: variables.accountNamespace != '' && (request.userInfo.username.endsWith(':countersign-executor')
+  - expression: dyn(variables).accountNamespace != '' && (request.userInfo.username.endsWith(':countersign-executor')
       || authorizer.serviceAccount('countersign-system', 'countersign-operator').group('').resource('serviceaccounts')
-      .namespace(variables.accountNamespace).name(request.userInfo.username.split(':')[3])
+      .namespace(dyn(variables).accountNamespace).name(request.userInfo.username.split(':')[3])
       .check('impersonate').allowed())
     name: isExecutor
   - expression: 'has(request.subResource) ? request.subResource : '''''
     name: subresource
   - expression: 'request.resource.resource + (request.resource.group == '''' ? ''''
-      : ''.'' + request.resource.group) + (variables.subresource == '''' ? '''' :
-      ''/'' + variables.subresource)'
+      : ''.'' + request.resource.group) + (dyn(variables).subresource == '''' ? ''''
+      : ''/'' + dyn(variables).subresource)'
     name: resource
-  - expression: request.operation == 'UPDATE' && variables.subresource == ''
+  - expression: request.operation == 'UPDATE' && dyn(variables).subresource == ''
     name: updates
   - expression: object.filter(k, k != 'metadata' && object[?k] != oldObject[?k]) +
       oldObject.filter(k, !(k in object))
@@ -11661,137 +11678,145 @@ spec:
       != oldObject.metadata.?annotations[?k]) + oldObject.metadata.?annotations.orValue({}).filter(k,
       !object.metadata.?annotations[?k].hasValue())
     name: changedAnnotations
-  - expression: has(request.dryRun) && request.dryRun && variables.subresource in
-      ['', 'scale']
+  - expression: has(request.dryRun) && request.dryRun && dyn(variables).subresource
+      in ['', 'scale']
     name: isDryRun
-  - expression: request.operation == 'UPDATE' && variables.subresource in ['', 'scale',
-      'status'] && object == oldObject
+  - expression: request.operation == 'UPDATE' && dyn(variables).subresource in ['',
+      'scale', 'status'] && object == oldObject
     name: changesNothing
-  - expression: request.operation == 'UPDATE' && variables.subresource == 'status'
+  - expression: request.operation == 'UPDATE' && dyn(variables).subresource == 'status'
       && !(request.resource.group == 'argoproj.io' && request.resource.resource in
       ['rollouts', 'analysisruns', 'experiments'])
     name: isStatus
-  - expression: variables.isStatus && variables.isPod && variables.changedMetadata.all(k,
-      k == 'annotations') && variables.changedAnnotations.all(k, variables.resource
-      == 'pods/status' || variables.resource == 'services/status' && (k.startsWith('metallb.io/')
-      || k.startsWith('metallb.universe.tf/')) || variables.resource == 'persistentvolumeclaims/status'
+  - expression: dyn(variables).isStatus && dyn(variables).isPod && dyn(variables).changedMetadata.all(k,
+      k == 'annotations') && dyn(variables).changedAnnotations.all(k, dyn(variables).resource
+      == 'pods/status' || dyn(variables).resource == 'services/status' && (k.startsWith('metallb.io/')
+      || k.startsWith('metallb.universe.tf/')) || dyn(variables).resource == 'persistentvolumeclaims/status'
       && k.startsWith('volume.kubernetes.io/'))
     name: reportsStatus
-  - expression: variables.isStatus && variables.resource == 'pods/status' && variables.isOutsideAccount
-      && size(variables.changedFields) == 0 && variables.changedMetadata.all(k, k
-      == 'annotations')
+  - expression: dyn(variables).isStatus && dyn(variables).resource == 'pods/status'
+      && dyn(variables).isOutsideAccount && size(dyn(variables).changedFields) ==
+      0 && dyn(variables).changedMetadata.all(k, k == 'annotations')
     name: annotatesPod
-  - expression: variables.resource == 'leases.coordination.k8s.io' && variables.isPod
+  - expression: dyn(variables).resource == 'leases.coordination.k8s.io' && dyn(variables).isPod
     name: electsLeader
-  - expression: variables.updates && (has(namespaceObject.metadata.deletionTimestamp)
-      || variables.isPod && has(oldObject.metadata.deletionTimestamp)) && size(variables.changedFields)
-      == 0 && variables.changedMetadata == ['finalizers'] && object.metadata.?finalizers.orValue([]).all(f,
+  - expression: dyn(variables).updates && (has(namespaceObject.metadata.deletionTimestamp)
+      || dyn(variables).isPod && has(oldObject.metadata.deletionTimestamp)) && size(dyn(variables).changedFields)
+      == 0 && dyn(variables).changedMetadata == ['finalizers'] && object.metadata.?finalizers.orValue([]).all(f,
       f in oldObject.metadata.?finalizers.orValue([]))
     name: finishesDeletion
-  - expression: variables.resource == 'pods/eviction' && (variables.accountNamespace
-      != request.namespace || variables.isPod) && variables.mayChangeNodes && !variables.isExecutor
+  - expression: dyn(variables).resource == 'pods/eviction' && (dyn(variables).accountNamespace
+      != request.namespace || dyn(variables).isPod) && dyn(variables).mayChangeNodes
+      && !dyn(variables).isExecutor
     name: drains
-  - expression: variables.resource == 'serviceaccounts/token' && object.spec.?boundObjectRef.?kind.orValue('')
+  - expression: dyn(variables).resource == 'serviceaccounts/token' && object.spec.?boundObjectRef.?kind.orValue('')
       != 'Pod'
     name: requestsToken
-  - expression: variables.resource == 'pods/exec' && !request.userInfo.username.startsWith('system:serviceaccount:')
+  - expression: dyn(variables).resource == 'pods/exec' && !request.userInfo.username.startsWith('system:serviceaccount:')
     name: isShell
-  - expression: variables.isShell && !request.name.startsWith('countersign-helm-')
+  - expression: dyn(variables).isShell && !request.name.startsWith('countersign-helm-')
       && authorizer.group('').resource('pods').subresource('exec').namespace(request.namespace).name(request.name)
       .check('open').allowed() && !authorizer.group('').resource('pods').subresource('exec').namespace(request.namespace).name(request.name)
       .check('*').allowed()
     name: opensShell
-  - expression: variables.resource == 'serviceaccounts' && [object, oldObject].all(o,
+  - expression: dyn(variables).resource == 'serviceaccounts' && [object, oldObject].all(o,
       o == null || o.metadata.name in ['countersign-executor', 'countersign-responder']
       || o.metadata.?annotations[?'countersign.dev/operations'].hasValue() || o.metadata.?labels[?'app.kubernetes.io/name'].orValue('')
       == 'countersign')
     name: changesOwnAccount
-  - expression: 'variables.resource != ''rolebindings.rbac.authorization.k8s.io''
+  - expression: 'dyn(variables).resource != ''rolebindings.rbac.authorization.k8s.io''
       ? '''' : [object, oldObject].filter(o, o != null).map(o, o.roleRef.kind == ''ClusterRole''
       ? o.roleRef.name : '''')[0]'
     name: role
-  - expression: variables.role.matches('^(view|countersign-(approver-(low|medium|high|critical)|break-glass|proposer|viewer|'
+  - expression: dyn(variables).role.matches('^(view|countersign-(approver-(low|medium|high|critical)|break-glass|proposer|viewer|'
       + 'gitops-signer|incident-judge|incident-reporter|playbook-approver|shell|port-forward))$')
-      || variables.role.startsWith('countersign-') && (object == null || object.?subjects.orValue([]).all(s,
+      || dyn(variables).role.startsWith('countersign-') && (object == null || object.?subjects.orValue([]).all(s,
       s.kind == 'ServiceAccount' && s.?namespace.orValue(request.namespace) == request.namespace))
     name: changesOwnBinding
-  - expression: variables.requestsToken || variables.changesOwnAccount || variables.changesOwnBinding
+  - expression: object != null && [ ['^countersign-relay-(low|medium)$', 'countersign-relay'],
+      ['^countersign-server-callers(:.+)?$', 'countersign-server']].exists(pair, dyn(variables).role.matches(pair[0])
+      && object.?subjects.orValue([]).all(s, s.kind == 'ServiceAccount' && s.?namespace.orValue('')
+      == 'countersign-system' && s.name == pair[1]))
+    name: bindsOwnComponent
+  - expression: dyn(variables).requestsToken || dyn(variables).changesOwnAccount ||
+      dyn(variables).changesOwnBinding || dyn(variables).bindsOwnComponent
     name: setsUp
   - expression: 'has(request.name) ? request.name : '''''
     name: name
   - expression: '[request.resource.resource + (request.resource.group in ['''', ''apps'',
       ''autoscaling'', ''batch'', ''networking.k8s.io'', ''policy''] ? '''' : ''.''
-      + request.resource.group) + ''/'' + variables.name, ''-n'', string(request.namespace)]'
+      + request.resource.group) + ''/'' + dyn(variables).name, ''-n'', string(request.namespace)]'
     name: target
-  - expression: '!variables.updates ? [] : variables.changedMetadata.filter(k, k !=
-      ''annotations'' || variables.changedAnnotations != [''deprecated.daemonset.template.generation'']).map(k,
-      ''metadata.'' + k) + (request.resource.group == ''apps'' && variables.changedFields
+  - expression: '!dyn(variables).updates ? [] : dyn(variables).changedMetadata.filter(k,
+      k != ''annotations'' || dyn(variables).changedAnnotations != [''deprecated.daemonset.template.generation'']).map(k,
+      ''metadata.'' + k) + (request.resource.group == ''apps'' && dyn(variables).changedFields
       == [''spec''] ? (object.spec.filter(k, object.spec[?k] != oldObject.spec[?k])
-      + oldObject.spec.filter(k, !(k in object.spec))) .map(k, ''spec.'' + k) : variables.changedFields)'
+      + oldObject.spec.filter(k, !(k in object.spec))) .map(k, ''spec.'' + k) : dyn(variables).changedFields)'
     name: changed
   - expression: object.metadata.?labels.orValue({})
     name: labels
   - expression: oldObject.metadata.?labels.orValue({})
     name: labelsBefore
-  - expression: variables.changed == ['spec.template'] && request.resource.resource
+  - expression: dyn(variables).changed == ['spec.template'] && request.resource.resource
       != 'replicasets'
     name: changesTemplate
   - expression: object.spec.template
     name: pod
   - expression: oldObject.spec.template
     name: podBefore
-  - expression: '[variables.podBefore, variables.pod].map(p, p.metadata.?annotations[?''kubectl.kubernetes.io/restartedAt''].orValue(''1970-01-01T00:00:00Z''))'
+  - expression: '[dyn(variables).podBefore, dyn(variables).pod].map(p, p.metadata.?annotations[?''kubectl.kubernetes.io/restartedAt''].orValue(''1970-01-01T00:00:00Z''))'
     name: restartTimes
-  - expression: variables.changesTemplate && variables.pod.spec == variables.podBefore.spec
-      && [variables.pod, variables.podBefore].all(p, p.metadata.all(k, k == 'annotations'
-      || variables.pod.metadata[?k] == variables.podBefore.metadata[?k]) && p.metadata.?annotations.orValue({}).all(k,
-      k == 'kubectl.kubernetes.io/restartedAt' || variables.pod.metadata.?annotations[?k]
-      == variables.podBefore.metadata.?annotations[?k])) && variables.restartTimes.all(t,
-      t.matches('^[0-9-]{10}T[0-9:.]{8,}(Z|[+-][0-9:]{5})$')) && timestamp(variables.restartTimes[0])
-      < timestamp(variables.restartTimes[1])
+  - expression: dyn(variables).changesTemplate && dyn(variables).pod.spec == dyn(variables).podBefore.spec
+      && [dyn(variables).pod, dyn(variables).podBefore].all(p, p.metadata.all(k, k
+      == 'annotations' || dyn(variables).pod.metadata[?k] == dyn(variables).podBefore.metadata[?k])
+      && p.metadata.?annotations.orValue({}).all(k, k == 'kubectl.kubernetes.io/restartedAt'
+      || dyn(variables).pod.metadata.?annotations[?k] == dyn(variables).podBefore.metadata.?annotations[?k]))
+      && dyn(variables).restartTimes.all(t, t.matches('^[0-9-]{10}T[0-9:.]{8,}(Z|[+-][0-9:]{5})$'))
+      && timestamp(dyn(variables).restartTimes[0]) < timestamp(dyn(variables).restartTimes[1])
     name: restarts
-  - expression: '!variables.changesTemplate || variables.pod.metadata != variables.podBefore.metadata
-      || [variables.pod, variables.podBefore].exists(p, p.spec.exists(k, k != ''containers''
-      && variables.pod.spec[?k] != variables.podBefore.spec[?k])) || variables.pod.spec.containers.map(c,
-      c.name) != variables.podBefore.spec.containers.map(c, c.name) || !variables.pod.spec.containers.all(c,
-      variables.podBefore.spec.containers.exists(o, o.name == c.name && c.all(k, k
-      == ''image'' || o[?k] == c[?k]) && o.all(k, k in c))) ? [] : variables.pod.spec.containers.filter(c,
-      !variables.podBefore.spec.containers.exists(o, o.name == c.name && o.image ==
-      c.image)).map(c, c.name + ''='' + c.image)'
+  - expression: '!dyn(variables).changesTemplate || dyn(variables).pod.metadata !=
+      dyn(variables).podBefore.metadata || [dyn(variables).pod, dyn(variables).podBefore].exists(p,
+      p.spec.exists(k, k != ''containers'' && dyn(variables).pod.spec[?k] != dyn(variables).podBefore.spec[?k]))
+      || dyn(variables).pod.spec.containers.map(c, c.name) != dyn(variables).podBefore.spec.containers.map(c,
+      c.name) || !dyn(variables).pod.spec.containers.all(c, dyn(variables).podBefore.spec.containers.exists(o,
+      o.name == c.name && c.all(k, k == ''image'' || o[?k] == c[?k]) && o.all(k, k
+      in c))) ? [] : dyn(variables).pod.spec.containers.filter(c, !dyn(variables).podBefore.spec.containers.exists(o,
+      o.name == c.name && o.image == c.image)).map(c, c.name + ''='' + c.image)'
     name: images
-  - expression: request.operation == 'DELETE' && variables.name != '' && request.options.?propagationPolicy.orValue('')
+  - expression: request.operation == 'DELETE' && dyn(variables).name != '' && request.options.?propagationPolicy.orValue('')
       == 'Background' && request.options.all(k, k in ['apiVersion', 'kind', 'propagationPolicy',
-      'preconditions'] || k == 'gracePeriodSeconds' && variables.resource == 'pods'
-      && request.options[?k] == oldObject.spec.?terminationGracePeriodSeconds)
+      'preconditions'] || k == 'gracePeriodSeconds' && dyn(variables).resource ==
+      'pods' && request.options[?k] == oldObject.spec.?terminationGracePeriodSeconds)
     name: isOrdinaryDeletion
-  - expression: '[''scale''] + variables.target + [''--replicas='' + string(object.spec.?replicas.orValue(0))]'
+  - expression: '[''scale''] + dyn(variables).target + [''--replicas='' + string(object.spec.?replicas.orValue(0))]'
     name: scale
-  - expression: 'variables.resource != ''rollouts.argoproj.io/status'' ? [] : object.?status.?abort.orValue(false)
-      != oldObject.?status.?abort.orValue(false) ? (object.?status.?abort.orValue(false)
-      ? [''abort''] : [''retry'', ''rollout'']) : object.?status.?promoteFull.orValue(false)
-      && !oldObject.?status.?promoteFull.orValue(false) ? [''promote'', ''--full'']
-      : oldObject.?status.?pauseConditions.hasValue() && !object.?status.?pauseConditions.hasValue()
-      ? [''promote''] : []'
+  - expression: 'dyn(variables).resource != ''rollouts.argoproj.io/status'' ? [] :
+      object.?status.?abort.orValue(false) != oldObject.?status.?abort.orValue(false)
+      ? (object.?status.?abort.orValue(false) ? [''abort''] : [''retry'', ''rollout''])
+      : object.?status.?promoteFull.orValue(false) && !oldObject.?status.?promoteFull.orValue(false)
+      ? [''promote'', ''--full''] : oldObject.?status.?pauseConditions.hasValue()
+      && !object.?status.?pauseConditions.hasValue() ? [''promote''] : []'
     name: rolloutVerb
-  - expression: 'variables.subresource == ''scale'' && request.operation == ''UPDATE''
-      ? variables.scale : variables.resource == ''pods/exec'' && !object.?stdin.orValue(false)
+  - expression: 'dyn(variables).subresource == ''scale'' && request.operation == ''UPDATE''
+      ? dyn(variables).scale : dyn(variables).resource == ''pods/exec'' && !object.?stdin.orValue(false)
       && has(object.command) && object.command[0] != ''tar'' ? [''countersign'', ''exec'',
-      string(variables.name), ''-n'', string(request.namespace)] + (has(object.container)
-      ? [''-c'', string(object.container)] : []) + [''--''] + object.command : size(variables.rolloutVerb)
-      > 0 ? [''argo'', ''rollouts''] + variables.rolloutVerb + [string(variables.name),
-      ''-n'', string(request.namespace)] : variables.subresource != '''' ? [] : variables.isOrdinaryDeletion
-      ? [''delete''] + variables.target : variables.changed == [''spec.replicas'']
-      ? variables.scale : variables.changed == [''spec.paused''] ? [''rollout'', object.spec.?paused.orValue(false)
-      ? ''pause'' : ''resume''] + variables.target : variables.restarts ? [''rollout'',
-      ''restart''] + variables.target : size(variables.images) > 0 ? [''set'', ''image'']
-      + variables.target + variables.images : variables.changed == [''metadata.labels'']
-      ? [''label''] + variables.target + [''--overwrite''] + variables.labels.filter(k,
-      variables.labels[?k] != variables.labelsBefore[?k]) .map(k, k + ''='' + variables.labels[k])
-      + variables.labelsBefore.filter(k, !(k in variables.labels)).map(k, k + ''-'')
-      : []'
+      string(dyn(variables).name), ''-n'', string(request.namespace)] + (has(object.container)
+      ? [''-c'', string(object.container)] : []) + [''--''] + object.command : size(dyn(variables).rolloutVerb)
+      > 0 ? [''argo'', ''rollouts''] + dyn(variables).rolloutVerb + [string(dyn(variables).name),
+      ''-n'', string(request.namespace)] : dyn(variables).subresource != '''' ? []
+      : dyn(variables).isOrdinaryDeletion ? [''delete''] + dyn(variables).target :
+      dyn(variables).changed == [''spec.replicas''] ? dyn(variables).scale : dyn(variables).changed
+      == [''spec.paused''] ? [''rollout'', object.spec.?paused.orValue(false) ? ''pause''
+      : ''resume''] + dyn(variables).target : dyn(variables).restarts ? [''rollout'',
+      ''restart''] + dyn(variables).target : size(dyn(variables).images) > 0 ? [''set'',
+      ''image''] + dyn(variables).target + dyn(variables).images : dyn(variables).changed
+      == [''metadata.labels''] ? [''label''] + dyn(variables).target + [''--overwrite'']
+      + dyn(variables).labels.filter(k, dyn(variables).labels[?k] != dyn(variables).labelsBefore[?k])
+      .map(k, k + ''='' + dyn(variables).labels[k]) + dyn(variables).labelsBefore.filter(k,
+      !(k in dyn(variables).labels)).map(k, k + ''-'') : []'
     name: words
-  - expression: 'size(variables.words) > 0 && variables.words.all(w, w.matches(''^[A-Za-z0-9._/:@=,+-]+$''))
-      ? ''kubectl '' + variables.words.join('' '') : '''''
+  - expression: 'size(dyn(variables).words) > 0 && dyn(variables).words.all(w, w.matches(''^[A-Za-z0-9._/:@=,+-]+$''))
+      ? ''kubectl '' + dyn(variables).words.join('' '') : '''''
     name: command
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -11827,21 +11852,21 @@ spec:
       - namespaces/finalize
       scope: '*'
   validations:
-  - expression: variables.mode in ['', 'refuse', 'warn', 'audit']
-    messageExpression: '''countersign.dev/protection is '' + variables.mode + '',
-      but must be refuse, warn or audit.'''
-  - expression: variables.mode == '' || !(object.metadata.name in ['kube-system',
+  - expression: dyn(variables).mode in ['', 'refuse', 'warn', 'audit']
+    messageExpression: '''countersign.dev/protection is '' + dyn(variables).mode +
+      '', but must be refuse, warn or audit.'''
+  - expression: dyn(variables).mode == '' || !(object.metadata.name in ['kube-system',
       'countersign-system'])
     messageExpression: '''Namespace '' + object.metadata.name + '' cannot be protected,
       because that could block repairs of the cluster '' + ''or Countersign.'''
-  - expression: oldObject == null || !variables.changesProtection || authorizer.group('').resource('namespaces').namespace(object.metadata.name)
+  - expression: oldObject == null || !dyn(variables).changesProtection || authorizer.group('').resource('namespaces').namespace(object.metadata.name)
       .name(object.metadata.name).check('protect').allowed()
     messageExpression: '''Changing the protection of namespace '' + object.metadata.name
       + '' requires the protect verb. User "'' + request.userInfo.username + ''" cannot
       protect resource "namespaces" in API group "".'''
     reason: Forbidden
-  - expression: '!(variables.wasProtected && (variables.changesProtection || variables.mayDelete)
-      && variables.mayBeBorrowed)'
+  - expression: '!(dyn(variables).wasProtected && (dyn(variables).changesProtection
+      || dyn(variables).mayDelete) && dyn(variables).mayBeBorrowed)'
     messageExpression: request.userInfo.username + ' cannot delete namespace ' + oldObject.metadata.name
       + ' or change its protection ' + 'with these credentials. Use a token that is
       bound to a pod, or a token of an account in another namespace.'
@@ -11851,7 +11876,7 @@ spec:
       != oldObject.metadata.?labels[?'countersign.dev/protection'] || object.metadata.?annotations[?'countersign.dev/writers']
       != oldObject.metadata.?annotations[?'countersign.dev/writers'])
     name: changesProtection
-  - expression: 'variables.changesProtection ? object.metadata.?labels[?''countersign.dev/protection''].orValue('''')
+  - expression: 'dyn(variables).changesProtection ? object.metadata.?labels[?''countersign.dev/protection''].orValue('''')
       : '''''
     name: mode
   - expression: oldObject != null && oldObject.metadata.?labels[?'countersign.dev/protection'].hasValue()
@@ -11893,156 +11918,162 @@ spec:
       - approvalrequests
       scope: Namespaced
   validations:
-  - expression: oldObject != null || variables.requester != ''
+  - expression: oldObject != null || dyn(variables).requester != ''
     messageExpression: '''spec.requestedBy is empty. Set it to your user name: "requestedBy:
-      '' + variables.caller + ''".'''
-  - expression: oldObject != null || variables.requester == variables.caller || variables.mayRequestAs
-    messageExpression: '''spec.requestedBy is '' + variables.requester + '', and you
-      are '' + variables.caller + ''. Set it to your own user name. Proposing for
-      another user requires the request-as verb on approvalrequests.'''
+      '' + dyn(variables).caller + ''".'''
+  - expression: oldObject != null || dyn(variables).requester == dyn(variables).caller
+      || dyn(variables).mayRequestAs
+    messageExpression: '''spec.requestedBy is '' + dyn(variables).requester + '',
+      and you are '' + dyn(variables).caller + ''. Set it to your own user name. Proposing
+      for another user requires the request-as verb on approvalrequests.'''
     reason: Forbidden
-  - expression: oldObject != null || variables.submitter == variables.caller
-    messageExpression: '''spec.submittedBy says who created a request for '' + variables.requester
-      + '', so here it can only be '' + variables.caller + ''. Set it to that name.'''
+  - expression: oldObject != null || dyn(variables).submitter == dyn(variables).caller
+    messageExpression: '''spec.submittedBy says who created a request for '' + dyn(variables).requester
+      + '', so here it can only be '' + dyn(variables).caller + ''. Set it to that
+      name.'''
     reason: Forbidden
   - expression: oldObject != null || !has(object.spec.requesterGroups) || has(object.spec.submittedBy)
-      || object.spec.requesterGroups.all(g, g in variables.callerGroups)
+      || object.spec.requesterGroups.all(g, g in dyn(variables).callerGroups)
     messageExpression: '''You are not in '' + object.spec.requesterGroups.filter(g,
-      !(g in variables.callerGroups))[0] + ''. In spec.requesterGroups, list only
-      groups that kubectl auth whoami shows.'''
+      !(g in dyn(variables).callerGroups))[0] + ''. In spec.requesterGroups, list
+      only groups that kubectl auth whoami shows.'''
     reason: Forbidden
-  - expression: oldObject != null || variables.account == 'countersign-executor' ||
-      variables.mayUse
-    messageExpression: '''Running an action as service account '' + variables.account
-      + '' requires the use verb on it. User "'' + variables.caller + ''" cannot use
-      resource "serviceaccounts" in API group "" in the namespace "'' + object.metadata.namespace
+  - expression: oldObject != null || dyn(variables).account == 'countersign-executor'
+      || dyn(variables).mayUse
+    messageExpression: '''Running an action as service account '' + dyn(variables).account
+      + '' requires the use verb on it. User "'' + dyn(variables).caller + ''" cannot
+      use resource "serviceaccounts" in API group "" in the namespace "'' + object.metadata.namespace
       + ''". Omit spec.serviceAccountName to use countersign-executor.'''
     reason: Forbidden
-  - expression: variables.lost.all(s, s.signer == variables.caller || has(s.recordedBy)
-      && s.recordedBy == variables.caller)
-    messageExpression: '''This would change or remove the signature of '' + variables.lost.filter(s,
-      s.signer != variables.caller && !(has(s.recordedBy) && s.recordedBy == variables.caller))
-      .map(s, s.signer).join('', '') + '', and you are '' + variables.caller + ''.
-      Send only your own entry: use kubectl apply --server-side with your own --field-manager
-      '' + ''(in Argo CD: ServerSideApply=true).'''
+  - expression: dyn(variables).lost.all(s, s.signer == dyn(variables).caller || has(s.recordedBy)
+      && s.recordedBy == dyn(variables).caller)
+    messageExpression: '''This would change or remove the signature of '' + dyn(variables).lost.filter(s,
+      s.signer != dyn(variables).caller && !(has(s.recordedBy) && s.recordedBy ==
+      dyn(variables).caller)) .map(s, s.signer).join('', '') + '', and you are ''
+      + dyn(variables).caller + ''. Send only your own entry: use kubectl apply --server-side
+      with your own --field-manager '' + ''(in Argo CD: ServerSideApply=true).'''
     reason: Forbidden
-  - expression: variables.written.all(s, has(s.recordedBy) || s.signer == variables.caller)
-    messageExpression: '''You are '' + variables.caller + '' and cannot approve or
-      deny for '' + variables.written.filter(s, !has(s.recordedBy) && s.signer !=
-      variables.caller).map(s, s.signer).join('', '') + ''. Approvers add their own
-      entries. An account with the sign-as verb on approvalrequests can record ''
-      + ''entries for them by setting recordedBy to its own name.'''
+  - expression: dyn(variables).written.all(s, has(s.recordedBy) || s.signer == dyn(variables).caller)
+    messageExpression: '''You are '' + dyn(variables).caller + '' and cannot approve
+      or deny for '' + dyn(variables).written.filter(s, !has(s.recordedBy) && s.signer
+      != dyn(variables).caller).map(s, s.signer).join('', '') + ''. Approvers add
+      their own entries. An account with the sign-as verb on approvalrequests can
+      record '' + ''entries for them by setting recordedBy to its own name.'''
     reason: Forbidden
-  - expression: variables.written.all(s, !has(s.recordedBy) || s.recordedBy == variables.caller)
+  - expression: dyn(variables).written.all(s, !has(s.recordedBy) || s.recordedBy ==
+      dyn(variables).caller)
     messageExpression: '''recordedBy is the account that records an entry for an approver,
-      so it must be '' + variables.caller + ''. Omit it in your own entry.'''
+      so it must be '' + dyn(variables).caller + ''. Omit it in your own entry.'''
     reason: Forbidden
-  - expression: '!variables.records || variables.maySignAs'
+  - expression: '!dyn(variables).records || dyn(variables).maySignAs'
     messageExpression: '''Recording approvals for other users requires the sign-as
-      verb on approvalrequests, which '' + variables.caller + '' does not have. Omit
-      recordedBy in your own entry.'''
+      verb on approvalrequests, which '' + dyn(variables).caller + '' does not have.
+      Omit recordedBy in your own entry.'''
     reason: Forbidden
-  - expression: variables.written.all(s, !has(s.chatLink) || has(s.recordedBy) &&
-      has(s.plan))
+  - expression: dyn(variables).written.all(s, !has(s.chatLink) || has(s.recordedBy)
+      && has(s.plan))
     message: An entry with chatLink requires recordedBy and plan. Omit chatLink in
       your own entry.
-  - expression: '!variables.relays || variables.mayRelay'
+  - expression: '!dyn(variables).relays || dyn(variables).mayRelay'
     messageExpression: '''Recording a decision from chat requires the relay verb on
-      approvalrequests/'' + variables.risk + '', which '' + variables.caller + ''
-      does not have in namespace '' + object.metadata.namespace + ''.'''
+      approvalrequests/'' + dyn(variables).risk + '', which '' + dyn(variables).caller
+      + '' does not have in namespace '' + object.metadata.namespace + ''.'''
     reason: Forbidden
-  - expression: '!variables.signsOrWithdraws || has(request.userInfo.uid) || !variables.caller.startsWith(''system:serviceaccount:'')'
+  - expression: '!dyn(variables).signsOrWithdraws || has(request.userInfo.uid) ||
+      !dyn(variables).caller.startsWith(''system:serviceaccount:'')'
     messageExpression: '''Service accounts can approve only with their own tokens,
-      and '' + variables.caller + '' is being impersonated. Agents cannot approve:
+      and '' + dyn(variables).caller + '' is being impersonated. Agents cannot approve:
       ask an approver.'''
     reason: Forbidden
-  - expression: variables.written.all(s, has(s.recordedBy) || !has(s.groups) || s.groups.all(g,
-      g in variables.callerGroups))
-    messageExpression: '''You are not in '' + variables.written.filter(s, !has(s.recordedBy)
-      && has(s.groups)) .map(s, s.groups.filter(g, !(g in variables.callerGroups)).join('',
+  - expression: dyn(variables).written.all(s, has(s.recordedBy) || !has(s.groups)
+      || s.groups.all(g, g in dyn(variables).callerGroups))
+    messageExpression: '''You are not in '' + dyn(variables).written.filter(s, !has(s.recordedBy)
+      && has(s.groups)) .map(s, s.groups.filter(g, !(g in dyn(variables).callerGroups)).join('',
       '')).join('', '') + ''. Omit groups, or list only groups that kubectl auth whoami
       shows.'''
     reason: Forbidden
-  - expression: variables.written.all(s, !has(s.plan) || s.plan == variables.digest)
-    messageExpression: 'variables.digest == '''' ? ''The request has no plan yet.
-      Omit plan from your entry, or wait for status.plan.'' : ''Your entry is for
-      a different plan. The current plan is '' + variables.digest + ''. Review status.plan,
-      and then approve that plan.'''
-  - expression: variables.written.all(s, s.signer != variables.requester)
-    messageExpression: variables.requester + ' proposed this request and cannot approve
-      or deny it. Ask another approver.'
+  - expression: dyn(variables).written.all(s, !has(s.plan) || s.plan == dyn(variables).digest)
+    messageExpression: 'dyn(variables).digest == '''' ? ''The request has no plan
+      yet. Omit plan from your entry, or wait for status.plan.'' : ''Your entry is
+      for a different plan. The current plan is '' + dyn(variables).digest + ''. Review
+      status.plan, and then approve that plan.'''
+  - expression: dyn(variables).written.all(s, s.signer != dyn(variables).requester)
+    messageExpression: dyn(variables).requester + ' proposed this request and cannot
+      approve or deny it. Ask another approver.'
     reason: Forbidden
-  - expression: variables.written.all(s, s.signer != variables.submitter)
-    messageExpression: variables.submitter + ' created this request for ' + variables.requester
+  - expression: dyn(variables).written.all(s, s.signer != dyn(variables).submitter)
+    messageExpression: dyn(variables).submitter + ' created this request for ' + dyn(variables).requester
       + ' and cannot approve or deny it. Ask another approver.'
     reason: Forbidden
-  - expression: variables.written.size() == 0 || variables.caller != variables.requester
-    messageExpression: '''You ('' + variables.caller + '') proposed this request and
-      cannot record approvals on it. '' + ''Create the request with the name of its
-      author in spec.requestedBy.'''
+  - expression: dyn(variables).written.size() == 0 || dyn(variables).caller != dyn(variables).requester
+    messageExpression: '''You ('' + dyn(variables).caller + '') proposed this request
+      and cannot record approvals on it. '' + ''Create the request with the name of
+      its author in spec.requestedBy.'''
     reason: Forbidden
-  - expression: '!variables.signsOrWithdraws || variables.mayApprove'
-    messageExpression: 'variables.planned ? ''This request is '' + variables.risk
-      + '' risk. User "'' + variables.caller + ''" cannot approve resource "approvalrequests/''
-      + variables.risk + ''" in API group "countersign.dev" '' + ''in the namespace
+  - expression: '!dyn(variables).signsOrWithdraws || dyn(variables).mayApprove'
+    messageExpression: 'dyn(variables).planned ? ''This request is '' + dyn(variables).risk
+      + '' risk. User "'' + dyn(variables).caller + ''" cannot approve resource "approvalrequests/''
+      + dyn(variables).risk + ''" in API group "countersign.dev" '' + ''in the namespace
       "'' + object.metadata.namespace + ''". To approve, deny or withdraw, ask for
-      the role '' + ''countersign-approver-'' + variables.risk + ''.'' : ''This request
-      has not been planned yet, so its risk is unknown. Wait for the plan (kubectl
-      '' + ''wait --for=condition=Planned). Approving earlier requires the approve
-      verb on '' + ''approvalrequests/critical.'''
+      the role '' + ''countersign-approver-'' + dyn(variables).risk + ''.'' : ''This
+      request has not been planned yet, so its risk is unknown. Wait for the plan
+      (kubectl '' + ''wait --for=condition=Planned). Approving earlier requires the
+      approve verb on '' + ''approvalrequests/critical.'''
     reason: Forbidden
-  - expression: variables.written.all(s, !has(s.breakGlass) || !s.breakGlass || !has(s.recordedBy)
-      && has(s.comment) && s.comment.trim() != '')
+  - expression: dyn(variables).written.all(s, !has(s.breakGlass) || !s.breakGlass
+      || !has(s.recordedBy) && has(s.comment) && s.comment.trim() != '')
     message: breakGlass requires a comment with the reason, and cannot be combined
       with recordedBy.
-  - expression: '!variables.breaksGlass || variables.mayBreakGlass'
+  - expression: '!dyn(variables).breaksGlass || dyn(variables).mayBreakGlass'
     messageExpression: '''A break-glass approval requires the break-glass verb. User
-      "'' + variables.caller + ''" cannot break-glass resource "approvalrequests/''
-      + variables.risk + ''" in API group "countersign.dev" '' + ''in the namespace
+      "'' + dyn(variables).caller + ''" cannot break-glass resource "approvalrequests/''
+      + dyn(variables).risk + ''" in API group "countersign.dev" '' + ''in the namespace
       "'' + object.metadata.namespace + ''". Omit breakGlass to give a regular approval.'''
     reason: Forbidden
-  - expression: '!variables.cancels || variables.caller in [variables.requester, variables.submitter]
-      || variables.mayApprove || variables.runs && (variables.mayApproveLow || variables.mayApproveMedium
-      || variables.mayApproveHigh || variables.mayApproveCritical)'
-    messageExpression: '''Only '' + variables.requester + '', who proposed this request,
-      and '' + (variables.runs ? ''users who may approve requests in namespace ''
-      + object.metadata.namespace + '' can stop it'' : ''users who may approve ''
-      + variables.risk + '' risk there can cancel it'') + (variables.whoCan == ''''
-      ? '''' : '': '' + variables.whoCan) + ''.'''
+  - expression: '!dyn(variables).cancels || dyn(variables).caller in [dyn(variables).requester,
+      dyn(variables).submitter] || dyn(variables).mayApprove || dyn(variables).runs
+      && (dyn(variables).mayApproveLow || dyn(variables).mayApproveMedium || dyn(variables).mayApproveHigh
+      || dyn(variables).mayApproveCritical)'
+    messageExpression: '''Only '' + dyn(variables).requester + '', who proposed this
+      request, and '' + (dyn(variables).runs ? ''users who may approve requests in
+      namespace '' + object.metadata.namespace + '' can stop it'' : ''users who may
+      approve '' + dyn(variables).risk + '' risk there can cancel it'') + (dyn(variables).whoCan
+      == '''' ? '''' : '': '' + dyn(variables).whoCan) + ''.'''
     reason: Forbidden
-  - expression: variables.cancellation == variables.cancellationBefore || variables.cancels
-      && variables.cancellation[0] in ['', variables.caller]
+  - expression: dyn(variables).cancellation == dyn(variables).cancellationBefore ||
+      dyn(variables).cancels && dyn(variables).cancellation[0] in ['', string(dyn(variables).caller)]
     message: spec.cancelledBy and spec.cancelComment can be set only together with
       spec.cancelled, and cannot be changed. Omit spec.cancelledBy, or set it to your
       own user name.
     reason: Forbidden
-  - expression: variables.rollsBack == variables.rolledBackBefore || variables.cancels
+  - expression: dyn(variables).rollsBack == dyn(variables).rolledBackBefore || dyn(variables).cancels
     message: spec.rollBack can be set only together with spec.cancelled, and cannot
       be changed.
     reason: Forbidden
-  - expression: '!variables.rollsBack || variables.rolledBackBefore || oldObject ==
-      null || has(oldObject.status) && has(oldObject.status.plan) && oldObject.status.plan.steps.exists(step,
+  - expression: '!dyn(variables).rollsBack || dyn(variables).rolledBackBefore || oldObject
+      == null || has(oldObject.status) && has(oldObject.status.plan) && oldObject.status.plan.steps.exists(step,
       has(step.rollback) && step.rollback)'
     message: The plan of this request has no rollback. Cancel it without spec.rollBack.
     reason: Forbidden
-  - expression: variables.owners == variables.ownersBefore || variables.mayDelete
+  - expression: dyn(variables).owners == dyn(variables).ownersBefore || dyn(variables).mayDelete
     messageExpression: '''A request is deleted together with its owners, so changing
       metadata.ownerReferences requires the '' + ''delete verb on approvalrequests,
-      which '' + variables.caller + '' does not have.'''
+      which '' + dyn(variables).caller + '' does not have.'''
     reason: Forbidden
-  - expression: variables.leftAlone.all(key, variables.appliers.all(b, !(key in b.fieldsV1['f:spec']['f:signatures'])
-      || variables.appliersAfter.exists(a, a.manager == b.manager && key in a.fieldsV1['f:spec']['f:signatures'])))
+  - expression: dyn(variables).leftAlone.all(key, dyn(variables).appliers.all(b, !(key
+      in b.fieldsV1['f:spec']['f:signatures']) || dyn(variables).appliersAfter.exists(a,
+      a.manager == b.manager && key in a.fieldsV1['f:spec']['f:signatures'])))
     messageExpression: '''This would remove the field managers of other approvals
       from metadata.managedFields, so '' + ''server-side apply could no longer withdraw
       them. Omit that field.'''
     reason: Forbidden
   - expression: 'oldObject == null || (has(object.metadata.generateName) ? object.metadata.generateName
       : '''') == (has(oldObject.metadata.generateName) ? oldObject.metadata.generateName
-      : '''') || variables.mayDelete'
+      : '''') || dyn(variables).mayDelete'
     message: metadata.generateName cannot be changed without the delete verb on approvalrequests.
     reason: Forbidden
-  - expression: oldObject == null || !variables.managed[0] || variables.managed[1]
-      || variables.mayDelete
+  - expression: oldObject == null || !dyn(variables).managed[0] || dyn(variables).managed[1]
+      || dyn(variables).mayDelete
     message: A program such as Argo CD, Flux, Helm or kubectl apply manages this request.
       Removing its annotation or its entry in metadata.managedFields requires the
       delete verb on approvalrequests. Leave both unchanged.
@@ -12054,14 +12085,14 @@ spec:
     name: callerGroups
   - expression: 'has(object.spec.requestedBy) ? object.spec.requestedBy : '''''
     name: requester
-  - expression: 'has(object.spec.submittedBy) ? object.spec.submittedBy : variables.requester'
+  - expression: 'has(object.spec.submittedBy) ? object.spec.submittedBy : dyn(variables).requester'
     name: submitter
   - expression: 'has(object.spec.serviceAccountName) ? object.spec.serviceAccountName
       : ''countersign-executor'''
     name: account
   - expression: oldObject != null && has(oldObject.status) && has(oldObject.status.riskLevel)
     name: planned
-  - expression: 'variables.planned ? oldObject.status.riskLevel : ''critical'''
+  - expression: 'dyn(variables).planned ? oldObject.status.riskLevel : ''critical'''
     name: risk
   - expression: 'oldObject != null && has(oldObject.status) && has(oldObject.status.plan)
       ? oldObject.status.plan.digest : '''''
@@ -12071,21 +12102,21 @@ spec:
     name: before
   - expression: 'has(object.spec.signatures) ? object.spec.signatures : []'
     name: after
-  - expression: variables.after.filter(s, !variables.before.exists(b, b.signer ==
-      s.signer && b == s))
+  - expression: dyn(variables).after.filter(s, !dyn(variables).before.exists(b, b.signer
+      == s.signer && b == s))
     name: written
-  - expression: variables.before.filter(s, !variables.after.exists(a, a.signer ==
-      s.signer && a == s))
+  - expression: dyn(variables).before.filter(s, !dyn(variables).after.exists(a, a.signer
+      == s.signer && a == s))
     name: lost
-  - expression: variables.written.exists(s, s.signer == variables.caller && !has(s.recordedBy))
-      || variables.lost.exists(s, s.signer == variables.caller && (!has(s.recordedBy)
-      || s.recordedBy != variables.caller))
+  - expression: dyn(variables).written.exists(s, s.signer == dyn(variables).caller
+      && !has(s.recordedBy)) || dyn(variables).lost.exists(s, s.signer == dyn(variables).caller
+      && (!has(s.recordedBy) || s.recordedBy != dyn(variables).caller))
     name: signsOrWithdraws
-  - expression: (variables.written + variables.lost).exists(s, has(s.recordedBy) &&
-      s.recordedBy == variables.caller && !has(s.chatLink))
+  - expression: (dyn(variables).written + dyn(variables).lost).exists(s, has(s.recordedBy)
+      && s.recordedBy == dyn(variables).caller && !has(s.chatLink))
     name: records
-  - expression: (variables.written + variables.lost).exists(s, has(s.recordedBy) &&
-      s.recordedBy == variables.caller && has(s.chatLink))
+  - expression: (dyn(variables).written + dyn(variables).lost).exists(s, has(s.recordedBy)
+      && s.recordedBy == dyn(variables).caller && has(s.chatLink))
     name: relays
   - expression: 'oldObject == null || !has(oldObject.status) ? '''' : has(oldObject.status.approval)
       && has(oldObject.status.approval.signers) ? oldObject.status.approval.signers.join('',
@@ -12112,9 +12143,9 @@ spec:
   - expression: 'oldObject != null && has(oldObject.metadata.ownerReferences) ? oldObject.metadata.ownerReferences
       : []'
     name: ownersBefore
-  - expression: variables.before.filter(b, b.signer != variables.caller && !(has(b.recordedBy)
-      && b.recordedBy == variables.caller) && variables.after.exists(a, a.signer ==
-      b.signer && a == b)) .map(b, 'k:{"signer":"' + b.signer + '"}')
+  - expression: dyn(variables).before.filter(b, b.signer != dyn(variables).caller
+      && !(has(b.recordedBy) && b.recordedBy == dyn(variables).caller) && dyn(variables).after.exists(a,
+      a.signer == b.signer && a == b)) .map(b, 'k:{"signer":"' + b.signer + '"}')
     name: leftAlone
   - expression: 'oldObject != null && has(oldObject.metadata.managedFields) ? oldObject.metadata.managedFields.filter(m,
       m.operation == ''Apply'' && has(m.fieldsV1) && ''f:spec'' in m.fieldsV1 && ''f:signatures''
@@ -12132,9 +12163,9 @@ spec:
       || !has(o.metadata.generateName) && has(m.manager) && m.manager in [''argocd-controller'',
       ''helm'', ''helm-controller'', ''kustomize-controller''])))'
     name: managed
-  - expression: variables.written.exists(s, has(s.breakGlass) && s.breakGlass)
+  - expression: dyn(variables).written.exists(s, has(s.breakGlass) && s.breakGlass)
     name: breaksGlass
-  - expression: authorizer.group('countersign.dev').resource('approvalrequests').subresource(variables.risk)
+  - expression: authorizer.group('countersign.dev').resource('approvalrequests').subresource(dyn(variables).risk)
       .namespace(object.metadata.namespace).name(object.metadata.name).check('approve').allowed()
     name: mayApprove
   - expression: oldObject != null && has(oldObject.status) && has(oldObject.status.phase)
@@ -12156,15 +12187,15 @@ spec:
     name: mayRequestAs
   - expression: authorizer.group('countersign.dev').resource('approvalrequests') .namespace(object.metadata.namespace).name(object.metadata.name).check('sign-as').allowed()
     name: maySignAs
-  - expression: authorizer.group('countersign.dev').resource('approvalrequests').subresource(variables.risk)
+  - expression: authorizer.group('countersign.dev').resource('approvalrequests').subresource(dyn(variables).risk)
       .namespace(object.metadata.namespace).name(object.metadata.name).check('relay').allowed()
     name: mayRelay
   - expression: authorizer.group('').resource('serviceaccounts').namespace(object.metadata.namespace)
-      .name(variables.account).check('use').allowed()
+      .name(dyn(variables).account).check('use').allowed()
     name: mayUse
   - expression: authorizer.group('countersign.dev').resource('approvalrequests') .namespace(object.metadata.namespace).name(object.metadata.name).check('delete').allowed()
     name: mayDelete
-  - expression: authorizer.group('countersign.dev').resource('approvalrequests').subresource(variables.risk)
+  - expression: authorizer.group('countersign.dev').resource('approvalrequests').subresource(dyn(variables).risk)
       .namespace(object.metadata.namespace).name(object.metadata.name).check('break-glass').allowed()
     name: mayBreakGlass
 ---
@@ -12209,10 +12240,11 @@ spec:
       == oldObject.metadata.uid'
     messageExpression: '''This status belongs to a deleted object (UID '' + object.status.uid
       + ''), not to the current object with the same name.'''
-  - expression: '!variables.finished || variables.changed.size() == 0'
-    messageExpression: '''This request has finished, so status.'' + variables.changed[0]
+  - expression: '!dyn(variables).finished || dyn(variables).changed.size() == 0'
+    messageExpression: '''This request has finished, so status.'' + dyn(variables).changed[0]
       + '' cannot be changed.'''
-  - expression: '!variables.finished || variables.finalConditions[0] == variables.finalConditions[1]'
+  - expression: '!dyn(variables).finished || dyn(variables).finalConditions[0] ==
+      dyn(variables).finalConditions[1]'
     message: This request has finished, so only the conditions Reverted and Recorded
       can be changed.
   variables:
@@ -12227,11 +12259,11 @@ spec:
   - expression: '[''plan'', ''operation'', ''target'', ''riskLevel'', ''undo'', ''undoneOperation'',
       ''policies'', ''requiredSignatures'', ''signed'', ''approval'', ''approvedAt'',
       ''expiresAt'', ''attempts'', ''progress'', ''appliedSteps'', ''result'', ''quorumReachedAt'',
-      ''denials'', ''message''].filter(f, f in variables.before ? !(f in variables.after)
-      || variables.after[f] != variables.before[f] : f in variables.after)'
+      ''denials'', ''message''].filter(f, f in dyn(variables).before ? !(f in dyn(variables).after)
+      || dyn(variables).after[f] != dyn(variables).before[f] : f in dyn(variables).after)'
     name: changed
-  - expression: '[variables.before, variables.after].map(s, has(s.conditions) ? s.conditions.filter(c,
-      !(c.type in [''Reverted'', ''Recorded''])) : [])'
+  - expression: '[dyn(variables).before, dyn(variables).after].map(s, has(s.conditions)
+      ? s.conditions.filter(c, !(c.type in [''Reverted'', ''Recorded''])) : [])'
     name: finalConditions
 ---
 apiVersion: admissionregistration.k8s.io/v1
