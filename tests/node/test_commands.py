@@ -28,6 +28,15 @@ def test_a_command_runs_once_in_the_container_and_reports_its_output_and_status(
     assert "No such file or directory" in json.dumps(bad)
 
 
+def test_a_silent_command_outlasts_the_heartbeat_of_its_connection(team: Team) -> None:
+    """The operator sends a ping after 30 seconds, and gives up 15 seconds later without a pong."""
+    team.add(deployment())
+
+    status = team.executed("slow", action="kubectl exec deploy/web -- sh -c 'sleep 50; exit 7'")
+
+    assert status["result"]["command"]["exitCode"] == 7, status["message"]
+
+
 @pytest.mark.parametrize(("exit_code", "phase"), [(0, "Succeeded"), (1, "Failed")])
 def test_a_job_ends_as_its_container_does_and_reports_the_log(
     team: Team, exit_code: int, phase: str

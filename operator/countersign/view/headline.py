@@ -10,12 +10,11 @@ from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase
 from countersign.api.status import ResultNote
 from countersign.evidence.recovery import stopped_workloads
-from countersign.evidence.urls import checked_urls
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.schema.notices import UNDO
 from countersign.view.model import Headline, RequestView
-from countersign.view.state import is_failing
+from countersign.view.state import is_failing, worse_urls
 
 
 def headline(request: ApprovalRequest, view: RequestView, language: Language = ENGLISH) -> Headline:
@@ -35,8 +34,7 @@ def headline(request: ApprovalRequest, view: RequestView, language: Language = E
     if failure is not None and request.is_rolling_back:
         cause = language.translate((failure.harm or failure.message).removesuffix(".") + ".")
         alarms.append(Phrase("Rolling back. Cause: {cause}").of(cause=cause))
-    urls = checked_urls(plan, progress) if plan and request.is_observed else ()
-    worse = (language.translate(url.counts()) for url in urls if url.is_worse)
+    worse = (language.translate(url.counts()) for url in worse_urls(request))
     alarm = language.sentences((*map(language.word, alarms), *worse))
     is_undecided = is_failing(request) and failure is None and not request.spec.cancelled
     return Headline(alarm, message, language.word(_outlook(request)) if is_undecided else "")

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase
-from countersign.evidence.urls import checked_urls
+from countersign.evidence.urls import CheckedUrl, checked_urls
 
 if TYPE_CHECKING:
     from countersign.api.approval_request import ApprovalRequest
@@ -42,6 +42,12 @@ def state_of(request: ApprovalRequest) -> tuple[str, Tone]:
 
 def is_failing(request: ApprovalRequest) -> bool:
     """Whether it runs, and its pods or the latest round of a URL are worse than before."""
-    plan = request.status.plan
-    urls = checked_urls(plan, request.progress) if plan and request.is_observed else ()
-    return request.trouble is not None or any(url.is_worse for url in urls)
+    return request.trouble is not None or bool(worse_urls(request))
+
+
+def worse_urls(request: ApprovalRequest) -> list[CheckedUrl]:
+    """Return the URLs whose latest round is worse, while that can still fail a running request."""
+    plan, progress = request.status.plan, request.progress
+    if request.phase.terminal or plan is None or progress is None or progress.failure is not None:
+        return []
+    return [url for url in checked_urls(plan, progress) if url.is_worse]

@@ -51,7 +51,7 @@ async def look_at_urls_after_rollback(execution: Execution) -> None:
 
     if delay := max(check.initial_delay_seconds for check in journal.plan.safeguards.url_checks):
         until = format_seconds(since + timedelta(seconds=delay))
-        await journal.checkpoint(f"Rolled back. Waiting until {until} to request the URLs again.")
+        await journal.checkpoint(f"Rolling back: waiting until {until} to request the URLs again.")
         stop.only_watching.set()
     try:
         with suppress(StoppedError):

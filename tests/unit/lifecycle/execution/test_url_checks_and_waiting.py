@@ -11,6 +11,7 @@ from countersign.i18n.language import Language, Locale
 from countersign.timing.stopping import Stop
 from countersign.view.headline import headline
 from countersign.view.request import view_of
+from countersign.view.state import state_of
 from tests.support.cluster.steps import smoke
 from tests.support.fakes.pages import CART, served_by_pods
 from tests.support.harnesses.incidents import KEPT, ROLLED_BACK, UNVERIFIED, VERIFIED
@@ -54,6 +55,17 @@ async def test_a_wait_after_the_last_change_does_not_postpone_the_rollback(then)
     assert note.cause.startswith("A URL got worse. cart: 20 of 20 requests succeeded before, 0 of")
     assert "test failed" not in harness.message
     assert ("Failed after step 1." in note.happened) == then.startswith("sleep 15m\n")
+
+
+@in_virtual_time
+async def test_the_first_bad_round_of_a_wait_is_shown():
+    harness = await with_delay(HARMFUL.having(then="sleep 15m"), "0s")
+    running = asyncio.create_task(harness.execute())
+    await asyncio.sleep(20)
+    request = harness.request
+    assert (request.progress.failure, state_of(request)) == (None, ("Executing, failing", "bad"))
+    assert "0 of 20 now" in headline(request, view_of(request)).alarm
+    await running
 
 
 @in_virtual_time
@@ -139,8 +151,8 @@ async def test_the_old_version_gets_the_initial_delay_after_a_rollback(seconds, 
     note = harness.request.status.result.note
     assert (harness.verdict, note.needs_attention) == (ROLLED_BACK, not is_back)
     messages = [status.message for status in harness.status_writer.saved]
-    [waiting] = (text for text in messages if text.startswith("Rolled back. Waiting until "))
-    assert "Waiting" not in CHINESE.translate(waiting)
+    [waiting] = (text for text in messages if text.startswith("Rolling back: waiting until "))
+    assert "waiting" not in CHINESE.translate(waiting)
 
 
 # --- Another request ------------------------------------------------------------------------------
