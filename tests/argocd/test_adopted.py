@@ -122,7 +122,10 @@ def test_a_held_rollback_outlasts_a_new_chart_version_but_not_a_new_image(releas
 def test_an_application_that_replaces_its_objects_is_named_as_the_obstacle(release):
     team = release.team
     path = f"/apis/argoproj.io/v1alpha1/namespaces/argocd/applications/{team.namespace}"
-    body = {"spec": {"syncPolicy": {"syncOptions": ["Replace=true"]}}}
+    # A replacement fails with a conflict if the Deployment's controller writes at the same time.
+    # Without self-heal there is only one, and it finds the Deployment at rest.
+    policy = {"syncOptions": ["Replace=true"], "automated": {"selfHeal": False}}
+    body = {"spec": {"syncPolicy": policy}}
     team.by("admin").ask("PATCH", path, body, FORMS["merge"]).accepted()
     release.sync(tag=2)
     team.settled()
