@@ -26,6 +26,7 @@ from countersign.operations.model.operation import Operation
 from countersign.operations.model.plan import Plan, PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import NO_SAFEGUARDS
+from countersign.operations.model.target import ObjectReference
 from countersign.operations.objects.differences import EMPTIED
 from countersign.operations.objects.secrets import HIDDEN
 from countersign.operations.reverse.outlook import undo_outlook
@@ -49,6 +50,10 @@ _STARTS: dict[Start, Phrase] = {
 _UNHEALTHY = Phrase("Unhealthy before the request: {state}")
 _CHANGED = Phrase("{name} has changed since: {fields}. The undo can overwrite that, or fail.")
 _GONE = Phrase("It needs {name}, which no longer exists.")
+_MISSING = Phrase(
+    "It restores a reference to {name}, which no longer exists. Pods that need it cannot start."
+)
+_CONFIG_MAP_NAMES = (".configMap.name", ".configMapRef.name", ".configMapKeyRef.name")
 _RESTARTED = Change(field="spec.template.metadata.annotations.restartedAt", after="now")
 
 
@@ -76,10 +81,11 @@ async def preview_undo(
         }
     )
     undo = undo.with_status(undo.status.model_copy(update={"plan": plan}))
-    values, context, (drifts, gone) = await gather(
+    values, context, (drifts, gone), missing = await gather(
         old_values.read(client, undo),
         policies.whole_context(client, undo),
         _since(client, request, plan),
+        _missing_config_maps(client, plan),
     )
     start: Start = "unknown"
     count, obstructions = 1, list[str]()
@@ -95,6 +101,7 @@ async def preview_undo(
     start = "never" if gone else start
     warnings = (
         *(language.word(_GONE.of(name=name)) for name in gone),
+        *(language.word(_MISSING.of(name=name)) for name in missing),
         *dict.fromkeys(map(language.word, _warnings(request, drifts, language))),
         *map(language.translate, (caveats(request), *obstructions)),
     )
@@ -134,6 +141,21 @@ async def _since(
         for difference in drift(step, present)
     ]
     return drifts, [name for name, present in live.items() if present == {}]
+
+
+async def _missing_config_maps(client: Client, undo: Plan) -> list[str]:
+    """Return the ConfigMaps that the undo refers to again, and that are known to be gone."""
+    references = {
+        ObjectReference.model_construct(
+            api_version="v1", kind="ConfigMap", namespace=step.target.namespace, name=name
+        )
+        for step in undo.steps
+        for change in step.in_full
+        if change.field.endswith(_CONFIG_MAP_NAMES) and (name := change.after) and name != HIDDEN
+    }
+    objects = await gather(*(live_objects.read(client, target) for target in references))
+    found = zip(references, objects, strict=True)
+    return sorted(target.described for target, live in found if live == {})
 
 
 def _warnings(

@@ -18,7 +18,7 @@ from countersign.client.goal import Goal
 from countersign.cluster.interface import JsonObject
 from countersign.errors import ApiError, is_transient
 from countersign.schema.resources import DECIDING
-from countersign.view.offers import KEEP, ROLL_BACK, STOP, offers
+from countersign.view.offers import CALL_OFF, KEEP, ROLL_BACK, STOP, offers
 
 PATIENCE = timedelta(seconds=30)
 """How long an operator may take to look at a request or at a new signature."""
@@ -206,7 +206,7 @@ async def changes(
 
 def how_to_stop(request: ApprovalRequest) -> str:
     """A sentence with the safest command that stops an execution; empty if there is none."""
-    ways = [offer for offer in offers(request) if offer in (STOP, KEEP, ROLL_BACK)]
+    ways = [offer for offer in offers(request) if offer in (STOP, KEEP, ROLL_BACK, CALL_OFF)]
     if not ways:
         return ""
     return f" {ways[-1].purpose.text}: {ways[-1].command_for(command_name(request))}."

@@ -37,6 +37,7 @@ from countersign.operations.model.target import Target
 from countersign.operations.objects.differences import LAST_APPLIED, differences
 from countersign.operations.objects.managed_fields import MANAGER, taken_fields
 from countersign.operations.objects.three_way_merge import apply_patch
+from countersign.operations.reverse.secret_owners import is_known_to_delete_secret
 from countersign.schema.models import SEVERAL_LINES
 from countersign.text.untrusted import clip
 
@@ -256,9 +257,11 @@ class Apply(DryRunOperation):
 
     def undo(self, live: JsonObject | None, after: JsonObject) -> Operation | None:
         """Delete a new object, or restore the fields of an existing one."""
-        if live is None:
-            return OPERATIONS["DeleteResource"](target=self.target).as_reverse()
-        return super().undo(live, after)
+        if live is not None:
+            return super().undo(live, after)
+        if is_known_to_delete_secret(after):
+            return None
+        return OPERATIONS["DeleteResource"](target=self.target).as_reverse()
 
     @property
     def takes_ownership(self) -> bool:

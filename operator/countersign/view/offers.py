@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import ConditionType
@@ -48,6 +48,8 @@ CANCEL = Offer("cancel", Phrase("To cancel it"), "cancel {}")
 STOP = Offer("stop", Phrase("To stop it"), "cancel {}")
 KEEP = Offer("keep", Phrase("To keep it now"), "cancel {} --keep")
 ROLL_BACK = Offer("roll-back", Phrase("To roll it back now"), "cancel {} --roll-back")
+CALL_OFF = replace(ROLL_BACK, purpose=Phrase("To cancel this request"))
+"""For a request that waits before its first step. That may have run when the user cancels."""
 UNDO = Offer("undo", Phrase("To undo it"), "undo {}")
 ASK = Offer("ask", Phrase("To undo it, ask a user who can propose changes in its namespace."))
 RELEASE = Offer("release", Phrase("To end the hold now"), "release {}")
@@ -92,7 +94,7 @@ def _ways_to_stop(request: ApprovalRequest, may: Permissions) -> Iterator[Offer]
     if not (request.is_rolling_back or must_roll_back):
         yield KEEP if may.keep and request.is_observed and not is_failing(request) else STOP
     if request.can_roll_back:
-        yield ROLL_BACK
+        yield CALL_OFF if request.status.waiting_for_request else ROLL_BACK
 
 
 def _is_worth_undoing(request: ApprovalRequest) -> bool:

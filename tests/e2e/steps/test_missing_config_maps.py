@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 
+from tests.e2e.steps.test_undo_preview import as_user, preview_of
 from tests.support.cluster.plugin import People
 from tests.support.objects.workloads import config_map, workload
 
@@ -20,6 +21,9 @@ def test_an_undo_and_rollout_undo_name_the_config_map_that_is_gone(team):
     assert (status["phase"], status["plan"].get("notices")) == ("Succeeded", None)
     team.delete("ConfigMap", "settings-1")
 
+    [previewed] = as_user(team, "admin", preview_of, "new").warnings
+    assert f"reference to ConfigMap {team.namespace}/settings-1, which no longer" in previewed
+
     people = People(team)
     warning = f"will need ConfigMap {team.namespace}/settings-1, which does not exist."
     for command in (("undo", "new"), ("propose", "kubectl rollout undo deployment/web")):
@@ -27,3 +31,5 @@ def test_an_undo_and_rollout_undo_name_the_config_map_that_is_gone(team):
         [notice] = team.planned(command[0])["plan"]["notices"]
         assert notice["reason"] == "MissingConfigMap"
         assert warning in " ".join(people.run("alice", "show", command[0]).out.split())
+    again = people.run("agent", "undo", "new")  # It finds the undo, whose plan exists by now.
+    assert warning in " ".join(again.err.split())

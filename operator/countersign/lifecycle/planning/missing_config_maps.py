@@ -8,12 +8,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from countersign.cluster.interface import Api, ObjectPath
+from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import part
 from countersign.cluster.pod_spec import required_config_maps
 from countersign.errors import ApiError, is_transient
 from countersign.lifecycle.planning.dependencies import Drafted
 from countersign.operations.model.operation import Draft
+from countersign.operations.model.plan import PlanStep
 from countersign.operations.model.risk import POD_SPECS
 from countersign.schema.notices import CONFIG_MAP_UNKNOWN, MISSING_CONFIG_MAP, Notice
 
@@ -23,10 +24,12 @@ _MOST_READS = 64
 """A manifest can name thousands of ConfigMaps, and each costs an API request."""
 
 
-async def missing_config_maps(api: Api, drafts: Sequence[Drafted]) -> list[Notice]:
-    """Return a warning for each newly required ConfigMap that is missing, or may be.
+async def missing_config_maps(
+    api: Api, drafts: Sequence[Drafted], steps: Sequence[PlanStep]
+) -> list[Notice]:
+    """Return a warning for each ConfigMap that a step or its rollback needs, and may not find.
 
-    Raises a transient ``ApiError``.
+    ``steps`` are those of the ``drafts``. Raises a transient ``ApiError``.
     """
     exists_after_plan = {
         (draft.target.namespace, draft.target.name): not operation.is_deletion
@@ -34,9 +37,15 @@ async def missing_config_maps(api: Api, drafts: Sequence[Drafted]) -> list[Notic
         if operation.one.group_kind == "ConfigMap"
     }
     exists: dict[tuple[str | None, str], bool | None] = {}
-    warnings = []
-    for _, draft in drafts:
-        for name in _newly_required(draft):
+    warnings: list[Notice] = []
+    for (_, draft), step in zip(drafts, steps, strict=True):
+        if step.rollback and draft.after is not None:
+            warnings += (
+                _warning_of_rollback(draft, name)
+                for name in _added_references(draft.after, draft.live)
+                if exists_after_plan.get((draft.target.namespace, name)) is False
+            )
+        for name in _added_references(draft.live, draft.after):
             key = (draft.target.namespace, name)
             if key not in exists_after_plan and key not in exists and len(exists) < _MOST_READS:
                 exists[key] = await _exists(api, *key)
@@ -46,9 +55,10 @@ async def missing_config_maps(api: Api, drafts: Sequence[Drafted]) -> list[Notic
     return warnings
 
 
-def _newly_required(draft: Draft) -> Iterator[str]:
+def _added_references(old: JsonObject | None, new: JsonObject | None) -> Iterator[str]:
+    """Yield the ConfigMaps that the pods of an object need only in its new version."""
     for path in POD_SPECS:
-        before, after = (required_config_maps(part(o, *path)) for o in (draft.live, draft.after))
+        before, after = (required_config_maps(part(version, *path)) for version in (old, new))
         yield from sorted(after - before - {_IN_EVERY_NAMESPACE})
 
 
@@ -71,4 +81,13 @@ def _warning(draft: Draft, name: str, *, is_there: bool | None, is_deleted: bool
         return Notice.of(CONFIG_MAP_UNKNOWN, text, workload)
     why = "which this request deletes" if is_deleted else "which does not exist"
     text = f"{needs}, {why}. Pods that use it cannot start until it is created."
+    return Notice.of(MISSING_CONFIG_MAP, text, workload)
+
+
+def _warning_of_rollback(draft: Draft, name: str) -> Notice:
+    workload = draft.target.described
+    text = (
+        f"After a rollback, {workload} would need ConfigMap {draft.target.namespace}/{name}, which "
+        "this request deletes. Delete it in a later request instead."
+    )
     return Notice.of(MISSING_CONFIG_MAP, text, workload)

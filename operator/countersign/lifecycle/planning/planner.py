@@ -117,7 +117,7 @@ class Planner:
         notices = (
             *_statement(stated or ()),
             *doomed,
-            *await missing_config_maps(api, drafts),
+            *await missing_config_maps(api, drafts, steps),
             *_ignored_urls(steps, safeguards),
             *holds,
             *(Notice.of("DoubtfulCheck", text) for text in waits.warnings),

@@ -22,6 +22,14 @@ _PRIVILEGED = frozenset(
     }
 )
 """Fields that grant privileges to pods, at any place in an object of any kind."""
+_ADOPTABLE_SECRET = (
+    *("SealedSecret", "spec", "template", "metadata", "annotations"),
+    "sealedsecrets.bitnami.com/managed",
+)
+"""It lets a later SealedSecret of the same name write the Secret, for example after a rollback.
+
+That grants nothing, because creating that one has the same risk as changing this one.
+"""
 _MANY_REPLICAS = 100
 
 
@@ -75,6 +83,8 @@ class ChangedField:
     @property
     def changes_access(self) -> bool:
         """Whether it grants a privilege or a Secret, or changes an existing security setting."""
+        if (self.kind, *self.path) == _ADOPTABLE_SECRET:
+            return False
         is_granting = any(map(_is_privileged, self.names))
         if self.before is ABSENT:
             return self.after == "Unconfined" or (is_granting and self.is_set)

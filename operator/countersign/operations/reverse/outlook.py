@@ -90,5 +90,8 @@ def _limit(step: PlanStep) -> Phrase | None:
     if step.target.uid is None and step.target.kind in ("Job", "Pod"):
         return Phrase("An undo deletes the Job or pod, but does not reverse what it did.")
     if step.undo is not None and step.undo.spares_secret:
-        return Phrase("The object is deleted, but its Secret stays, with the new values.")
+        return Phrase(
+            "Its Secret stays, with the new values. The object stays too if its controller could "
+            "delete the Secret."
+        )
     return step.operation.undo_limit(step.planned)

@@ -20,18 +20,29 @@ def may_own_secret(target: Target | ObjectReference) -> bool:
     return is_custom and (target.kind.endswith("Secret") or target.kind in _OTHER_KINDS)
 
 
+def is_known_to_delete_secret(live: JsonObject) -> bool:
+    """Whether the controller of an object deletes its Secret itself, even if that is orphaned."""
+    if _is_external_secret(live):
+        return part(live, "spec", "target").get("deletionPolicy") == "Delete"
+    return live.get("kind") == "OnePasswordItem"
+
+
 def why_secret_could_be_deleted(target: ObjectReference, live: JsonObject | None) -> str | None:
     """Explain why even deleting an object without its dependents may delete its Secret.
 
-    A controller with a finalizer can delete the Secret itself, as that of 1Password does. External
-    Secrets adds a finalizer to every object, but does so only with ``deletionPolicy: Delete``.
+    Any controller with a finalizer could do that. External Secrets adds one to every object, but
+    its behavior is known.
     """
-    if not (may_own_secret(target) and part(live, "metadata").get("finalizers")):
+    if live is None or not (may_own_secret(target) and part(live, "metadata").get("finalizers")):
         return None
-    is_external_secret = (target.key[0], target.kind) == ("external-secrets.io", "ExternalSecret")
-    if is_external_secret and part(live, "spec", "target").get("deletionPolicy") != "Delete":
+    if _is_external_secret(live) and not is_known_to_delete_secret(live):
         return None
     return (
         f"{target.described} has a finalizer, so its controller may delete its Secret with it. If "
         "no pod needs that Secret, propose the deletion yourself."
     )
+
+
+def _is_external_secret(live: JsonObject) -> bool:
+    group = str(live.get("apiVersion")).partition("/")[0]
+    return (group, live.get("kind")) == ("external-secrets.io", "ExternalSecret")

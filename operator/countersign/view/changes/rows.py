@@ -137,6 +137,8 @@ def _path(fields: list[str]) -> str:
 
 def _row(change: Change, label: str, language: Language, *, in_words: bool) -> Row:
     before, after = change.before, change.after
+    if in_words and before == after:  # It states what stays as it is.
+        before = None
     if has_several_lines(before, after):
         lines = tuple(compare_lines(unless_hidden(before, language) or "", after or ""))
         return Row(change.field, label, None, None, None, lines, after or "")

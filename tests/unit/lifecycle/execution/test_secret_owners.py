@@ -72,7 +72,7 @@ def as_in_0_7_0(monkeypatch):
 @in_virtual_time
 async def test_a_rollback_deletes_only_the_owner_of_a_secret_without_its_dependents(what, is_owner):
     harness = await approved(what, FAILS)
-    assert ("its Secret stays" in str(view_of(harness.request))) == is_owner
+    assert ("Its Secret stays" in str(view_of(harness.request))) == is_owner
     await harness.reconcile()
     assert harness.policies_sent == ["Orphan" if is_owner else "Background"]
     assert (STAYS in harness.message) == is_owner
@@ -80,18 +80,34 @@ async def test_a_rollback_deletes_only_the_owner_of_a_secret_without_its_depende
 
 
 @pytest.mark.parametrize(
-    ("what", "target", "is_deleted"),
-    [
-        (EXTERNAL, {}, True),
-        (EXTERNAL, {"deletionPolicy": "Delete"}, False),
-        ("onepassword.com/v1 OnePasswordItem", {}, False),
-    ],
+    ("what", "target"),
+    [(EXTERNAL, {"deletionPolicy": "Delete"}), ("onepassword.com/v1 OnePasswordItem", {})],
 )
+@in_virtual_time
+async def test_the_plan_has_no_rollback_for_an_owner_that_deletes_its_secret_itself(what, target):
+    harness = await approved(what, FAILS, target=target)
+    assert harness.request.status.plan.steps[0].summary.endswith("; this cannot be undone")
+    await harness.reconcile()
+    assert (harness.phase, harness.policies_sent) == ("Failed", [])
+
+
+@in_virtual_time
+async def test_an_external_secret_stays_if_it_has_got_the_policy_to_delete_its_secret():
+    harness = await approved(EXTERNAL, finalizers=["example.org/cleanup"])
+    await harness.reconcile()
+    [live] = (live for path, live in harness.cluster.objects.items() if path.name == "db")
+    live["spec"] = {"target": {"deletionPolicy": "Delete"}}
+    propose_undo(harness)
+    await harness.reconcile()
+    assert (harness.phase, "has a finalizer" in harness.message) == ("Failed", True)
+
+
+@pytest.mark.parametrize(("what", "is_deleted"), [(EXTERNAL, True), (SEALED, False)])
 @pytest.mark.parametrize("way", ["rollback", "undo"])
 @in_virtual_time
-async def test_an_owner_stays_if_its_finalizer_may_delete_the_secret(way, what, target, is_deleted):
+async def test_an_owner_stays_if_its_finalizer_may_delete_the_secret(way, what, is_deleted):
     later = [FAILS] if way == "rollback" else []
-    harness = await approved(what, *later, finalizers=["example.org/cleanup"], target=target)
+    harness = await approved(what, *later, finalizers=["example.org/cleanup"])
     await harness.reconcile()
     if way == "undo":
         propose_undo(harness)
@@ -132,3 +148,17 @@ async def test_an_undo_that_an_earlier_release_has_planned_needs_a_new_approval(
     assert (harness.policies_sent, harness.condition("Planned")) == ([], "False/Stale")
     await harness.reconcile()
     assert harness.request.status.plan.steps[0].operation.spares_secret
+
+
+@pytest.mark.parametrize(
+    ("what", "annotation", "risk"),
+    [
+        (SEALED, "sealedsecrets.bitnami.com/managed", "high"),
+        (SEALED, "sealedsecrets.bitnami.com/cluster-wide", "critical"),
+        ("example.org/v1 Worker", "sealedsecrets.bitnami.com/managed", "critical"),
+    ],
+)
+@in_virtual_time
+async def test_only_the_annotation_that_the_guide_recommends_adds_no_risk(what, annotation, risk):
+    harness = await approved(what, template={"metadata": {"annotations": {annotation: "true"}}})
+    assert harness.request.status.risk_level == risk

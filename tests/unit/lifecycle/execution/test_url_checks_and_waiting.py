@@ -7,6 +7,7 @@ from math import inf
 
 import pytest
 
+from countersign.client.waiting import how_to_stop
 from countersign.i18n.language import Language, Locale
 from countersign.timing.stopping import Stop
 from countersign.view.headline import headline
@@ -199,6 +200,9 @@ async def test_a_waiting_request_names_the_other_one_and_can_be_canceled():
         "Waiting for request shop/restart-web, which may be rolled back because URL cart is failing."
     )
     assert CHINESE.translate(second.message).startswith("正在等待申請 shop/restart-web")
+    assert how_to_stop(request).startswith(
+        " To cancel this request: kubectl countersign cancel sec"
+    )
     assert stop.only_watching.is_set()
     stop.because("canceled")
     await asyncio.gather(running, attempt)

@@ -48,8 +48,8 @@ def applying(*objects):
 USE = patch(references()[0])
 
 
-async def planned(*steps, objects=(), pod=None, error=None):
-    spec = steps[0] if len(steps) == 1 else {"steps": list(steps)}
+async def planned(*steps, objects=(), pod=None, error=None, **spec):
+    spec |= steps[0] if len(steps) == 1 else {"steps": list(steps)}
     harness = ReconcilerHarness(clock=LoopClock(), **{"action": None} | spec)
     harness.cluster.put(workload(template={"spec": pod or in_container()}))
     for body in objects:
@@ -94,6 +94,23 @@ async def test_a_config_map_that_the_request_deletes_is_missing():
     deletion = {"action": "kubectl delete configmap/settings"}
     harness = await planned(deletion, USE, objects=[config_map()])
     assert warnings(harness) == [f"{NEEDS}, which this request deletes.{ADVICE}"]
+
+
+@pytest.mark.parametrize("has_rollback", [True, False])
+@in_virtual_time
+async def test_a_rollback_that_needs_a_deleted_config_map_is_warned_of(has_rollback):
+    switch = patch(in_container(envFrom=[{"configMapRef": {"name": "new"}}]))
+    harness = await planned(
+        *(switch, {"action": "kubectl delete configmap/settings"}),
+        objects=[config_map(), config_map("new")],
+        pod=references()[0],
+        rollback_on_failure=has_rollback,
+    )
+    warning = (
+        "After a rollback, Deployment shop/web would need ConfigMap shop/settings, which this "
+        "request deletes. Delete it in a later request instead."
+    )
+    assert warnings(harness) == [warning] * has_rollback
 
 
 @in_virtual_time

@@ -81,6 +81,8 @@ async def undo(
             show_proposed(screen, each.item, output, created=each.created)
             warn_of_others(screen, each)
         planned = [await show_plan(client, each.item, screen, output) for each in proposed]
+        for new in filter(None, planned):
+            _warn_of_missing_config_maps(screen, new)
         waiting = [new for new in planned if new is None or new.phase == "Pending"]
         for new in filter(None, waiting):  # Explain why undoAlone does not apply.
             found = await explain_request(client, new, client.now())
@@ -103,3 +105,12 @@ async def _confirm(screen: Screen, client: Client, request: ApprovalRequest) -> 
     screen.info(preview.when)
     if not await screen.ask(f"Undo {request.key}?"):
         raise ClientError("Nothing was submitted.")
+
+
+def _warn_of_missing_config_maps(screen: Screen, undo: ApprovalRequest) -> None:
+    """Print these warnings of the plan, because no approver may ever read it."""
+    from countersign.schema.notices import MISSING_CONFIG_MAP
+
+    for notice in undo.status.plan.all_notices if undo.status.plan else ():
+        if notice.reason == MISSING_CONFIG_MAP:
+            screen.info(("warning: ", "bold yellow"), notice.text)
